@@ -114,7 +114,9 @@ public final class Story {
     static String objectives(List<StatedObjective> stated) {
         return stated.stream()
                 .map(each -> limits(each.rto(), each.rpo())
-                        + (stated.size() > 1 ? " for " + each.disruption() + " faults" : ""))
+                        + (each.failure() != null
+                                ? " for '" + each.failure() + "'"
+                                : stated.size() > 1 ? " for " + each.disruption() + " faults" : ""))
                 .collect(Collectors.joining("; ", "Objectives: ", "."));
     }
 

@@ -118,7 +118,7 @@ final class Composition {
                 .results(designs.stream()
                         .flatMap(each -> each.results().stream())
                         .toList())
-                .objectives(Objectives.stated(scenario))
+                .objectives(Objectives.withFaults(scenario))
                 .load(load())
                 .primary(designs.stream()
                         .map(DesignRuns::name)

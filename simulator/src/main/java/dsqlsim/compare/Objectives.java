@@ -2,6 +2,7 @@ package dsqlsim.compare;
 
 import dsqlsim.report.StatedObjective;
 import dsqlsim.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Converts a scenario's objectives to the form in which comparisons and risk studies report them. */
@@ -12,9 +13,23 @@ public final class Objectives {
     public static List<StatedObjective> stated(Scenario scenario) {
         return scenario.objectives().stream()
                 .filter(each -> each.rtoNanos() >= 0 || each.rpoNanos() >= 0)
-                .map(each -> new StatedObjective(
-                        each.disruption().label(), seconds(each.rtoNanos()), seconds(each.rpoNanos())))
+                .map(each -> stated(each, null))
                 .toList();
+    }
+
+    /** Returns the objective of one failure, or of its whole type if {@code failure} is null. */
+    public static StatedObjective stated(Scenario.Objective objective, String failure) {
+        return new StatedObjective(
+                objective.disruption().label(), seconds(objective.rtoNanos()), seconds(objective.rpoNanos()), failure);
+    }
+
+    /** Returns the objectives of the types, and then those of the scenario's faults that differ from them. */
+    static List<StatedObjective> withFaults(Scenario scenario) {
+        List<StatedObjective> all = new ArrayList<>(stated(scenario));
+        scenario.faults().forEach(fault -> scenario.objectiveOf(fault.id(), fault.disruption())
+                .filter(each -> !scenario.objectives().contains(each))
+                .ifPresent(each -> all.add(stated(each, fault.id()))));
+        return all;
     }
 
     private static Double seconds(long nanos) {

@@ -98,7 +98,7 @@ public final class OwnWorkload {
     }
 
     boolean hasObjectives() {
-        return !source.objectives().isEmpty();
+        return !source.objectives().isEmpty() || !source.failureObjectives().isEmpty();
     }
 
     private double ownRate() {

@@ -181,8 +181,8 @@ final class ScenarioDice {
                 draft.remove(key);
             }
             draft.put("seed", String.valueOf(dice.bits("seed") >>> 44));
-            if (base.durationNanos() < SHORTEST_NANOS) {
-                draft.put("duration", SHORTEST_NANOS / 1_000_000 + "ms");
+            if (base.durationNanos() < SHORTEST_NANOS || (base.stopAttempts() == 0 && !draft.has("duration"))) {
+                draft.put("duration", Math.max(SHORTEST_NANOS, base.durationNanos()) / 1_000_000 + "ms");
             }
             int lastMs = (int) (Math.max(SHORTEST_NANOS, base.durationNanos()) * 11 / 20 / 1_000_000);
             Topology topology = base.topology();

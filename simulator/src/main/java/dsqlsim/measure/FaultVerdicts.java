@@ -85,6 +85,8 @@ final class FaultVerdicts {
         String disruption = plan.faults().get(fault).disruption();
         return objectives.stream()
                 .filter(each -> each.disruption().equals(disruption))
+                .filter(each -> each.fault() == null
+                        || each.fault().equals(plan.faults().get(fault).id()))
                 .findFirst()
                 .orElse(null);
     }

@@ -157,6 +157,11 @@ public record MeasurePlan(
      *
      * @param rtoSeconds null if not stated
      * @param rpoSeconds null if not stated
+     * @param fault the id of the only fault that it covers; null for the whole type. The first target that matches applies.
      */
-    public record ObjectiveTarget(String disruption, Double rtoSeconds, Double rpoSeconds) {}
+    public record ObjectiveTarget(String disruption, Double rtoSeconds, Double rpoSeconds, String fault) {
+        public ObjectiveTarget(String disruption, Double rtoSeconds, Double rpoSeconds) {
+            this(disruption, rtoSeconds, rpoSeconds, null);
+        }
+    }
 }

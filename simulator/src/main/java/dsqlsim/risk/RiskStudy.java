@@ -156,6 +156,9 @@ public final class RiskStudy {
                         each.line() == 0))
                 .toList();
         List<String> notes = new ArrayList<>(scenario.assumed());
+        if (!scenario.failureObjectives().isEmpty()) {
+            notes.add("The annual risk is judged by disruption type, and not by 'objectives.failures'");
+        }
         notes.addAll(VerdictScope.notes(
                 scenario, failures.stream().map(FailureRate::action).toList()));
         Map<String, ScaleModel> models = new LinkedHashMap<>();

@@ -88,7 +88,7 @@ final class ResultOfRun {
                 .toList());
         // The operations were written for the scenario's own architecture. Another one may simply not have them.
         boolean own = of.architecture.name().equals(scenario.topology().design().name());
-        if (own && !(expected.isEmpty() && scenario.objectives().isEmpty())) {
+        if (own && !(expected.isEmpty() && objectives().isEmpty())) {
             builder.rejectedOperations(objectives()).forEach(each -> measured.add(qualified.rejected(each)));
         }
         List<FaultResult> faults = standsAlone ? Judge.withoutUntested(measured) : measured;
@@ -143,12 +143,21 @@ final class ResultOfRun {
     }
 
     private List<ObjectiveTarget> objectives() {
-        return scenario.objectives().stream()
-                .map(each -> new ObjectiveTarget(
-                        each.disruption().label(),
-                        each.rtoNanos() < 0 ? null : (Double) (each.rtoNanos() / 1e9),
-                        each.rpoNanos() < 0 ? null : (Double) (each.rpoNanos() / 1e9)))
-                .toList();
+        List<ObjectiveTarget> targets = new ArrayList<>();
+        for (Fault fault : scenario.faults()) {
+            scenario.objectiveOf(fault.id(), fault.disruption())
+                    .ifPresent(each -> targets.add(target(each, fault.id())));
+        }
+        scenario.objectives().forEach(each -> targets.add(target(each, null)));
+        return targets;
+    }
+
+    private static ObjectiveTarget target(Scenario.Objective objective, String fault) {
+        return new ObjectiveTarget(
+                objective.disruption().label(),
+                objective.rtoNanos() < 0 ? null : (Double) (objective.rtoNanos() / 1e9),
+                objective.rpoNanos() < 0 ? null : (Double) (objective.rpoNanos() / 1e9),
+                fault);
     }
 
     private ScenarioSource source() {
@@ -184,6 +193,10 @@ final class ResultOfRun {
             warnings.addAll(smallPools());
         }
         warnings.addAll(unusedObjectives(faults));
+        scenario.failureObjectives().stream()
+                .filter(each -> faults.stream().noneMatch(fault -> fault.id().equals(each.failure())))
+                .forEach(each -> warnings.add("The objective for the failure '" + each.failure()
+                        + "' was not checked: the run has no fault with that id. Use 'assess'."));
         warnings.addAll(unnoticedRefusals(faults));
         warnings.addAll(scenario.assumed());
         warnings.addAll(of.clients.warnings());

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +41,7 @@ import java.util.stream.Stream;
  * @param around what stands around the database, and what operators do
  * @param caveats limits of the scenario that its author or an import noted; every result repeats them
  * @param imported what {@code import log} found out about the application
+ * @param failureObjectives the limits that replace those of {@code objectives} for single failures
  */
 public record Scenario(
         int format,
@@ -66,7 +68,8 @@ public record Scenario(
         Surroundings around,
         Source source,
         List<String> caveats,
-        ImportFindings imported) {
+        ImportFindings imported,
+        List<FailureObjective> failureObjectives) {
 
     /** {@link #durationNanos} of a run that only a count ends. */
     public static final long UNBOUNDED = Long.MAX_VALUE / 4;
@@ -80,6 +83,69 @@ public record Scenario(
         clocks = List.copyOf(clocks);
         risk = List.copyOf(risk);
         caveats = List.copyOf(caveats);
+        failureObjectives = List.copyOf(failureObjectives);
+    }
+
+    /**
+     * A scenario without objectives for single failures.
+     *
+     * @deprecated Use {@link #builder}, or {@link #toBuilder} to make a copy.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The replacement is the builder, not the longer constructor.
+    public Scenario(
+            int format,
+            String name,
+            String question,
+            long durationNanos,
+            long warmupNanos,
+            long seed,
+            Topology topology,
+            List<WorkloadSpec> workloads,
+            List<Fault> faults,
+            List<Objective> objectives,
+            List<Expectation> expectations,
+            Preset preset,
+            Settings settings,
+            Isolation isolation,
+            List<LinkDelay> network,
+            List<ClockSpec> clocks,
+            long stopAttempts,
+            int repeat,
+            Precision precision,
+            SweepSpec sweep,
+            List<FailureRate> risk,
+            Surroundings around,
+            Source source,
+            List<String> caveats,
+            ImportFindings imported) {
+        this(
+                format,
+                name,
+                question,
+                durationNanos,
+                warmupNanos,
+                seed,
+                topology,
+                workloads,
+                faults,
+                objectives,
+                expectations,
+                preset,
+                settings,
+                isolation,
+                network,
+                clocks,
+                stopAttempts,
+                repeat,
+                precision,
+                sweep,
+                risk,
+                around,
+                source,
+                caveats,
+                imported,
+                List.of());
     }
 
     /**
@@ -250,6 +316,18 @@ public record Scenario(
     /** The same for so long, in nanoseconds. */
     public Scenario lasting(long nanos) {
         return toBuilder().durationNanos(nanos).build();
+    }
+
+    /** Returns the objective of a fault or a row of {@code assess}. Its own limits replace those of its type. */
+    public Optional<Objective> objectiveOf(String failure, Disruption disruption) {
+        Optional<Objective> ofType = objectives.stream()
+                .filter(each -> each.disruption() == disruption)
+                .findFirst();
+        return failureObjectives.stream()
+                .filter(each -> each.failure().equals(failure))
+                .findFirst()
+                .map(each -> each.over(ofType.orElse(new Objective(disruption, -1, -1, -1))))
+                .or(() -> ofType);
     }
 
     /** All that fails by itself: as the file says, else as often as the ledger has it for places and links. */

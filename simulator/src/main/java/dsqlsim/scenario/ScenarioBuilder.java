@@ -42,6 +42,7 @@ public final class ScenarioBuilder {
     private Source source;
     private List<String> caveats = List.of();
     private ImportFindings imported = ImportFindings.NONE;
+    private List<FailureObjective> failureObjectives = List.of();
 
     ScenarioBuilder() {}
 
@@ -71,6 +72,7 @@ public final class ScenarioBuilder {
         source = original.source();
         caveats = original.caveats();
         imported = original.imported();
+        failureObjectives = original.failureObjectives();
     }
 
     public ScenarioBuilder format(int value) {
@@ -193,6 +195,11 @@ public final class ScenarioBuilder {
         return this;
     }
 
+    public ScenarioBuilder failureObjectives(List<FailureObjective> value) {
+        failureObjectives = value;
+        return this;
+    }
+
     public ScenarioBuilder imported(ImportFindings value) {
         imported = value;
         return this;
@@ -224,6 +231,7 @@ public final class ScenarioBuilder {
                 around,
                 source,
                 caveats,
-                imported);
+                imported,
+                failureObjectives);
     }
 }

@@ -1,8 +1,10 @@
 package dsqlsim.scenario;
 
 import dsqlsim.architecture.Topology;
-import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
+import dsqlsim.fault.Operate;
+import dsqlsim.fault.RandomFaults;
+import dsqlsim.fault.Restore;
 import dsqlsim.fault.Target;
 import dsqlsim.fault.Targets;
 import dsqlsim.fault.Targets.FaultScope;
@@ -15,10 +17,11 @@ import dsqlsim.scenario.Scenario.ClockSpec;
 import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.scenario.Scenario.Isolation;
 import dsqlsim.scenario.Scenario.LinkDelay;
-import dsqlsim.scenario.Scenario.Objective;
 import dsqlsim.scenario.Scenario.Surroundings;
 import dsqlsim.surroundings.Datastore.CacheSpec;
 import dsqlsim.surroundings.MonitorSpec;
+import dsqlsim.surroundings.Order.ScheduledOrder;
+import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.Ids;
 import dsqlsim.workload.Keyspace;
 import dsqlsim.workload.TableSpec;
@@ -39,6 +42,7 @@ final class ScenarioParser {
     static final int FORMAT = 1;
 
     private static final int REPEAT_MAX = 1_000_000;
+    private static final long MINUTE_NANOS = 60_000_000_000L;
 
     private final String usualName;
     private final Scenario.Source source;
@@ -62,8 +66,12 @@ final class ScenarioParser {
                 .or("", Shape.TEXT);
         long stop = yaml.optional("stop", "Ends the run after a number of attempts.")
                 .or(0L, ScenarioParser::stop);
-        long duration = duration(
-                yaml.optional("duration", "Simulated length of the run. Required unless `stop` is given."), yaml, stop);
+        Cursor durationField = yaml.optional(
+                "duration",
+                "Simulated length of the run. Default without `stop`: until 5m after the last fault or operation, or else 1m after the warm-up.");
+        long duration = durationField.or(
+                Scenario.UNBOUNDED,
+                stop == 0 ? ScenarioLimits.RUN_LENGTH : Shape.TIME_SPAN.otherwise(Scenario.UNBOUNDED));
         long warmup = warmup(
                 yaml.optional(
                         "warmup", "Initial period that is simulated but excluded from the statistics. Default: 0s."),
@@ -111,6 +119,7 @@ final class ScenarioParser {
         List<Fault> faults = faults(faultsField, topology, around, workloads, duration);
         ExpectationParser expectations = new ExpectationParser(topology, workloads, faults);
         Cursor repeat = yaml.optional("repeat", "Number of independent runs. Default: 1.");
+        ObjectivesParser objectives = new ObjectivesParser(faults);
         Scenario scenario = Scenario.builder()
                 .format(FORMAT)
                 .name(name)
@@ -122,7 +131,8 @@ final class ScenarioParser {
                 .workloads(workloads)
                 .faults(faults)
                 .objectives(yaml.optional("objectives", "RTO and RPO objectives, by disruption type.")
-                        .or(List.of(), ObjectivesParser::parse))
+                        .or(List.of(), objectives::parse))
+                .failureObjectives(objectives.ofFailures)
                 .expectations(expectations(
                         yaml.optional(
                                 "expect",
@@ -152,6 +162,9 @@ final class ScenarioParser {
                 .imported(yaml.optional("imported", "The findings of `import log`, which `assess` takes into account.")
                         .or(ImportFindings.NONE, ImportFindings::parse))
                 .build();
+        if (!durationField.present() && stop == 0 && !yaml.refused()) {
+            scenario = scenario.lasting(defaultDuration(scenario, yaml));
+        }
         if (!topologyField.refused() && !settingsField.refused() && !networkField.refused()) {
             new Rules(scenario).check(topologyField.present() ? topologyField : yaml, settingsField);
         }
@@ -213,13 +226,24 @@ final class ScenarioParser {
                         .value(Shape.integer(1, 1_000_000_000_000L)));
     }
 
-    private static long duration(Cursor yaml, Cursor whole, long stop) {
-        if (!yaml.present() && stop == 0) {
-            whole.refuse("'duration' is missing");
+    private static long defaultDuration(Scenario scenario, Cursor yaml) {
+        double end = (double) (scenario.warmupNanos() + MINUTE_NANOS);
+        boolean open = scenario.workloads().stream().anyMatch(each -> each.arrivals() instanceof ArrivalsSpec.Schedule);
+        for (Fault each : scenario.faults()) {
+            open |= each.count() == ScenarioLimits.INJECTIONS_PER_FAULT_MAX
+                    || (each.lasts() && each.action() instanceof RandomFaults);
+            double last = each.atNanos() + (each.count() - 1.0) * each.everyNanos() + Math.max(0, each.forNanos());
+            last += each.action() instanceof Operate order ? order.decisionNanos() : 0;
+            last += each.action() instanceof Restore restore ? restore.decisionNanos() : 0;
+            end = Math.max(end, last + 5 * MINUTE_NANOS);
         }
-        return yaml.or(
-                Scenario.UNBOUNDED,
-                stop == 0 ? ScenarioLimits.RUN_LENGTH : Shape.TIME_SPAN.otherwise(Scenario.UNBOUNDED));
+        for (ScheduledOrder each : scenario.around().operations()) {
+            end = Math.max(end, each.atNanos() + 5.0 * MINUTE_NANOS);
+        }
+        if (open || end > ScenarioLimits.DURATION_MAX_NANOS) {
+            yaml.refuse("'duration' is missing; a 'schedule' and faults that repeat without an end need it");
+        }
+        return (long) end;
     }
 
     private static long warmup(Cursor yaml, long duration) {
@@ -290,47 +314,6 @@ final class ScenarioParser {
                 }
                 return new CacheSpec(primary, secondaries);
             });
-        }
-    }
-
-    /** Reads {@code objectives}. */
-    static final class ObjectivesParser {
-        private ObjectivesParser() {}
-
-        static List<Objective> parse(Cursor yaml) {
-            return yaml.record("disruption type", fields -> {
-                List<Objective> objectives = new ArrayList<>();
-                for (Disruption each : Disruption.values()) {
-                    fields.optional(each.label(), "Objectives for faults of this disruption type.")
-                            .or(false, yes -> objectives.add(yes.record(type -> objective(each, type))));
-                }
-                return objectives;
-            });
-        }
-
-        private static Objective objective(Disruption disruption, Cursor fields) {
-            return new Objective(
-                    disruption,
-                    fields.optional("rto", "Recovery time objective: the longest acceptable downtime.")
-                            .or(-1L, Shape.DURATION),
-                    fields.optional("rpo", "Recovery point objective: the longest acceptable window of lost commits.")
-                            .or(-1L, Shape.DURATION),
-                    fields.optional(
-                                    "within",
-                                    "Extra latency up to which a request still counts as served. Default: the setting measure.served-within.")
-                            .or(-1L, Shape.TIME_SPAN),
-                    served(
-                            fields.optional(
-                                    "served",
-                                    "Share of requests that must be served. A lower share is an outage. Default: measure.served-share.")));
-        }
-
-        private static double served(Cursor yaml) {
-            double share = yaml.or(-1.0, Shape.SHARE);
-            if (share == 0 && yaml.present()) {
-                yaml.reject("'served' must be above 0%, because no outage could be detected otherwise");
-            }
-            return share;
         }
     }
 

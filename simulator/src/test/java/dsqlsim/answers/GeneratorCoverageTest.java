@@ -74,7 +74,7 @@ class GeneratorCoverageTest {
         keys.remove(path);
         node.properties()
                 .forEach(each ->
-                        removeKeys(each.getValue(), path + "/" + (path.equals("/tables") ? "*" : each.getKey()), keys));
+                        removeKeys(each.getValue(), path + "/" + (path.matches("/tables|/objectives/failures") ? "*" : each.getKey()), keys));
         if (node.isArray()) {
             node.forEach(each -> removeKeys(each, path, keys));
         }

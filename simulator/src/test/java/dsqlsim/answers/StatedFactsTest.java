@@ -125,13 +125,13 @@ class StatedFactsTest implements AnswerProperty {
                         own ? "backup.repoint" : "self-managed.repoint")
                 .forEach(settings::remove);
         settings.put(
-                own ? choices.any("self-managed.data-size", "backup.data-size") : "backup.data-size", gigabytes + "GB");
+                choices.any("self-managed.data-size", "backup.data-size"), gigabytes + "GB");
         settings.put(own ? choices.any("self-managed.backup-every", "backup.every") : "backup.every", hours + "h");
         settings.put(own ? "self-managed.restore-bandwidth" : "backup.restore-bandwidth", "400MB");
         if (own && choices.between(0, 1) == 0) {
             settings.put("self-managed.detect", "10s").put("self-managed.decide", (seconds - 10) + "s");
         } else {
-            settings.put("compare.decision-time", seconds + "s");
+            settings.put(choices.any("operator.decision-time", "compare.decision-time"), seconds + "s");
         }
         if (choices.between(0, 1) == 0) {
             settings.put(own ? "self-managed.log-every" : "backup.point-in-time", own ? "30s" : "on");

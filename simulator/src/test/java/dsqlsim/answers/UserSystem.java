@@ -142,6 +142,9 @@ public final class UserSystem {
                         + "}");
             }
         }
+        if (seed % 5 == 4) {
+            objectives.add("failures: {zone: {rto: 30s}, mistake: {rpo: 48h}}");
+        }
         return (objectives.isEmpty() ? "" : "objectives: {" + String.join(", ", objectives) + "}\n")
                 + choices.any(
                         "",

@@ -4,7 +4,6 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Architectures;
 import dsqlsim.assess.internal.SystemChange.ChangeEffort;
-import dsqlsim.fault.Disruption;
 import dsqlsim.report.internal.ArchitectureNames;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +21,7 @@ final class ArchitectureMoves {
      */
     static Map<String, SystemChange> of(SystemFile system) {
         Map<String, SystemChange> moves = new LinkedHashMap<>();
-        boolean judged = system.objective(Disruption.REGION).isPresent();
+        boolean judged = system.judgedFailures().stream().anyMatch(each -> each.name().equals("region"));
         boolean regional = system.servingRegions().size() > 1;
         for (Architecture each : Architectures.all()) {
             boolean several = each.span().several();

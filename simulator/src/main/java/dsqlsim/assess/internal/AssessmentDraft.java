@@ -1,37 +1,27 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.assess.internal.CellMeasurement.FailedWork;
 import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
 import dsqlsim.assess.internal.MarginSearch.FoundMargin;
 import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
-import dsqlsim.compare.Objectives;
 import dsqlsim.report.AssessmentAdvice;
 import dsqlsim.report.AssessmentAdvice.OptionMerit;
 import dsqlsim.report.AssessmentAdvice.RemedyOption;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.AssessmentFinding;
-import dsqlsim.report.AssessmentResult.ClientGroup;
-import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.ParameterMargin;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
 import dsqlsim.report.AssessmentResult.TestedRemedy;
-import dsqlsim.report.AssessmentResult.TransactionType;
-import dsqlsim.report.EffectDetail.TransactionToll;
-import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult.ScenarioSource;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.ModelId;
 import dsqlsim.run.ProgramVersion;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.workload.WorkloadSpec;
-import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import dsqlsim.yaml.Document;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -221,7 +211,7 @@ final class AssessmentDraft {
                 ProgramVersion.NUMBER,
                 ModelId.current(),
                 own == null || own == Verdict.MET ? Verdict.MET : Verdict.MISSED,
-                Objectives.stated(systems.get(0).scenario()),
+                StandardFailures.objectives(systems.get(0)),
                 architectures,
                 cells,
                 findings,

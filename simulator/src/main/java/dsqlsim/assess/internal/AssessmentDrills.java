@@ -204,7 +204,8 @@ public final class AssessmentDrills {
             throws InvalidScenario {
         Optional<StatedObjective> objective = result.objectives().stream()
                 .filter(each -> each.disruption().equals(cell.disruption()))
-                .findFirst();
+                .filter(each -> each.failure() == null || each.failure().equals(cell.failure()))
+                .reduce((ofType, ofRow) -> ofRow);
         Verdict verdict = null;
         String unverified = null;
         double rpo = 0;

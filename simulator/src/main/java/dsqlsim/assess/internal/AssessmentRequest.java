@@ -57,7 +57,8 @@ public record AssessmentRequest(
                         Stream.of(own),
                         alternatives.stream().map(each -> Refit.to(own, each).orElseThrow()))
                 .flatMap(system -> invalidRun(system).map(problem -> blame(system) + problem).stream())
-                .findFirst();
+                .findFirst()
+                .or(() -> StandardFailures.unusedObjective(own));
     }
 
     /** The standard failures take their times and sizes from settings. A fault has stricter rules than a setting. */

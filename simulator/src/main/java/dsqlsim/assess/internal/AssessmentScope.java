@@ -25,7 +25,7 @@ final class AssessmentScope {
     static List<String> assumptions(List<SystemFile> systems) {
         SystemFile own = systems.get(0);
         Set<String> sentences = new LinkedHashSet<>();
-        String setting = " (" + OperatorPolicy.DECISION_TIME + ").";
+        String setting = " (" + OperatorPolicy.settingName(own.settings()) + ").";
         for (SystemFile system : systems) {
             boolean operated = !system.architecture().selfOperated()
                     && system.failures().stream()

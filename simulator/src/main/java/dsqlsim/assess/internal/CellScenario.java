@@ -86,6 +86,10 @@ final class CellScenario {
         } else if (target.style() == RunStyle.MAINTENANCE) {
             file.remove("monitoring"); // Alarms are silenced, or they would order a failover during the upgrade.
         }
+        file.map("objectives").remove("failures");
+        if (row.hasOwnObjective(system)) {
+            row.writeObjective(file.map("objectives"));
+        }
         if (target.style() == RunStyle.SURGE && Double.isFinite(row.rtoSeconds())) {
             SystemFile.section(file.map("objectives"), row.disruption().label())
                     .put(

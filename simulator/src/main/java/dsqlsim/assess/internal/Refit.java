@@ -39,13 +39,28 @@ final class Refit {
             move(file, system, architecture, regions);
             OPTIONAL_SECTIONS.forEach(file::remove);
             file.remove("faults");
+            if (file.get("objectives") instanceof YamlMap objectives) {
+                objectives.remove("failures");
+            }
         });
-        for (YamlMap fault : SystemFile.maps(system.file(), "faults")) {
+        List<YamlMap> faults = SystemFile.maps(system.file(), "faults");
+        for (int i = 0; i < faults.size(); i++) {
+            YamlMap fault = faults.get(i);
+            if (!system.scenario().failureObjectives().isEmpty()) {
+                fault.put("id", system.scenario().faults().get(i).id()); // A default id depends on the other faults.
+            }
             Optional<SystemFile> with = fitted.flatMap(
                     each -> each.edited(file -> file.list("faults").add(fault)));
             if (with.isPresent()) {
                 fitted = with;
             }
+        }
+        // The objective of a fault that was left out is invalid, and is left out too.
+        YamlMap stated = system.file().map("objectives").map("failures");
+        for (String id : stated.keys()) {
+            fitted = fitted.map(each -> each.edited(
+                            file -> file.map("objectives").map("failures").put(id, stated.get(id)))
+                    .orElse(each));
         }
         return fitted;
     }

@@ -2,13 +2,16 @@ package dsqlsim.assess.internal;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
+import dsqlsim.compare.Objectives;
 import dsqlsim.failure.internal.FileFault;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.MaintenanceAction;
 import dsqlsim.fault.Partition;
 import dsqlsim.fault.Roles;
+import dsqlsim.report.StatedObjective;
 import dsqlsim.run.ShortRun;
+import dsqlsim.scenario.Scenario.Objective;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.world.Geography;
@@ -18,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -26,6 +30,7 @@ final class StandardFailures {
     static final String MISTAKE = "mistake";
     static final String MAINTENANCE = "maintenance";
 
+    private static final String STANDARD = "-standard";
     private static final long SECOND = 1_000_000_000L;
 
     /** The roles that order the writes of an architecture. The first one that it has is crashed. */
@@ -77,11 +82,43 @@ final class StandardFailures {
         return List.copyOf(rows);
     }
 
+    /** Returns the objectives of the types, and then those of the rows that differ from them. */
+    static List<StatedObjective> objectives(SystemFile system) {
+        List<StatedObjective> all = new ArrayList<>(Objectives.stated(system.scenario()));
+        system.failures().stream()
+                .filter(row -> row.hasOwnObjective(system))
+                .forEach(row -> all.add(Objectives.stated(row.objective(), row.name())));
+        return all;
+    }
+
+    /** Returns the error for an objective that names no row of a system, such as a failback in one region. */
+    static Optional<String> unusedObjective(SystemFile system) {
+        List<String> names = system.failures().stream().map(FailureRow::name).toList();
+        return system.scenario().failureObjectives().stream()
+                .filter(each -> !names.contains(each.failure()) && !names.contains(each.failure() + STANDARD))
+                .findFirst()
+                .map(each -> "objectives.failures." + each.failure() + ": this system has no such row; expected one of "
+                        + String.join(", ", names));
+    }
+
+    private boolean hasObjective(String id) {
+        return system.scenario().failureObjectives().stream().anyMatch(each -> each.failure().equals(id));
+    }
+
+    private Optional<Objective> objective(String id, Disruption disruption) {
+        return system.scenario().objectiveOf(id, disruption).filter(each -> each.rtoNanos() >= 0 || each.rpoNanos() >= 0);
+    }
+
     private void add(String name, Disruption disruption, List<FailureTarget> effective, FailureTarget otherwise) {
+        // An upgrade of the file is also the standard maintenance, so either name gives it an objective.
+        List<String> ids = otherwise.fault().action() instanceof MaintenanceAction
+                ? List.of(name, otherwise.fault().id(), MAINTENANCE)
+                : List.of(otherwise.fault().id());
+        String id = ids.stream().filter(this::hasObjective).findFirst().orElse(null);
         rows.add(new FailureRow(
                 name,
                 disruption,
-                system.objective(disruption).orElse(null),
+                objective(id, disruption).orElse(null),
                 !effective.isEmpty(),
                 effective.isEmpty() ? List.of(otherwise) : effective));
     }
@@ -95,7 +132,7 @@ final class StandardFailures {
         boolean taken =
                 system.scenario().faults().stream().anyMatch(each -> each.id().equals(name));
         if (!targets.isEmpty()) {
-            add(taken ? name + "-standard" : name, disruption, targets, targets.get(0));
+            add(taken ? name + STANDARD : name, disruption, targets, targets.get(0));
         }
     }
 
@@ -188,7 +225,7 @@ final class StandardFailures {
 
     /** Shards differ in their load, so a judged row crashes the leader of each. */
     private List<FailureTarget> shardLeaders(String role) {
-        int shards = system.objective(Disruption.INFRASTRUCTURE).isPresent()
+        int shards = objective("instance", Disruption.INFRASTRUCTURE).isPresent()
                 ? Math.min(MAX_SHARDS, system.scenario().topology().shards())
                 : 1;
         List<FailureTarget> targets = new ArrayList<>();

@@ -73,7 +73,11 @@ final class LoadSearch {
         workloads = scenario.workloads();
         optimistic = scenario.topology().design().family() == Family.DSQL;
         double served = scenario.settings().number("measure.served-share");
-        double rtoSeconds = Double.POSITIVE_INFINITY;
+        double rtoSeconds = scenario.failureObjectives().stream()
+                .filter(each -> each.rtoNanos() >= 0)
+                .mapToDouble(each -> Math.max(1, each.rtoNanos() / 1e9))
+                .min()
+                .orElse(Double.POSITIVE_INFINITY);
         for (Scenario.Objective each : scenario.objectives()) {
             served = Math.max(served, each.servedShare());
             if (each.rtoNanos() >= 0) {

@@ -92,7 +92,10 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
 
     /** Returns the system of a scenario without its faults. The operator stays as slow as in the responses to those faults. */
     public static Scenario withoutFaults(Scenario scenario) {
-        return withStatedTime(scenario).without(List.of()).facing(List.of());
+        return withStatedTime(scenario).without(List.of()).toBuilder()
+                .faults(List.of())
+                .failureObjectives(List.of())
+                .build();
     }
 
     /** Returns a scenario in which the steps that this class adds are as slow as the file's own responses. */

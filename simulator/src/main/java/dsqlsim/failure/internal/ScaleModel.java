@@ -183,10 +183,9 @@ public record ScaleModel(
         boolean movesUsers = scenario.workloads().stream().anyMatch(WorkloadSpec::hosted)
                 && !scenario.faults().isEmpty()
                 && scenario.faults().stream().allMatch(each -> each.disruption() == Disruption.REGION)
-                && scenario.objectives().stream()
-                        .noneMatch(each -> each.disruption() == Disruption.REGION
-                                && each.rtoNanos() >= 0
-                                && each.rtoNanos() < LONG_RTO_NANOS);
+                && scenario.faults().stream()
+                        .map(each -> TypeEvidence.rtoNanos(scenario, each))
+                        .noneMatch(nanos -> nanos >= 0 && nanos < LONG_RTO_NANOS);
         return movesUsers && heartbeatNanos == HEARTBEAT_NANOS
                 ? new ScaleModel(scaled, light, watch, heartbeatNanos, true, obstacle)
                 : this;

@@ -218,11 +218,9 @@ final class TypeEvidence implements Observer {
 
     /** Returns the RTO objective of a fault; negative without one. */
     static long rtoNanos(Scenario scenario, Fault fault) {
-        return scenario.objectives().stream()
-                .filter(each -> each.disruption() == fault.disruption())
-                .mapToLong(Scenario.Objective::rtoNanos)
-                .max()
-                .orElse(-1);
+        return scenario.objectiveOf(fault.id(), fault.disruption())
+                .map(Scenario.Objective::rtoNanos)
+                .orElse(-1L);
     }
 
     private List<TypeHistory> watched() {

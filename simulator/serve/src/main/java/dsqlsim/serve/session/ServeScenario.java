@@ -87,6 +87,9 @@ public final class ServeScenario {
         if (scenario.around().cache() != null) {
             parts.add("the cache");
         }
+        if (!scenario.failureObjectives().isEmpty()) {
+            parts.add("the objectives of single failures");
+        }
         return parts;
     }
 }

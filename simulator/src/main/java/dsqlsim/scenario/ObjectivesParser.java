@@ -1,0 +1,90 @@
+package dsqlsim.scenario;
+
+import dsqlsim.fault.Disruption;
+import dsqlsim.fault.Fault;
+import dsqlsim.scenario.Scenario.Objective;
+import dsqlsim.yaml.Cursor;
+import dsqlsim.yaml.Shape;
+import dsqlsim.yaml.UserText;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/** Reads {@code objectives}. */
+final class ObjectivesParser {
+    private static final String STANDARD_ROWS =
+            "instance restart slow zone partition region failback endpoint app-outage surge migration mistake maintenance";
+
+    private final Set<String> names = new LinkedHashSet<>(List.of(STANDARD_ROWS.split(" ", -1)));
+
+    /** The objectives of single failures that {@link #parse} found. */
+    List<FailureObjective> ofFailures = List.of();
+
+    ObjectivesParser(List<Fault> faults) {
+        faults.stream().filter(Objects::nonNull).forEach(each -> names.add(each.id()));
+    }
+
+    List<Objective> parse(Cursor yaml) {
+        return yaml.record("disruption type", fields -> {
+            List<Objective> objectives = new ArrayList<>();
+            for (Disruption each : Disruption.values()) {
+                fields.optional(each.label(), "Objectives for faults of this disruption type.")
+                        .or(false, yes -> objectives.add(yes.record(type -> objective(each, type))));
+            }
+            ofFailures = fields.optional("failures", "Objectives for single failures, by fault id or row of `assess`.")
+                    .or(List.of(), each -> each.entries(this::ofFailure));
+            fields.adviseOn(names, "list the objective of a single failure under 'failures'");
+            return objectives;
+        });
+    }
+
+    private FailureObjective ofFailure(Cursor key, Cursor value) {
+        String name = key.value(Shape.TEXT);
+        if (!names.contains(name)) {
+            key.refuseReference(
+                    "unknown failure " + UserText.quoted(name) + "; expected one of " + String.join(", ", names));
+        }
+        return value.record(fields -> {
+            FailureObjective objective = new FailureObjective(name, rto(fields), rpo(fields));
+            if (objective.rtoNanos() < 0 && objective.rpoNanos() < 0) {
+                fields.reject("expected 'rto' or 'rpo'");
+            }
+            return objective;
+        });
+    }
+
+    private static long rto(Cursor fields) {
+        return fields.optional("rto", "Recovery time objective: the longest acceptable downtime.")
+                .or(-1L, Shape.DURATION);
+    }
+
+    private static long rpo(Cursor fields) {
+        return fields.optional("rpo", "Recovery point objective: the longest acceptable window of lost commits.")
+                .or(-1L, Shape.DURATION);
+    }
+
+    private static Objective objective(Disruption disruption, Cursor fields) {
+        return new Objective(
+                disruption,
+                rto(fields),
+                rpo(fields),
+                fields.optional(
+                                "within",
+                                "Extra latency up to which a request still counts as served. Default: the setting measure.served-within.")
+                        .or(-1L, Shape.TIME_SPAN),
+                served(
+                        fields.optional(
+                                "served",
+                                "Share of requests that must be served. A lower share is an outage. Default: measure.served-share.")));
+    }
+
+    private static double served(Cursor yaml) {
+        double share = yaml.or(-1.0, Shape.SHARE);
+        if (share == 0 && yaml.present()) {
+            yaml.reject("'served' must be above 0%, because no outage could be detected otherwise");
+        }
+        return share;
+    }
+}
