@@ -42,9 +42,13 @@ final class RtoBars {
         String disruption = WorstOutage.of(result, result.faults())
                 .map(each -> each.fault().disruption())
                 .orElse("");
+        String id = WorstOutage.of(result, result.faults())
+                .map(each -> each.fault().id())
+                .orElse("");
         return stated.stream()
                 .filter(each -> stated.size() == 1 || each.disruption().equals(disruption))
-                .findFirst()
+                .filter(each -> each.failure() == null || each.failure().equals(id))
+                .reduce((ofType, ofFault) -> ofFault)
                 .map(StatedObjective::rto)
                 .orElse(null);
     }

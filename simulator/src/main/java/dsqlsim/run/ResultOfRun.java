@@ -145,7 +145,7 @@ final class ResultOfRun {
     private List<ObjectiveTarget> objectives() {
         List<ObjectiveTarget> targets = new ArrayList<>();
         for (Fault fault : scenario.faults()) {
-            scenario.objectiveOf(fault.id(), fault.disruption())
+            scenario.objectiveOf(fault)
                     .ifPresent(each -> targets.add(target(each, fault.id())));
         }
         scenario.objectives().forEach(each -> targets.add(target(each, null)));
@@ -194,7 +194,7 @@ final class ResultOfRun {
         }
         warnings.addAll(unusedObjectives(faults));
         scenario.failureObjectives().stream()
-                .filter(each -> faults.stream().noneMatch(fault -> fault.id().equals(each.failure())))
+                .filter(each -> scenario.faults().stream().noneMatch(each::covers))
                 .forEach(each -> warnings.add("The objective for the failure '" + each.failure()
                         + "' was not checked: the run has no fault with that id. Use 'assess'."));
         warnings.addAll(unnoticedRefusals(faults));

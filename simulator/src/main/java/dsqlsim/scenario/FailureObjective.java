@@ -1,5 +1,7 @@
 package dsqlsim.scenario;
 
+import dsqlsim.fault.Fault;
+import dsqlsim.fault.MaintenanceAction;
 import dsqlsim.scenario.Scenario.Objective;
 
 /**
@@ -8,6 +10,12 @@ import dsqlsim.scenario.Scenario.Objective;
  * @param failure the id of a fault, or the name of a standard row of {@code assess}
  */
 public record FailureObjective(String failure, long rtoNanos, long rpoNanos) {
+    /** Returns true if it names a fault. The row {@code maintenance} stands for every upgrade. */
+    public boolean covers(Fault fault) {
+        return failure.equals(fault.id())
+                || (failure.equals("maintenance") && fault.action() instanceof MaintenanceAction);
+    }
+
     Objective over(Objective type) {
         return new Objective(
                 type.disruption(),

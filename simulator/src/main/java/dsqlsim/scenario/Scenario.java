@@ -318,15 +318,15 @@ public record Scenario(
         return toBuilder().durationNanos(nanos).build();
     }
 
-    /** Returns the objective of a fault or a row of {@code assess}. Its own limits replace those of its type. */
-    public Optional<Objective> objectiveOf(String failure, Disruption disruption) {
+    /** Returns the objective of a fault. Its own limits replace those of its disruption type. */
+    public Optional<Objective> objectiveOf(Fault fault) {
         Optional<Objective> ofType = objectives.stream()
-                .filter(each -> each.disruption() == disruption)
+                .filter(each -> each.disruption() == fault.disruption())
                 .findFirst();
         return failureObjectives.stream()
-                .filter(each -> each.failure().equals(failure))
-                .findFirst()
-                .map(each -> each.over(ofType.orElse(new Objective(disruption, -1, -1, -1))))
+                .filter(each -> each.covers(fault))
+                .reduce((first, second) -> second.failure().equals(fault.id()) ? second : first)
+                .map(each -> each.over(ofType.orElse(new Objective(fault.disruption(), -1, -1, -1))))
                 .or(() -> ofType);
     }
 

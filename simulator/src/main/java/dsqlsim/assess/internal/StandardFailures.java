@@ -4,6 +4,7 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.compare.Objectives;
 import dsqlsim.failure.internal.FileFault;
+import dsqlsim.fault.Action;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.MaintenanceAction;
@@ -101,24 +102,22 @@ final class StandardFailures {
                         + String.join(", ", names));
     }
 
-    private boolean hasObjective(String id) {
-        return system.scenario().failureObjectives().stream().anyMatch(each -> each.failure().equals(id));
-    }
-
-    private Optional<Objective> objective(String id, Disruption disruption) {
-        return system.scenario().objectiveOf(id, disruption).filter(each -> each.rtoNanos() >= 0 || each.rpoNanos() >= 0);
+    /** Returns the objective of a row, whose disruption type can differ from that of its fault. */
+    private Optional<Objective> objective(String id, Disruption disruption, Action action) {
+        return system.scenario()
+                .objectiveOf(new Fault(id, id, atNanos, Fault.LASTS, 0, 1, disruption, action, 0))
+                .filter(each -> each.rtoNanos() >= 0 || each.rpoNanos() >= 0);
     }
 
     private void add(String name, Disruption disruption, List<FailureTarget> effective, FailureTarget otherwise) {
-        // An upgrade of the file is also the standard maintenance, so either name gives it an objective.
-        List<String> ids = otherwise.fault().action() instanceof MaintenanceAction
-                ? List.of(name, otherwise.fault().id(), MAINTENANCE)
-                : List.of(otherwise.fault().id());
-        String id = ids.stream().filter(this::hasObjective).findFirst().orElse(null);
+        // The standard maintenance can be an upgrade of the file. It then has that fault's objective, or its own.
+        boolean named = system.scenario().failureObjectives().stream()
+                .anyMatch(each -> each.failure().equals(name));
+        String id = named ? name : otherwise.fault().id();
         rows.add(new FailureRow(
                 name,
                 disruption,
-                objective(id, disruption).orElse(null),
+                objective(id, disruption, otherwise.fault().action()).orElse(null),
                 !effective.isEmpty(),
                 effective.isEmpty() ? List.of(otherwise) : effective));
     }
@@ -225,7 +224,7 @@ final class StandardFailures {
 
     /** Shards differ in their load, so a judged row crashes the leader of each. */
     private List<FailureTarget> shardLeaders(String role) {
-        int shards = objective("instance", Disruption.INFRASTRUCTURE).isPresent()
+        int shards = objective("instance", Disruption.INFRASTRUCTURE, null).isPresent()
                 ? Math.min(MAX_SHARDS, system.scenario().topology().shards())
                 : 1;
         List<FailureTarget> targets = new ArrayList<>();

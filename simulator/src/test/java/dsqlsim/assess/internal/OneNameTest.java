@@ -1,6 +1,7 @@
 package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.architecture.Architecture;
@@ -108,6 +109,13 @@ class OneNameTest {
         assertThat(new DataSize(option.settings(), false, 0).restoredBytes()).isEqualTo(500e9);
         assertThat(Assessments.trials().normal(option).cost())
                 .isEqualTo(assessedCost(own.scenario(), option.architecture()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"self-managed.backup-every: 100us", "backup.every: 1ms"})
+    void backupsThatNoRunCouldSimulateAreRefused(String setting) {
+        assertThatThrownBy(() -> Assessments.read(SYSTEM + "settings: {" + setting + "}"))
+                .hasMessageContainingAll("system.yaml:5:", "at least 100ms");
     }
 
     private static double serverBytes(String... overrides) {

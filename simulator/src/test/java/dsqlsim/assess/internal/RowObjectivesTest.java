@@ -36,8 +36,8 @@ class RowObjectivesTest {
                 Scenario cell = CellScenario.of(system, row, row.targets().get(0), 0).read();
                 Scenario same = CellScenario.of(strict, expected, expected.targets().get(0), 0).read();
 
-                assertThat(cell.objectiveOf(row.name(), row.disruption()))
-                        .isEqualTo(same.objectiveOf(row.name(), row.disruption()));
+                assertThat(cell.objectiveOf(cell.faults().get(0)))
+                        .isEqualTo(same.objectiveOf(cell.faults().get(0)));
                 assertThat(StandardFailures.unusedObjective(system)).isEmpty();
                 assertThat(StandardFailures.objectives(system))
                         .contains(new StatedObjective(row.disruption().label(), 7.0, 5.0, row.name()));
@@ -57,6 +57,17 @@ class RowObjectivesTest {
         assertThat(trial.measured().verdict()).isEqualTo(expected);
         assertThat(Assessments.verdictOfRun(trial.scenarioText())).isEqualTo(expected);
         assertThat(Assessments.verdictOfRun(text)).isEqualTo(expected);
+    }
+
+    @Test
+    void theObjectiveOfMaintenanceCoversTheUpgradeOfTheFile() {
+        String text = SYSTEM + """
+                faults: [{id: mine, at: 20s, upgrade: minor}]
+                objectives: {application: {rto: 4h}, failures: {maintenance: {rto: 1s}}}
+                """;
+
+        assertThat(Assessments.row(Assessments.system(text), "mine").rtoSeconds()).isEqualTo(1);
+        assertThat(Assessments.verdictOfRun(text)).isEqualTo(Verdict.MISSED);
     }
 
     @Test
