@@ -52,7 +52,7 @@ public final class UserSystem {
                 "active-active-lww");
         twoRegions = List.of("dsql-multi-region", "aurora-global", "active-active-lww")
                 .contains(architecture);
-        withoutFaults = """
+        String text = """
                 dsqlsim: 1
                 duration: %ds
                 warmup: %s
@@ -76,7 +76,19 @@ public final class UserSystem {
                         QUICK_RECOVERY,
                         design() + choices.any("", ", application.keep-alive: 10s"),
                         new UserWorkloads(choices, architecture, twoRegions).text());
+        withoutFaults = seed % 3 == 2 ? variant(text) : text;
         fault = faults().featured();
+    }
+
+    /** Moves DSQL's peers further apart than the witness, or gives a global database regional endpoints that do not forward. */
+    private String variant(String text) {
+        if (architecture.equals("dsql-multi-region")) {
+            return text.replace("\nsettings: {", "\nnetwork: {%s - %s: 35ms}\nsettings: {journal.peer-confirmation: %s, "
+                    .formatted(HOME, OTHER, seed % 4 == 0 ? "off" : "on"));
+        }
+        // Clients in the secondary region could never write.
+        boolean atHome = choices.get("users").equals("home") && !text.contains("jobs, region: " + OTHER);
+        return atHome ? text.replace("forwarding: off", "forwarding: off, aurora-global.endpoint: regional") : text;
     }
 
     /**
