@@ -135,7 +135,7 @@ final class ScenarioLimits {
                     + settings.text("monitoring.periods"));
         }
         if (scenario.topology().design().selfOperated() && settings.nanos("self-managed.backup-every") < 100_000_000) {
-            yaml.reject("expected at least 100ms between self-managed backups, because each copies all rows, not "
+            yaml.reject("expected at least 100ms between backups, because each copies all rows, not "
                     + settings.text("self-managed.backup-every"));
         }
         new RegionalQuorums(scenario).problems().forEach(yaml::reject);

@@ -87,7 +87,7 @@ public final class UserSystem {
                     .formatted(HOME, OTHER, seed % 4 == 0 ? "off" : "on"));
         }
         // Clients in the secondary region could never write.
-        boolean atHome = choices.get("users").equals("home") && !text.contains("jobs, region: " + OTHER);
+        boolean atHome = choices.get("users").equals("home") && choices.get("routing").equals("own") && !text.contains("jobs, region: " + OTHER);
         return atHome ? text.replace("forwarding: off", "forwarding: off, aurora-global.endpoint: regional") : text;
     }
 

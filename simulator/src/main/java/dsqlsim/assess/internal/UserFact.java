@@ -248,7 +248,7 @@ record UserFact(
     private static UserFact dataSize(TargetTrial trial) {
         Settings settings = trial.system().settings();
         boolean selfManaged = trial.system().architecture().selfOperated();
-        String group = selfManaged ? "self-managed" : "backup";
+        String bandwidth = selfManaged ? "self-managed.restore-bandwidth" : "backup.restore-bandwidth";
         DataSize data = new DataSize(
                 settings, selfManaged, Keyspace.of(trial.system().scenario().workloads()).rows());
         String id = data.setting();
@@ -258,10 +258,10 @@ record UserFact(
                 ? Math.round(bytes / GIGABYTE) + "GB, which the costs leave out"
                 : "only the rows of the file's tables";
         String value = data.isStated() ? settings.text(id) : assumed;
-        if (settings.text(group + ".restore-bandwidth").equals("unlimited")) {
+        if (settings.text(bandwidth).equals("unlimited")) {
             return new UserFact("data size", data.isStated(), value, null, null, null);
         }
-        double perSecond = settings.number(group + ".restore-bandwidth");
+        double perSecond = settings.number(bandwidth);
         double high = settings.with(id, Ledger.find(id).orElseThrow().high()).number(id);
         double plausible = Math.max(high, bytes) / perSecond;
         DoubleFunction<String> size = seconds -> Math.round(seconds * perSecond / GIGABYTE) + "GB";

@@ -85,17 +85,19 @@ class OneNameTest {
     }
 
     @Test
-    void aMonitorThatNeverAlarmsStillStatesTheTimeToSwitchTraffic() {
+    void aMonitorStatesTheTimeToSwitchTraffic() {
         SystemFile system = Assessments.system(
                 SYSTEM.replace("name: app,", "name: app, application: {standby: us-east-2, switch: operator},"),
                 TWO_REGIONS,
                 "topology.architecture=dsql-multi-region",
-                "monitoring=[{region: us-east-1, watches: us-east-1, reaction: 2m, action: {take-out: us-east-1}}]");
+                "objectives={region: {rto: 30m}}",
+                Assessments.FEW_RUNS,
+                "monitoring=[{region: us-east-2, watches: us-east-1, reaction: 2m, action: {take-out: us-east-1}}]");
 
         assertThat(UserFact.behind(Assessments.firstTarget(system, "region")))
                 .filteredOn(fact -> fact.name().equals("time to switch traffic"))
                 .singleElement()
-                .matches(fact -> fact.stated() && fact.value().equals("2 min"));
+                .matches(fact -> fact.stated() && fact.value().equals("120 s"));
     }
 
     @Test
