@@ -7,12 +7,14 @@ import dsqlsim.fault.Target;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
+import dsqlsim.ledger.internal.DataSize;
 import dsqlsim.scenario.Rules.RegionRule;
 import dsqlsim.surroundings.Clusters;
 import dsqlsim.surroundings.Datastore.CacheSpec;
 import dsqlsim.surroundings.MonitorSpec;
 import dsqlsim.surroundings.Order.ScheduledOrder;
 import dsqlsim.workload.ApplicationSpec.SwitchKind;
+import dsqlsim.workload.Keyspace;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.io.Serializable;
@@ -22,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +41,7 @@ import java.util.stream.Stream;
  * @param around what stands around the database, and what operators do
  * @param caveats limits of the scenario that its author or an import noted; every result repeats them
  * @param imported what {@code import log} found out about the application
+ * @param failureObjectives the limits that replace those of {@code objectives} for single failures
  */
 public record Scenario(
         int format,
@@ -64,7 +68,8 @@ public record Scenario(
         Surroundings around,
         Source source,
         List<String> caveats,
-        ImportFindings imported) {
+        ImportFindings imported,
+        List<FailureObjective> failureObjectives) {
 
     /** {@link #durationNanos} of a run that only a count ends. */
     public static final long UNBOUNDED = Long.MAX_VALUE / 4;
@@ -78,6 +83,69 @@ public record Scenario(
         clocks = List.copyOf(clocks);
         risk = List.copyOf(risk);
         caveats = List.copyOf(caveats);
+        failureObjectives = List.copyOf(failureObjectives);
+    }
+
+    /**
+     * A scenario without objectives for single failures.
+     *
+     * @deprecated Use {@link #builder}, or {@link #toBuilder} to make a copy.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The replacement is the builder, not the longer constructor.
+    public Scenario(
+            int format,
+            String name,
+            String question,
+            long durationNanos,
+            long warmupNanos,
+            long seed,
+            Topology topology,
+            List<WorkloadSpec> workloads,
+            List<Fault> faults,
+            List<Objective> objectives,
+            List<Expectation> expectations,
+            Preset preset,
+            Settings settings,
+            Isolation isolation,
+            List<LinkDelay> network,
+            List<ClockSpec> clocks,
+            long stopAttempts,
+            int repeat,
+            Precision precision,
+            SweepSpec sweep,
+            List<FailureRate> risk,
+            Surroundings around,
+            Source source,
+            List<String> caveats,
+            ImportFindings imported) {
+        this(
+                format,
+                name,
+                question,
+                durationNanos,
+                warmupNanos,
+                seed,
+                topology,
+                workloads,
+                faults,
+                objectives,
+                expectations,
+                preset,
+                settings,
+                isolation,
+                network,
+                clocks,
+                stopAttempts,
+                repeat,
+                precision,
+                sweep,
+                risk,
+                around,
+                source,
+                caveats,
+                imported,
+                List.of());
     }
 
     /**
@@ -241,12 +309,25 @@ public record Scenario(
 
     /** The same for one run, whose settings remember what was asked for. */
     public Scenario forOneRun() {
-        return toBuilder().settings(settings.remembering()).build();
+        DataSize size = new DataSize(settings.remembering(), true, Keyspace.of(workloads).rows());
+        return toBuilder().settings(size.fitted().remembering()).build();
     }
 
     /** The same for so long, in nanoseconds. */
     public Scenario lasting(long nanos) {
         return toBuilder().durationNanos(nanos).build();
+    }
+
+    /** Returns the objective of a fault. Its own limits replace those of its disruption type. */
+    public Optional<Objective> objectiveOf(Fault fault) {
+        Optional<Objective> ofType = objectives.stream()
+                .filter(each -> each.disruption() == fault.disruption())
+                .findFirst();
+        return failureObjectives.stream()
+                .filter(each -> each.covers(fault))
+                .reduce((first, second) -> second.failure().equals(fault.id()) ? second : first)
+                .map(each -> each.over(ofType.orElse(new Objective(fault.disruption(), -1, -1, -1))))
+                .or(() -> ofType);
     }
 
     /** All that fails by itself: as the file says, else as often as the ledger has it for places and links. */

@@ -52,7 +52,7 @@ public final class UserSystem {
                 "active-active-lww");
         twoRegions = List.of("dsql-multi-region", "aurora-global", "active-active-lww")
                 .contains(architecture);
-        withoutFaults = """
+        String text = """
                 dsqlsim: 1
                 duration: %ds
                 warmup: %s
@@ -76,7 +76,19 @@ public final class UserSystem {
                         QUICK_RECOVERY,
                         design() + choices.any("", ", application.keep-alive: 10s"),
                         new UserWorkloads(choices, architecture, twoRegions).text());
+        withoutFaults = seed % 3 == 2 ? variant(text) : text;
         fault = faults().featured();
+    }
+
+    /** Moves DSQL's peers further apart than the witness, or gives a global database regional endpoints that do not forward. */
+    private String variant(String text) {
+        if (architecture.equals("dsql-multi-region")) {
+            return text.replace("\nsettings: {", "\nnetwork: {%s - %s: 35ms}\nsettings: {journal.peer-confirmation: %s, "
+                    .formatted(HOME, OTHER, seed % 4 == 0 ? "off" : "on"));
+        }
+        // Clients in the secondary region could never write.
+        boolean atHome = choices.get("users").equals("home") && choices.get("routing").equals("own") && !text.contains("jobs, region: " + OTHER);
+        return atHome ? text.replace("forwarding: off", "forwarding: off, aurora-global.endpoint: regional") : text;
     }
 
     /**
@@ -141,6 +153,9 @@ public final class UserSystem {
                                 "rto: 2s, rpo: 0s", "rto: 20s, rpo: 0s", "rto: 1h, rpo: 48h", "rto: 25s", "rpo: 5s")
                         + "}");
             }
+        }
+        if (seed % 5 == 4) {
+            objectives.add("failures: {zone: {rto: 30s}, mistake: {rpo: 48h}}");
         }
         return (objectives.isEmpty() ? "" : "objectives: {" + String.join(", ", objectives) + "}\n")
                 + choices.any(

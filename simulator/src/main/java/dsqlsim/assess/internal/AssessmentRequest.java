@@ -70,7 +70,8 @@ public record AssessmentRequest(
         return systems.stream()
                 .flatMap(system -> invalidRun(system).map(problem -> blame(system) + problem).stream())
                 .findFirst()
-                .or(() -> unknownRow(systems));
+                .or(() -> StandardFailures.unusedObjective(own))
+.or(() -> unknownRow(systems));
     }
 
     private Optional<String> unknownRow(List<SystemFile> systems) {

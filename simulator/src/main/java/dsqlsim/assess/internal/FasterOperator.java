@@ -62,7 +62,7 @@ final class FasterOperator implements Remedy {
         boolean slowByDefault =
                 system.architecture().selfOperated() && !system.settings().overridden(OperatorPolicy.DECISION_TIME);
         if (slowByDefault || system.settings().nanos(OperatorPolicy.DECISION_TIME) > nanos) {
-            file.map("settings").put(OperatorPolicy.DECISION_TIME, time);
+            file.map("settings").put(OperatorPolicy.settingName(system.settings()), time);
         }
         if (OperatorPolicy.SELF_MANAGED_TIMES.stream().anyMatch(system.settings()::overridden)) {
             OperatorPolicy.SELF_MANAGED_TIMES.stream()

@@ -152,12 +152,7 @@ final class SystemFile {
         return architecture().span().witness() ? scenario.topology().places().witnessName() : null;
     }
 
-    /** Returns the objective for a type of disruption, if it states an RTO or an RPO. */
-    Optional<Objective> objective(Disruption disruption) {
-        return scenario.objectives().stream()
-                .filter(each -> each.disruption() == disruption && (each.rtoNanos() >= 0 || each.rpoNanos() >= 0))
-                .findFirst();
-    }
+    
 
     /** Returns the rows of the matrix. */
     List<FailureRow> failures() {
