@@ -1,7 +1,6 @@
 package dsqlsim.compare;
 
 import dsqlsim.compare.DesignComparison.Depth;
-import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.failure.internal.VerdictScope;
 import dsqlsim.fault.Fault;
@@ -88,7 +87,7 @@ final class Composition {
                 scenario, scenario.faults().stream().map(Fault::action).toList()));
         Map<String, ScaleModel> models = new LinkedHashMap<>();
         all.forEach(each ->
-                models.put(each.task().fit().architecture().name(), each.task().model()));
+                models.put(each.task().fit().architecture().name(), each.task().request().model()));
         assumed.addAll(ScaleModel.notes(models));
         List<String> warnings = new ArrayList<>(assumed);
         if (scenario.workloads().stream().anyMatch(each -> !each.tables().isEmpty())) {
@@ -148,7 +147,7 @@ final class Composition {
                 RunResult result = strike.in(
                         Repetition.merged(same.stream().map(DesignRun::kept).toList()));
                 List<String> warnings = new ArrayList<>(result.warnings());
-                if (same.stream().anyMatch(each -> each.task().fidelity() != RunFidelity.FULL)) {
+                if (same.stream().anyMatch(each -> !each.task().request().isFullSize())) {
                     warnings.add(
                             "the run used a scale model: its downtime, data loss and cost refer to the real load, and its other counts do not (see --full)");
                 } else if (same.stream().anyMatch(DesignRun::shortened)) {
@@ -207,11 +206,11 @@ final class Composition {
     /** Returns the fingerprint of the load, up to the first fault if any run was shortened. Null if the architectures' loads differed. */
     private String fingerprint(List<DesignRun> runs, List<DesignRuns> designs, List<String> warnings) {
         Set<String> all = new LinkedHashSet<>(); // TeaVM's distinct() does not work after a flatMap.
-        boolean anyFull = runs.stream().anyMatch(each -> each.task().fidelity() == RunFidelity.FULL);
+        boolean anyFull = runs.stream().anyMatch(each -> each.task().request().isFullSize());
         if (runs.stream().anyMatch(DesignRun::shortened)) {
             runs.stream()
                     .filter(each -> !each.failed() && each.task().replication() == 0)
-                    .filter(each -> !anyFull || each.task().fidelity() == RunFidelity.FULL)
+                    .filter(each -> !anyFull || each.task().request().isFullSize())
                     .forEach(each -> all.add(each.loadBeforeFault()));
         } else {
             designs.forEach(design ->

@@ -1,7 +1,7 @@
 package dsqlsim.compare;
 
 import dsqlsim.compare.DesignRun.Task;
-import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.failure.internal.WorkEstimate;
 import dsqlsim.report.Comparison;
@@ -170,7 +170,7 @@ public final class DesignComparison {
                 boolean whole = depth == Depth.FULL || (depth == Depth.WORST_IN_FULL && i == 0);
                 seconds += repeat
                         * (whole
-                                ? work.seconds(RunFidelity.FULL, longest / 1e9)
+                                ? work.whole(longest / 1e9)
                                 : work.run(model(fit).reported()));
                 seconds += (byShare && !scenario.objectives().isEmpty() ? work.verdict() : 0)
                         + (i == 0 ? work.range() : 0);
@@ -225,7 +225,7 @@ public final class DesignComparison {
         if (seeds.contains(Double.POSITIVE_INFINITY)) {
             seeds.clear();
         }
-        boolean queued = typical.dependsOnLoad();
+        RunRequest request = RunRequest.recovery(model(fit)).forRangeOf(typical);
         return worst.ranging(RangeStudy.of(fit.scenario(), typical, seeds, (variation, replication) -> {
             Fit changed =
                     new Fit(fit.architecture(), RecoveryRanges.varied(fit.scenario(), variation), List.of(), null);
@@ -235,8 +235,7 @@ public final class DesignComparison {
                     .findFirst()
                     .orElse(strikes.get(0));
             return RecoveryRanges.longest(RecoveryRanges.follow(
-                    model(fit).apply(strike.scenario(), queued ? RunFidelity.SCALED : RunFidelity.LIGHT),
-                    Experiment.seedOf(seed, replication)));
+                    strike.scenario(), Experiment.seedOf(seed, replication), request));
         }));
     }
 }

@@ -2,15 +2,13 @@ package dsqlsim.compare;
 
 import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.FailureRun;
-import dsqlsim.failure.internal.RunFidelity;
-import dsqlsim.failure.internal.ScaleModel;
+import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.run.Repetition;
 import dsqlsim.run.ShortRun;
-import dsqlsim.run.Shortening;
 import dsqlsim.run.Trial;
 import dsqlsim.scenario.Scenario;
 import java.util.LinkedHashMap;
@@ -37,27 +35,18 @@ record DesignRun(
 
     static final String AVAILABILITY_TIME = "availability-time";
 
-    /**
-     * An architecture, a failed region and a replication.
-     *
-     * @param shorten true if the run may end once it has settled
-     * @param typesVerified see {@link FailureRun#withTypesVerified}
-     * @param fidelity the form of the model in which it runs
-     */
-    record Task(
-            Fit fit,
-            StruckScenario strike,
-            int replication,
-            boolean shorten,
-            boolean typesVerified,
-            ScaleModel model,
-            RunFidelity fidelity) {
+    /** An architecture, a failed region and a replication. */
+    record Task(Fit fit, StruckScenario strike, RunRequest request) {
+        int replication() {
+            return request.number();
+        }
+
         boolean isOf(Fit other) {
             return fit.architecture().equals(other.architecture());
         }
 
         Task inFull() {
-            return new Task(fit, strike, replication, false, typesVerified, model, RunFidelity.FULL);
+            return new Task(fit, strike, request.whole());
         }
     }
 
@@ -74,11 +63,8 @@ record DesignRun(
 
     private static DesignRun simulate(Task task, long seed, Options options) {
         Scenario scenario = task.strike().scenario();
-        FailureRun failure = new FailureRun(scenario, seed, options)
-                .on(task.model(), task.fidelity())
-                .withTypesVerified(task.typesVerified());
-        FailureOutcome outcome = (task.replication() == 0 ? failure : failure.withoutDatabaseFigure())
-                .simulate(task.shorten() ? Shortening.SETTLED : Shortening.NONE);
+        RunRequest request = task.replication() == 0 ? task.request.withDatabaseFigure() : task.request;
+        FailureOutcome outcome = new FailureRun(scenario, seed, options, request).simulate();
         ShortRun run = outcome.first();
         Trial trial = run.trial();
         RunResult result = task.strike().in(trial.result());
@@ -91,7 +77,7 @@ record DesignRun(
                 Repetition.Kept.of(task.replication(), trial),
                 scalars,
                 figures,
-                run.shortened() || task.fidelity() != RunFidelity.FULL,
+                run.shortened() || !request.isFullSize(),
                 run.loadBeforeFault(),
                 outcome.sample(),
                 null);

@@ -1,6 +1,8 @@
 package dsqlsim.compare;
 
 import dsqlsim.failure.internal.FailureRun;
+import dsqlsim.failure.internal.RunRequest;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.report.ComparisonSummary;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -98,7 +100,7 @@ public final class RecoveryRanges {
     }
 
     private List<FaultResult> run(RunKey key) {
-        return follow(varied(scenario, key.variation), Experiment.seedOf(seed, key.replication));
+        return follow(varied(scenario, key.variation), Experiment.seedOf(seed, key.replication), RunRequest.recovery(ScaleModel.NONE));
     }
 
     /** Monitors and applications take their defaults when a file is read, so a scenario that has any is read again. */
@@ -128,8 +130,8 @@ public final class RecoveryRanges {
     }
 
     /** Runs a scenario for its recovery times. A recovery that outlasts the scenario is followed to its end. */
-    static List<FaultResult> follow(Scenario scenario, long seed) {
-        FailureRun run = new FailureRun(scenario, seed, Options.STANDARD.withoutChecks()).forDowntime();
+    static List<FaultResult> follow(Scenario scenario, long seed, RunRequest request) {
+        FailureRun run = new FailureRun(scenario, seed, Options.STANDARD.withoutChecks(), request);
         return run.simulate().last().trial().result().faults();
     }
 

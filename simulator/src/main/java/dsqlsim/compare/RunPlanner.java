@@ -2,7 +2,7 @@ package dsqlsim.compare;
 
 import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.compare.DesignRun.Task;
-import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.report.WorstCase;
 import dsqlsim.run.ShortRun;
@@ -38,7 +38,7 @@ final class RunPlanner {
 
     /** Returns the first replication of every strike. */
     List<Task> first() {
-        return strikes.stream().map(each -> task(each, 0, false)).toList();
+        return strikes.stream().map(each -> task(each)).toList();
     }
 
     /** Returns a later replication of the strikes whose headline figures depend on the seed. */
@@ -48,8 +48,8 @@ final class RunPlanner {
             StruckScenario strike = run.task().strike();
             boolean harmless = !effective.isEmpty() && !isEffective(strike);
             if (!harmless && !(depth == Depth.HEADLINE && isFinal(run))) {
-                tasks.add(
-                        task(strike, replication, !run.failed() && run.sample().typesVerified()));
+                RunRequest request = run.task().request().numbered(replication);
+                tasks.add(new Task(fit, strike, run.failed() ? request : request.after(run.sample())));
             }
         }
         return tasks;
@@ -86,7 +86,7 @@ final class RunPlanner {
                 .toList();
     }
 
-    private Task task(StruckScenario strike, int replication, boolean typesVerified) {
+    private Task task(StruckScenario strike) {
         // A strike that is the only one, or that needs an operator, is expected to be the worst.
         boolean shown = strikes.size() == 1
                 || effective.size() == 1 && isEffective(strike)
@@ -94,8 +94,8 @@ final class RunPlanner {
         boolean shorten = depth != Depth.FULL
                 && !(depth == Depth.WORST_IN_FULL && shown)
                 && strike.scenario().expectations().stream().allMatch(RunPlanner::holdsWhenShortened);
-        return new Task(
-                fit, strike, replication, shorten, typesVerified, model, shorten ? model.reported() : RunFidelity.FULL);
+        RunRequest request = RunRequest.report(model);
+        return new Task(fit, strike, shorten ? request : request.whole());
     }
 
     private boolean isEffective(StruckScenario strike) {

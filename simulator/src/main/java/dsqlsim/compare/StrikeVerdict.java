@@ -3,8 +3,8 @@ package dsqlsim.compare;
 import dsqlsim.compare.DesignRun.Task;
 import dsqlsim.failure.internal.FailureRun;
 import dsqlsim.failure.internal.FidelityLadder;
-import dsqlsim.failure.internal.FidelityLadder.FidelitySource;
-import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.FidelityLadder.RunPurpose;
+import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.failure.internal.ShareTest;
 import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
@@ -14,11 +14,12 @@ import dsqlsim.report.Judge;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorstCase;
 import dsqlsim.run.Options;
+import dsqlsim.run.Tasks;
 import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.function.Function;
 
 /**
  * The verdict on one architecture and one failed region, by the share of its runs that meet the objectives.
@@ -35,30 +36,14 @@ record StrikeVerdict(Task first, ShareVerdict<DesignRun> tested, DesignRun faile
         List<DesignRun> made = all.stream().filter(each -> covers(first, each)).toList();
         Scenario scenario = first.strike().scenario();
         Options options = FailureRun.checkedIfUnsafe(scenario);
-        FidelitySource<DesignRun> source = (from, to, verified, fidelity) -> IntStream.range(from, to)
-                .mapToObj(number -> number < made.size()
-                                && made.get(number).task().fidelity().compareTo(fidelity) >= 0
-                        ? made.get(number)
-                        : DesignRun.of(
-                                        new Task(
-                                                first.fit(),
-                                                first.strike(),
-                                                number,
-                                                shorten,
-                                                verified,
-                                                first.model(),
-                                                fidelity),
-                                        seed,
-                                        options)
-                                .figuresOnly())
-                .toList();
-        ShareVerdict<DesignRun> tested = new FidelityLadder<>(
-                        first.model(),
-                        ShareTest.required(scenario.settings()),
-                        made.size(),
-                        source,
-                        each -> each.failed() ? FAILED : each.sample())
-                .from(made.get(0).sample().passes() ? RunFidelity.LIGHT : RunFidelity.SCALED);
+        Function<RunRequest, DesignRun> execute = request -> made.stream()
+                .filter(each -> each.task().request().covers(request))
+                .findFirst()
+                .orElseGet(() -> DesignRun.of(new Task(first.fit(), first.strike(), request), seed, options).figuresOnly());
+        RunRequest report = RunRequest.report(first.request().model());
+        RunRequest start = shorten ? report.forVerdictAfter(made.get(0).sample()) : report.whole();
+        ShareVerdict<DesignRun> tested = new FidelityLadder(RunPurpose.VERDICT, start, ShareTest.required(scenario.settings()), made.size())
+                .run(Tasks.IN_TURN, execute, each -> each.failed() ? FAILED : each.sample());
         return new StrikeVerdict(
                 first,
                 tested,
@@ -79,11 +64,8 @@ record StrikeVerdict(Task first, ShareVerdict<DesignRun> tested, DesignRun faile
         }
         StrikeVerdict deciding = null;
         for (StrikeVerdict each : verdicts) {
-            each.tested.runs().stream()
-                    .filter(run -> run.task().fidelity() != RunFidelity.LIGHT
-                            || run.task().model().factor(RunFidelity.LIGHT) == 1)
-                    .filter(run ->
-                            each.tested.verdict() != Verdict.MET || run.sample().passes())
+            each.tested.shown().stream()
+                    .filter(run -> !run.task().request().hasSpareCapacity())
                     .forEach(shown::add);
             verdict = Judge.worst(verdict, each.tested.verdict());
             deciding = deciding == null || each.tested.isWorseThan(deciding.tested) ? each : deciding;

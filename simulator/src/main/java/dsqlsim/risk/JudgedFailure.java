@@ -1,7 +1,7 @@
 package dsqlsim.risk;
 
 import dsqlsim.failure.internal.FailureOutcome;
-import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.failure.internal.ShareTest;
 import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
@@ -26,7 +26,7 @@ record JudgedFailure(RunSample sample, Verdict rtoVerdict, Verdict rpoVerdict, D
     /** The source of such runs. */
     interface FailureJudge {
         /** Returns a run of one source of failures. {@code key} selects its seed. */
-        JudgedFailure judge(int hazard, long key, boolean typesVerified, RunFidelity fidelity);
+        JudgedFailure judge(int hazard, long key, RunRequest request);
     }
 
     static JudgedFailure of(FailureOutcome outcome) {

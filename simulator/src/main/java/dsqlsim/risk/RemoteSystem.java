@@ -2,7 +2,7 @@ package dsqlsim.risk;
 
 import dsqlsim.architecture.Architectures;
 import dsqlsim.compare.Fit;
-import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.risk.DesignRisk.FailingSystem;
 import dsqlsim.risk.JudgedFailure.FailureJudge;
 import dsqlsim.run.Latest;
@@ -19,8 +19,8 @@ record RemoteSystem(Workers workers, SystemPlan plan) implements FailingSystem, 
     private static final Latest<SystemPlan, SimulatedSystem> SYSTEM = new Latest<>();
 
     @Override
-    public JudgedFailure judge(int hazard, long key, boolean typesVerified, RunFidelity fidelity) {
-        return workers.answer(new RemoteFailure(plan, hazard, key, typesVerified, fidelity));
+    public JudgedFailure judge(int hazard, long key, RunRequest request) {
+        return workers.answer(new RemoteFailure(plan, hazard, key, request));
     }
 
     @Override
@@ -63,11 +63,11 @@ record RemoteSystem(Workers workers, SystemPlan plan) implements FailingSystem, 
         }
     }
 
-    private record RemoteFailure(SystemPlan plan, int hazard, long key, boolean typesVerified, RunFidelity fidelity)
+    private record RemoteFailure(SystemPlan plan, int hazard, long key, RunRequest request)
             implements RemoteTask<JudgedFailure> {
         @Override
         public JudgedFailure answer() {
-            return SYSTEM.of(plan, SystemPlan::system).judge(hazard, key, typesVerified, fidelity);
+            return SYSTEM.of(plan, SystemPlan::system).judge(hazard, key, request);
         }
     }
 }

@@ -1,8 +1,8 @@
 package dsqlsim.risk;
 
 import dsqlsim.failure.internal.FidelityLadder;
-import dsqlsim.failure.internal.FidelityLadder.FidelitySource;
-import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.FidelityLadder.RunPurpose;
+import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.failure.internal.ShareTest;
 import dsqlsim.failure.internal.ShareTest.ShareVerdict;
@@ -126,10 +126,7 @@ record RiskFindings(
                     .orElseThrow();
             ShareVerdict<JudgedFailure> tested =
                     tested(objective, kind, studied.get(hazard), system, model, required, tasks);
-            tested.runs().stream()
-                    .filter(each ->
-                            tested.verdict() != Verdict.MET || each.sample().passes())
-                    .forEach(shown::add);
+            shown.addAll(tested.shown());
             if (tested.verdict() == Verdict.MET) {
                 studied.get(hazard).stream()
                         .filter(each -> each.sample().passes())
@@ -160,35 +157,35 @@ record RiskFindings(
             double required,
             Tasks tasks) {
         double longSeconds = episodes.lengths(kind.one).quantile(LONG_FAILURE);
-        FidelitySource<JudgedFailure> unrepaired =
-                (from, to, verified, fidelity) -> ShareTest.each(tasks, from, to, number -> {
-                    JudgedFailure run =
-                            system.judge(kind.one, Randomness.key(kind.key(number), "verdict"), verified, fidelity);
-                    return run.sample().verdict() == null
-                            ? JudgedFailure.of(objective, 0, 0, false)
-                            : run.repairedAfter(longSeconds, objective);
-                });
+        Function<RunRequest, JudgedFailure> unrepaired = request -> {
+            JudgedFailure run = system.judge(kind.one, Randomness.key(kind.key(request.number()), "verdict"), request);
+            return run.sample().verdict() == null
+                    ? JudgedFailure.of(objective, 0, 0, false)
+                    : run.repairedAfter(longSeconds, objective);
+        };
         // A run without a repair cannot repeat a miss that the repair causes. After a miss, further runs are therefore
         // whole episodes.
         if (studied.stream().anyMatch(each -> !each.sample().passes())) {
             ShareVerdict<JudgedFailure> repaired = ShareTest.of(
                     required,
                     studied.size(),
-                    (from, to, verified) -> ShareTest.each(tasks, from, to, number -> {
+                    tasks,
+                    number -> {
                         if (number < studied.size()) {
                             return studied.get(number);
                         }
                         long key = Randomness.key(kind.key(number), "verdict");
                         return judged(
                                 objective, episodeRunner.apply(Episode.of(kind.one, longSeconds), key), longSeconds);
-                    }),
+                    },
                     JudgedFailure::sample);
             if (repaired.verdict() != Verdict.MET) {
                 return repaired;
             }
         }
         // Episodes do not wait for rare transaction types or slow alarms, so they cannot pass a failure alone.
-        return new FidelityLadder<>(model, required, 1, unrepaired, JudgedFailure::sample).from(RunFidelity.LIGHT);
+        return new FidelityLadder(RunPurpose.VERDICT, RunRequest.verdict(model), required, 1)
+                .run(tasks, unrepaired, JudgedFailure::sample);
     }
 
     private static JudgedFailure judged(StatedObjective objective, Observed run, double failureSeconds) {

@@ -166,10 +166,10 @@ public final class RiskFolder {
 
     /** Does the same for the runs behind a verdict. */
     FailureJudge storingVerdicts(String name, FailureJudge system) {
-        return (hazard, key, verified, fidelity) -> folder.stored(
-                file(name + " verdict " + verified + " " + fidelity, Episode.of(hazard, 1), 0, key),
+        return (hazard, key, request) -> folder.stored(
+                file(name + " verdict " + request.key(), Episode.of(hazard, 1), 0, key),
                 JudgedFailure.class,
-                () -> system.judge(hazard, key, verified, fidelity));
+                () -> system.judge(hazard, key, request));
     }
 
     /** Uses the bits of each time, because JDKs print doubles differently. */

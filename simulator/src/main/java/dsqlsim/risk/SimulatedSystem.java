@@ -6,7 +6,7 @@ import dsqlsim.failure.internal.DelayedEffects;
 import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.FailureRun;
 import dsqlsim.failure.internal.OperatorPolicy;
-import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.fault.DiskFault;
 import dsqlsim.fault.Fault;
@@ -23,7 +23,6 @@ import dsqlsim.risk.EpisodeOutcome.LastingOutage;
 import dsqlsim.risk.JudgedFailure.FailureJudge;
 import dsqlsim.run.Options;
 import dsqlsim.run.ShortRun;
-import dsqlsim.run.Shortening;
 import dsqlsim.scenario.FailureRate;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.surroundings.Clusters;
@@ -142,35 +141,34 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
 
     @Override
     public EpisodeOutcome suffer(Episode episode, double watched, long key) {
-        return suffer(episode, watched, key, shorten ? Shortening.WAITS : Shortening.NONE);
+        return suffer(episode, watched, key, false);
     }
 
     @Override
     public EpisodeOutcome sufferAtFullLoad(Episode episode, double watched, long key) {
-        return suffer(episode, watched, key, shorten ? Shortening.SETTLED : Shortening.NONE);
+        return suffer(episode, watched, key, true);
     }
 
-    private EpisodeOutcome suffer(Episode episode, double watchedAtFirst, long key, Shortening shortening) {
-        EpisodeOutcome scaled = suffer(episode, watchedAtFirst, key, shortening, model.reported());
+    private EpisodeOutcome suffer(Episode episode, double watchedAtFirst, long key, boolean keepsLoad) {
+        RunRequest request = Double.isInfinite(episode.length())
+                ? RunRequest.recovery(model)
+                : atDepth(RunRequest.episode(model, keepsLoad));
+        EpisodeOutcome scaled = suffer(episode, watchedAtFirst, key, request);
         // The model saturates a little sooner than the real system. An outage without an end would dominate the year.
         boolean doubtful = scaled.failingLoad()
                 || (scaled.lasting() != null
                         && RecoveryPhase.SATURATION.is(scaled.lasting().phase()));
         return doubtful && model.scalesLoad()
-                ? suffer(episode, watchedAtFirst, key, shortening, RunFidelity.FULL)
+                ? suffer(episode, watchedAtFirst, key, request.atFullSize())
                 : scaled;
     }
 
     private EpisodeOutcome suffer(
-            Episode episode, double watchedAtFirst, long key, Shortening shortening, RunFidelity fidelity) {
+            Episode episode, double watchedAtFirst, long key, RunRequest request) {
         double begin = begin(key);
         long seed = key & Long.MAX_VALUE;
         if (Double.isInfinite(episode.length())) {
-            FailureOutcome run = new FailureRun(struck(episode, begin, 0), seed, Options.STANDARD.withoutChecks())
-                    .on(model, fidelity)
-                    .withoutDatabaseFigure()
-                    .forDowntime()
-                    .simulate();
+            FailureOutcome run = new FailureRun(struck(episode, begin, 0), seed, Options.STANDARD.withoutChecks(), request).simulate();
             double end = run.result().run().simulated();
             return outcome(episode.until(end - begin), begin, end, run);
         }
@@ -178,15 +176,12 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
         if (episode.failures().stream().allMatch(each -> harmless[each.hazard()])) {
             return new EpisodeOutcome(episode, List.of(), 0, 0, Map.of());
         }
-        return outcome(
-                episode,
-                begin,
-                planned,
-                new FailureRun(struck(episode, begin, planned), seed, OPTIONS)
-                        .on(model, fidelity)
-                        .withoutDatabaseFigure()
-                        .forDowntime()
-                        .simulate(shortening));
+        FailureRun run = new FailureRun(struck(episode, begin, planned), seed, OPTIONS, request);
+        return outcome(episode, begin, planned, run.simulate());
+    }
+
+    private RunRequest atDepth(RunRequest request) {
+        return shorten ? request : request.whole();
     }
 
     private double begin(long key) {
@@ -195,17 +190,14 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
 
     /** Judges one failure as {@code assess} does, until its outcome is known. Its repair is not simulated. */
     @Override
-    public JudgedFailure judge(int hazard, long key, boolean typesVerified, RunFidelity fidelity) {
+    public JudgedFailure judge(int hazard, long key, RunRequest request) {
         if (harmless[hazard]) {
             return JudgedFailure.HARMLESS;
         }
         double begin = begin(key);
         Scenario struck = struck(Episode.of(hazard, Double.POSITIVE_INFINITY), begin, begin + WATCHED_SECONDS);
-        return JudgedFailure.of(new FailureRun(struck, key & Long.MAX_VALUE, FailureRun.checkedIfUnsafe(struck))
-                .on(model, fidelity)
-                .withoutDatabaseFigure()
-                .withTypesVerified(typesVerified)
-                .simulate(shorten ? Shortening.WAITS : Shortening.NONE));
+        Options options = FailureRun.checkedIfUnsafe(struck);
+        return JudgedFailure.of(new FailureRun(struck, key & Long.MAX_VALUE, options, atDepth(request)).simulate());
     }
 
     private Scenario struck(Episode episode, double begin, double end) {

@@ -3,6 +3,8 @@ package dsqlsim.answers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.failure.internal.FailureRun;
+import dsqlsim.failure.internal.RunRequest;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.run.Experiment;
@@ -95,8 +97,8 @@ class RangeCoverageTest implements AnswerProperty {
 
     private static MeasuredOutage outage(Scenario scenario, int replication) {
         return new FailureRun(
-                        scenario, Experiment.seedOf(scenario.seed(), replication), Options.STANDARD.withoutChecks())
-                .withoutDatabaseFigure().forDowntime().simulate().result().faults().stream()
+                        scenario, Experiment.seedOf(scenario.seed(), replication), Options.STANDARD.withoutChecks(), RunRequest.recovery(ScaleModel.NONE))
+                .simulate().result().faults().stream()
                         .flatMap(each -> each.rto().stream())
                         .map(MeasuredOutage::of)
                         .max(Comparator.comparingDouble(MeasuredOutage::seconds))

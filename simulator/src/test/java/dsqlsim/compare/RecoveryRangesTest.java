@@ -2,6 +2,8 @@ package dsqlsim.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.failure.internal.RunRequest;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.ledger.Assumption;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.report.FaultResult.RecoveryRange;
@@ -54,7 +56,7 @@ class RecoveryRangesTest {
                 operations: [{at: 10s, switchover: {to: us-east-2}}]
                 """, List.of());
 
-        assertThat(RecoveryRanges.longest(RecoveryRanges.follow(scenario, 1)).seconds())
+        assertThat(RecoveryRanges.longest(RecoveryRanges.follow(scenario, 1, RunRequest.recovery(ScaleModel.NONE))).seconds())
                 .isBetween(4.0, 40.0);
     }
 
@@ -171,7 +173,7 @@ class RecoveryRangesTest {
     }
 
     private static MeasuredOutage run(Scenario scenario, int replication) {
-        return RecoveryRanges.longest(RecoveryRanges.follow(scenario, Experiment.seedOf(1, replication)));
+        return RecoveryRanges.longest(RecoveryRanges.follow(scenario, Experiment.seedOf(1, replication), RunRequest.recovery(ScaleModel.NONE)));
     }
 
     private static Scenario scenario(SampleFailure failure, String... overrides) throws InvalidScenario {

@@ -3,7 +3,7 @@ package dsqlsim.assess.internal;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.FailureRun;
-import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.kernel.Simulation.EventListener;
 import dsqlsim.report.RunResult;
@@ -25,26 +25,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text a scenario with at most one failure. Its duration is that of the first try.
  * @param seed the seed of the run, which replaces that of the text
- * @param typesVerified see {@link FailureRun#withTypesVerified}
- * @param fidelity the form of the model in which it runs; the text always has the real load
- * @param twoFigures true to measure the database beside the service, which takes a control run
+ * @param request the way in which it runs; the text always has the real load
  */
-public record CellRun(
-        String text,
-        long seed,
-        RunStyle style,
-        boolean typesVerified,
-        ScaleModel model,
-        RunFidelity fidelity,
-        boolean twoFigures)
-        implements Serializable {
+public record CellRun(String text, long seed, RunStyle style, RunRequest request) implements Serializable {
     private static final int REMEMBERED_TEXTS = 32;
     /** The scenarios of the latest texts, the oldest first. Every replication of a target has the same text. */
     private static final Map<String, Scenario> PARSED = new LinkedHashMap<>();
 
     /** Creates a run of the scenario itself. */
     CellRun(String text, long seed, RunStyle style) {
-        this(text, seed, style, false, ScaleModel.NONE, RunFidelity.FULL, false);
+        this(text, seed, style, RunRequest.verdict(ScaleModel.NONE));
     }
 
     /** Simulates the scenario until the failure's outcome is known. */
@@ -56,38 +46,25 @@ public record CellRun(
     public CellMeasurement simulate(@Nullable EventListener listener) {
         Scenario scenario = read();
         if (scenario.faults().isEmpty()) {
-            Scenario scaled = model.apply(scenario, fidelity);
+            Scenario scaled = request.model().apply(scenario, request.fidelity());
             TransactionTally tally = new TransactionTally(scaled);
             Options options = Options.STANDARD.withoutChecks().observing(tally).listening(listener);
             RunResult result = Experiment.run(scaled, scenario.topology().design(), seed, options);
             return MeasurementReader.ofBaseline(result, tally.types());
         }
-        FailureRun run = new FailureRun(
-                        scenario, seed, FailureRun.checkedIfUnsafe(scenario).listening(listener))
-                .on(model, fidelity)
-                .withTypesVerified(typesVerified);
-        if (!twoFigures) {
-            run.withoutDatabaseFigure();
-        }
-        if (style == RunStyle.OPERATED) {
-            run.awaitingOperator();
-        }
-        FailureOutcome outcome = run.simulate();
+        Options options = FailureRun.checkedIfUnsafe(scenario).listening(listener);
+        RunRequest asked = style == RunStyle.OPERATED ? request.awaitingOperator() : request;
+        FailureOutcome outcome = new FailureRun(scenario, seed, options, asked).simulate();
         // With some seeds, a random fault never occurs.
         return outcome.result().faults().stream()
                         .noneMatch(each ->
                                 each.id().equals(scenario.faults().get(0).id()))
                 ? MeasurementReader.withoutEffect(scenario, outcome.result())
-                : new MeasurementReader(scenario, style, model.factor(fidelity), outcome).read();
+                : new MeasurementReader(scenario, style, request.model().factor(request.fidelity()), outcome).read();
     }
 
-    CellRun on(ScaleModel other, RunFidelity form, boolean verified) {
-        return new CellRun(text, seed, style, verified, other, other.effective(form), false);
-    }
-
-    /** Returns the same run with the figure of the database. */
-    CellRun withTwoFigures() {
-        return new CellRun(text, seed, style, typesVerified, model, fidelity, true);
+    CellRun as(RunRequest other) {
+        return new CellRun(text, seed, style, other);
     }
 
     Scenario read() {

@@ -5,7 +5,7 @@ import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.failure.internal.FailureRun;
 import dsqlsim.failure.internal.LoadEstimate;
 import dsqlsim.failure.internal.OperatorPolicy;
-import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.kernel.Durations;
 import dsqlsim.run.Experiment;
 import dsqlsim.scenario.Scenario;
@@ -74,7 +74,7 @@ final class CellScenario {
                         file.put("duration", time(duration)).toString(),
                         system.scenario().seed(),
                         RunStyle.AUTOMATIC)
-                .on(system.model(), RunFidelity.SCALED, false);
+                .as(RunRequest.verdict(system.model()).loaded());
     }
 
     /** Returns one replication of a target. */

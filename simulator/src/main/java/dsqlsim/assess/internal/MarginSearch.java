@@ -1,6 +1,7 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
+import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.report.AssessmentResult.ParameterMargin;
 import dsqlsim.run.internal.Variation;
@@ -99,8 +100,8 @@ final class MarginSearch {
             if (changed.isEmpty()) {
                 break;
             }
-            CellMeasurement measured = trials.run(changed.get(), trial.shown().number(), true, trial.lowestFidelity())
-                    .measured();
+            RunRequest request = changed.get().request(trial.shown().number()).in(trial.lowestFidelity());
+            CellMeasurement measured = trials.run(changed.get(), request.unwatched()).measured();
             if (!measured.passes()) {
                 failed = new MarginProbe(value, harm(measured));
                 continue;

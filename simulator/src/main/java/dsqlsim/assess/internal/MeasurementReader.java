@@ -130,14 +130,7 @@ final class MeasurementReader {
                 rtoVerdict = used > 1 ? Verdict.MISSED : Verdict.MET;
                 sample = used > 1
                         ? new RunSample(Verdict.MISSED, used, CauseKind.QUEUE, false, false, null)
-                        : new RunSample(
-                                sample.verdict(),
-                                Math.max(used, sample.used()),
-                                sample.cause(),
-                                sample.decisive(),
-                                sample.typesVerified(),
-                                sample.unknown(),
-                                sample.needsFullSize());
+                        : sample.using(Math.max(used, sample.used()));
             }
         }
         FailureEffect effect = new FailureEffect(

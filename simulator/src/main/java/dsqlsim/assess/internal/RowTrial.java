@@ -1,7 +1,7 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.MarginSearch.FoundMargin;
-import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.ledger.Kind;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.report.AssessmentResult.DecidingFact;
@@ -85,11 +85,10 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
             return known;
         }
         CellRun shown = worst.shown().run();
-        CellRun cheap = shown.fidelity() == RunFidelity.FULL && shown.model().scalesLoad()
-                ? shown.on(shown.model(), RunFidelity.SCALED, true)
-                : shown;
+        RunRequest made = shown.request();
+        RunRequest cheap = made.isFullSize() && made.model().scalesLoad() ? made.loaded().unwatched() : made;
         ServiceRecovery both =
-                trials.measure(cheap.withTwoFigures()).effect().detail().application();
+                trials.measure(shown.as(cheap.withDatabaseFigure())).effect().detail().application();
         return new ServiceRecovery(
                 known.strategies(), known.service(), both.database(), both.databaseUnknown(), known.serviceUnknown());
     }
@@ -117,7 +116,7 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
 
     private static boolean fails(Trials trials, SystemTarget other, int runs) {
         for (int replication = 0; replication < Math.min(runs, SCREENING_RUNS); replication++) {
-            if (!trials.run(other, replication, true, RunFidelity.LIGHT)
+            if (!trials.run(other, other.request(replication).unwatched())
                     .measured()
                     .passes()) {
                 return !trials.candidate(other.system(), other.row(), other.target())

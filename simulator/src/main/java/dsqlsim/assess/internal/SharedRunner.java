@@ -72,8 +72,7 @@ public final class SharedRunner implements Function<CellRun, CellMeasurement> {
     private static HashCode hash(CellRun run) {
         return Hashing.sha256()
                 .hashString(
-                        run.seed() + " " + run.style() + " " + run.typesVerified() + " " + run.fidelity() + " "
-                                + run.twoFigures() + "\n" + run.text(),
+                        run.seed() + " " + run.style() + " " + run.request().key() + "\n" + run.text(),
                         StandardCharsets.UTF_8);
     }
 

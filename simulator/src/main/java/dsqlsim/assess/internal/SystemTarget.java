@@ -1,7 +1,7 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
-import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.List;
@@ -11,8 +11,13 @@ import java.util.function.Consumer;
 
 /** One target of one row on one system. */
 record SystemTarget(SystemFile system, FailureRow row, FailureTarget target) {
-    CellRun run(int replication, boolean typesVerified, RunFidelity fidelity) {
-        return CellScenario.of(system, row, target, replication).on(model(), fidelity, typesVerified);
+    CellRun run(RunRequest request) {
+        return CellScenario.of(system, row, target, request.number()).as(request);
+    }
+
+    /** Returns the cheapest request for a replication. */
+    RunRequest request(int replication) {
+        return RunRequest.verdict(model()).numbered(replication);
     }
 
     /** A restore has a light load of its own. */

@@ -27,18 +27,18 @@ record TargetTrial(
 
     static TargetTrial of(SystemTarget place, ShareVerdict<TargetRun> tested) {
         boolean anyMet = tested.runs().stream().anyMatch(each -> each.measured.verdict() == Verdict.MET);
-        List<TargetRun> eligible = tested.runs().stream()
-                .filter(each ->
-                        tested.verdict() != Verdict.MET || each.measured.verdict() == (anyMet ? Verdict.MET : null))
+        // With some seeds, a random fault never occurs.
+        List<TargetRun> eligible = tested.shown().stream()
+                .filter(each -> !anyMet || each.measured.verdict() != null)
                 .toList();
         RunFidelity highest = eligible.stream()
-                .map(each -> each.run.fidelity())
+                .map(each -> each.run.request().fidelity())
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         TargetRun shown = null;
         double mostAtRisk = 0;
         for (TargetRun each : eligible) {
-            if (each.run.fidelity() == highest
+            if (each.run.request().fidelity() == highest
                     && (shown == null || CellMeasurement.byHarm().compare(each.measured, shown.measured) > 0)) {
                 shown = each;
             }
@@ -55,7 +55,7 @@ record TargetTrial(
                     unknown ? tested.share().reason() : measured.effect().unknown());
         }
         RunShare share = tested.share();
-        if (tested.verdict() == Verdict.MET && place.losesUnplacedClients()) {
+        if (tested.verdict() == Verdict.MET && anyMet && place.losesUnplacedClients()) {
             measured = measured.ofTarget(Verdict.UNKNOWN, measured.effect().rpo(), EffectDetail.UNPLACED);
             share = new RunShare(share.runs(), share.met(), share.required(), EffectDetail.UNPLACED);
         }
@@ -76,7 +76,7 @@ record TargetTrial(
     /** Returns the cheapest form of the model that gave this verdict. */
     RunFidelity lowestFidelity() {
         return runs.stream()
-                .map(each -> each.run.fidelity())
+                .map(each -> each.run.request().fidelity())
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
     }

@@ -4,15 +4,14 @@ import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.assess.internal.TargetTrial.TargetRun;
 import dsqlsim.failure.internal.FidelityLadder;
+import dsqlsim.failure.internal.FidelityLadder.RunPurpose;
 import dsqlsim.failure.internal.OperatorPolicy;
 import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.failure.internal.ShareTest;
-import dsqlsim.failure.internal.ShareTest.RunSample;
-import dsqlsim.failure.internal.ShareTest.ShareVerdict;
 import dsqlsim.fault.Disruption;
 import dsqlsim.ledger.Settings;
 import dsqlsim.report.FaultResult.RecoveryRange;
-import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.run.Tasks;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /** Runs the targets of an assessment. It repeats a target as often as its verdict needs, and remembers every measurement. */
 final class Trials {
@@ -116,21 +114,20 @@ final class Trials {
 
     /** Runs a target until its verdict is settled. A target without an objective has one run, whose figures are reported. */
     TargetTrial target(SystemFile system, FailureRow row, FailureTarget target) {
-        return settled(new SystemTarget(system, row, target), UnaryOperator.identity());
+        return settled(new SystemTarget(system, row, target), RunPurpose.VERDICT);
     }
 
     /** Does the same for a system that is dropped if it misses. */
     TargetTrial candidate(SystemFile system, FailureRow row, FailureTarget target) {
-        return settled(new SystemTarget(system, row, target), FidelityLadder::forSearch);
+        return settled(new SystemTarget(system, row, target), RunPurpose.CANDIDATE);
     }
 
-    private TargetTrial settled(SystemTarget place, UnaryOperator<FidelityLadder<TargetRun>> mode) {
+    private TargetTrial settled(SystemTarget place, RunPurpose purpose) {
         if (missed != null) {
             return screened(place);
         }
-        RunFidelity lowest = place.row().isJudged() ? RunFidelity.LIGHT : RunFidelity.SCALED;
-        return TargetTrial.of(
-                place, mode.apply(ladder(place, 0, CellMeasurement::sample)).from(lowest));
+        RunRequest first = place.request(0);
+        return ask(place, purpose, place.row().isJudged() ? first : first.loaded());
     }
 
     /** Makes one run of a target. A search uses it to find a miss early. Its pass is no verdict. */
@@ -141,50 +138,23 @@ final class Trials {
         // A search expects a new miss of a single type only after a regional failure. The verdict watches the other
         // rows.
         boolean unwatched = missed != null && before == null && place.row().disruption() != Disruption.REGION;
-        TargetRun run = run(place, number, unwatched, RunFidelity.LIGHT);
-        // The light form has room where the system had a queue, and its small pool can have a queue by chance.
-        if (run.measured().passes() ? queued : run.measured().sample().queued()) {
-            run = run(place, number, unwatched, RunFidelity.SCALED);
-        }
-        RunShare share = new RunShare(
-                1,
-                run.measured().passes() ? 1 : 0,
-                ShareTest.required(place.system().settings()),
-                run.measured().sample().unknown());
-        return TargetTrial.of(place, new ShareVerdict<>(run.measured().verdict(), List.of(run), share));
+        RunRequest request = queued ? place.request(number).loaded() : place.request(number);
+        return ask(place, RunPurpose.FIRST_LOOK, unwatched ? request.unwatched() : request);
     }
 
     /** Runs a target with seeds that its cell did not have, until it passes or one run misses. */
     TargetTrial withNewSeeds(SystemTarget target, RunFidelity fidelity) {
-        return TargetTrial.of(
-                target,
-                ladder(
-                                target,
-                                NEW_SEEDS,
-                                each -> each.passes()
-                                        ? each.sample()
-                                        : each.sample().asDecisive())
-                        .onlyIn(fidelity));
+        return ask(target, RunPurpose.MARGIN, target.request(NEW_SEEDS).in(fidelity).unwatched());
     }
 
-    private FidelityLadder<TargetRun> ladder(
-            SystemTarget target, int first, Function<CellMeasurement, RunSample> sampleOf) {
-        return new FidelityLadder<>(
-                target.model(),
-                ShareTest.required(target.system().settings()),
-                1,
-                (from, to, verified, fidelity) -> ShareTest.each(
-                        tasks,
-                        first + from,
-                        first + to,
-                        number -> run(target, number, verified || first > 0, fidelity)),
-                each -> sampleOf.apply(each.measured()));
+    private TargetTrial ask(SystemTarget place, RunPurpose purpose, RunRequest first) {
+        FidelityLadder ladder = new FidelityLadder(purpose, first, ShareTest.required(place.system().settings()), 1);
+        return TargetTrial.of(place, ladder.run(tasks, each -> run(place, each), each -> each.measured().sample()));
     }
 
-    /** Makes one run. See {@link FailureRun#withTypesVerified} for the last argument. */
-    TargetRun run(SystemTarget target, int replication, boolean typesVerified, RunFidelity fidelity) {
-        CellRun run = target.run(replication, typesVerified, fidelity);
-        return new TargetRun(replication, run, measure(run));
+    TargetRun run(SystemTarget target, RunRequest request) {
+        CellRun run = target.run(request);
+        return new TargetRun(request.number(), run, measure(run));
     }
 
     /** Returns the range of a target's RTO over the seeds and the unpublished parameters; null if it has no RTO. */
@@ -196,24 +166,24 @@ final class Trials {
         List<Double> seeds = trial.runs().stream()
                 .map(each -> each.measured().outage().seconds())
                 .toList();
-        RunFidelity fidelity = trial.measured().outage().dependsOnLoad() ? RunFidelity.SCALED : RunFidelity.LIGHT;
         return RangeStudy.of(
                 trial.target().style() == RunStyle.RESTORE
                         ? scenario
                         : OperatorPolicy.withoutFaults(scenario).answered(List.of()),
                 trial.measured().outage(),
                 seeds,
-                (variation, replication) -> varied(trial, variation, replication, fidelity));
+                (variation, replication) -> varied(trial, variation, replication));
     }
 
     /** The operator's time before a restore adds to the outage second for second. Simulating hours of it would show nothing more. */
-    private MeasuredOutage varied(TargetTrial trial, Variation variation, int replication, RunFidelity fidelity) {
+    private MeasuredOutage varied(TargetTrial trial, Variation variation, int replication) {
         Map<String, String> values = new LinkedHashMap<>(variation.values());
         String decision =
                 trial.target().style() == RunStyle.RESTORE ? values.remove(OperatorPolicy.DECISION_TIME) : null;
         MeasuredOutage outage = trial.place()
                 .with(values)
-                .map(each -> run(each, replication, true, fidelity).measured())
+                .map(each -> run(each, each.request(replication).unwatched().forRangeOf(trial.measured().outage())))
+                .map(TargetRun::measured)
                 .orElse(trial.measured())
                 .outage();
         if (decision == null

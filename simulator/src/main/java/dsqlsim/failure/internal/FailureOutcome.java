@@ -2,6 +2,7 @@ package dsqlsim.failure.internal;
 
 import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
+import dsqlsim.kernel.Invariant;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryPoint;
@@ -53,6 +54,7 @@ public record FailureOutcome(
         for (FaultResult fault : result.faults()) {
             ObjectiveResult objective = fault.objective();
             if (objective != null) {
+                Invariant.check(objective.rtoVerdict() != Verdict.MET || !RunExtension.isOpen(fault), "a pass has an open outage");
                 used = Math.max(used, ShareTest.used(downtimeSeconds(fault), objective.rto()));
                 used = Math.max(used, ShareTest.used(dataAtRiskSeconds(fault), objective.rpo()));
                 CauseKind own = fault.findings().failingLoad() != null

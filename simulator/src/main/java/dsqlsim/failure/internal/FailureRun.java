@@ -4,6 +4,7 @@ import static dsqlsim.failure.internal.RunExtension.GROWTH;
 import static dsqlsim.failure.internal.RunExtension.MAX_NANOS;
 
 import dsqlsim.failure.internal.RunExtension.Try;
+import dsqlsim.failure.internal.RunRequest.RunProof;
 import dsqlsim.failure.internal.TypeEvidence.Shortfall;
 import dsqlsim.fault.ClockFault;
 import dsqlsim.fault.Disruption;
@@ -39,70 +40,53 @@ public final class FailureRun {
     /** A heavier run watches its transaction types at the watch load only if that is this many times smaller. */
     private static final double WATCH_GAIN = 3;
 
-    private Scenario scenario;
-
-    /** The form in which transaction types are watched, if it is not {@link #scenario}. */
-    private Optional<Scenario> forWatching = Optional.empty();
-
-    /** The load of the run whose verdict is wanted. The types that it thins need a watch. */
-    private LoadScale judged = LoadScale.REAL;
-
-    /** The same, or the light load if this run confirms a scale model at full size. */
-    private LoadScale thinning = LoadScale.REAL;
-
+    private final Scenario scenario;
     private final long seed;
     private final Options options;
-    private boolean judging = true;
-    private boolean typesVerified;
-    private boolean operated;
-    private boolean keepsLoad;
-    private RunExtension tries;
+    private final RunRequest request;
+    /** The form in which transaction types are watched, if it is not {@link #scenario}. */
+    private final Optional<Scenario> forWatching;
+    /** The load of the run whose verdict is wanted. The types that it thins need a watch. */
+    private final LoadScale judged;
+    /** The same, or the light load if this run confirms a scale model at full size. */
+    private final LoadScale thinning;
+
+    private final RunExtension tries;
+
+    /** Prepares one run at full size, for as long as its verdict needs. */
+    public FailureRun(Scenario scenario, long seed, Options options) {
+        this(scenario, seed, options, RunRequest.verdict(ScaleModel.NONE).withDatabaseFigure());
+    }
 
     /** Prepares a run. The options apply to its first try. Longer tries have safety checks only where a violation is possible. */
-    public FailureRun(Scenario scenario, long seed, Options options) {
-        this.scenario = scenario;
+    public FailureRun(Scenario real, long seed, Options options, RunRequest request) {
+        ScaleModel model = options.checks() ? request.model().withRealHeartbeats() : request.model();
+        Scenario form = model.apply(real, request.fidelity());
+        LoadScale scale = form.settings().scale();
+        double factor = model.factor(request.fidelity());
+        boolean apart = model.watch().factor() >= WATCH_GAIN * factor || factor > model.watch().factor();
+        this.scenario = request.databaseFigure()
+                ? form
+                : form.toBuilder().settings(form.settings().scaled(scale.asBrief())).build();
         this.seed = seed;
         this.options = options;
+        this.request = request;
+        this.forWatching = apart ? Optional.of(request.model().forWatching(real)) : Optional.empty();
+        this.judged = scale;
+        this.thinning = scale.isReal() ? model.light().scale() : judged;
+        this.tries = new RunExtension(scenario, seed, options, judges(), this::evidence);
     }
 
-    /** Simulates one form of a scale model instead of the scenario itself. Counts, shares and costs still refer to the real load. */
-    public FailureRun on(ScaleModel given, RunFidelity fidelity) {
-        ScaleModel model = options.checks() ? given.withRealHeartbeats() : given;
-        boolean cheaper = model.watch().factor() >= WATCH_GAIN * model.factor(fidelity);
-        boolean quicker = model.factor(fidelity) > model.watch().factor();
-        if (cheaper || quicker) {
-            forWatching = Optional.of(given.forWatching(scenario));
-        }
-        scenario = model.apply(scenario, fidelity);
-        judged = scenario.settings().scale();
-        thinning = judged.isReal() ? model.light().scale() : judged;
-        return this;
-    }
-
-    /** Leaves out the control run that measures the database beside the service. Call it after {@link #on}. */
-    public FailureRun withoutDatabaseFigure() {
-        scenario = scenario.toBuilder()
-                .settings(scenario.settings().scaled(scenario.settings().scale().asBrief()))
-                .build();
-        return this;
-    }
-
-    /** Measures only the downtime, without regard to objectives or budgets. It also follows an outage that outlasts the last repair. */
-    public FailureRun forDowntime() {
-        judging = false;
-        return this;
-    }
-
-    /** With true, leaves out the long watch of rare and contended transaction types, because another seed has made it. */
-    public FailureRun withTypesVerified(boolean verified) {
-        typesVerified = verified;
-        return this;
-    }
-
-    /** Treats the scenario's duration as the time that an operator's steps need. The first try then ends as soon as service is back. */
-    public FailureRun awaitingOperator() {
-        operated = true;
-        return this;
+    /** Prepares the watch of another run's transaction types. */
+    private FailureRun(FailureRun main) {
+        this.scenario = main.forWatching.orElseThrow();
+        this.seed = main.seed;
+        this.options = main.options.withoutChecks();
+        this.request = main.request;
+        this.forWatching = Optional.empty();
+        this.judged = main.judged;
+        this.thinning = main.judged;
+        this.tries = new RunExtension(scenario, seed, options, true, this::evidence);
     }
 
     /** Returns the options for runs whose safety results no report shows. Only clock faults and planted bugs can break a check. */
@@ -114,33 +98,40 @@ public final class FailureRun {
         return unsafe ? Options.STANDARD : Options.STANDARD.withoutChecks();
     }
 
-    /** Runs the failure for its outcome alone. The faults determine how the run ends, and it may be shorter than the scenario. */
+    /** Runs the failure. Unless the request says otherwise, the faults determine how the run ends. It may be shorter than the scenario. */
     public FailureOutcome simulate() {
+        Shortening asked = request.shortening();
+        boolean operated = asked == Shortening.UNTIL_RECOVERED;
         boolean hasSteps = scenario.faults().stream()
                 .anyMatch(each -> each.action() instanceof Mistake || each.action() instanceof MaintenanceAction);
-        // Random and repeating faults would go on for as long as the run does.
-        if (judging ? !hasSteps : !ShortRun.canExtend(scenario)) {
-            return simulate(judging ? Shortening.WAITS : Shortening.SETTLED);
+        long duration = scenario.durationNanos();
+        if (asked != null && !operated) {
+            return outcomeAfter(duration, asked);
         }
-        // A run settles only after a fault. A scenario with operations alone would run for the whole limit.
-        return outcomeAfter(
-                scenario.faults().isEmpty() ? scenario.durationNanos() : MAX_NANOS, Shortening.UNTIL_RECOVERED);
+        // Random and repeating faults would go on for as long as the run does.
+        if (judges() ? hasSteps : ShortRun.canExtend(scenario)) {
+            // A run settles only after a fault. A scenario with operations alone would run for the whole limit.
+            return outcomeAfter(scenario.faults().isEmpty() ? duration : MAX_NANOS, Shortening.UNTIL_RECOVERED);
+        }
+        if (operated && ShortRun.canExtend(scenario)) {
+            return outcomeAfter(duration, asked);
+        }
+        Shortening waiting = judges() ? Shortening.WAITS : Shortening.SETTLED;
+        return outcomeAfter(duration, watchesTemporaryFailure() ? Shortening.WHILE_DOWN : waiting);
     }
 
-    /** Runs the scenario for its duration with this shortening, and then for longer if the outcome is not known. */
-    public FailureOutcome simulate(Shortening shortening) {
-        if (operated && ShortRun.canExtend(scenario)) {
-            return outcomeAfter(scenario.durationNanos(), Shortening.UNTIL_RECOVERED);
-        }
-        keepsLoad = shortening == Shortening.WAITS && watchesTemporaryFailure();
-        return outcomeAfter(scenario.durationNanos(), keepsLoad ? Shortening.WHILE_DOWN : shortening);
+    private boolean judges() {
+        return request.proof() != RunProof.DOWNTIME;
+    }
+
+    private boolean watches() {
+        return judges() && request.proof() != RunProof.OBJECTIVES;
     }
 
     /** A run that waits for a repair reduces its load, which hides a type that sometimes fails. One run at full size therefore keeps it. */
     private boolean watchesTemporaryFailure() {
         double rate = LoadEstimate.rate(scenario);
-        return judging
-                && !typesVerified
+        return watches()
                 && scenario.settings().scale().isReal()
                 && rate >= ScaleModel.MIN_REDUCED_RATE
                 && rate * scenario.durationNanos() / 1e9 <= RunExtension.JUDGING_TRANSACTIONS
@@ -148,7 +139,6 @@ public final class FailureRun {
     }
 
     private FailureOutcome outcomeAfter(long limit, Shortening shortening) {
-        tries = new RunExtension(scenario, seed, options, judging, this::evidence);
         Try first = tries.first(limit, shortening);
         if (scenario.faults().isEmpty()) {
             return outcome(first, first);
@@ -157,16 +147,16 @@ public final class FailureRun {
             return ofFixedLength(first);
         }
         Try last = tries.followed(first, limit, shortening);
-        if (!judging || onlyRestores() || tries.isOpen(last)) {
+        if (!judges() || onlyRestores() || tries.isOpen(last)) {
             return outcome(first, last);
         }
         last = endsByItself() ? last : withDelayedEffects(last);
-        if (typesVerified) {
+        if (!watches()) {
             return outcome(first, last);
         }
         return forWatching.isPresent() && lacksEvidence(last)
                 ? watchedApart(first, last, limit, shortening)
-                : withTypeEvidence(first, last);
+                : withTypeEvidence(first, last, shortening);
     }
 
     /** Verified types need an observer only where this run can show failures that the long watch cannot. */
@@ -174,7 +164,7 @@ public final class FailureRun {
         boolean showsMore = judged.loadsServers()
                 || (!judged.isReal()
                         && !TypeEvidence.temporaryFailures(scenario).isEmpty());
-        return judging && (!typesVerified || showsMore)
+        return judges() && (watches() || showsMore)
                 ? TypeEvidence.of(scenario, judged, !thinning.isReal())
                 : Optional.empty();
     }
@@ -191,10 +181,7 @@ public final class FailureRun {
 
     /** Contended types have the same rate in every form. If this run's load can cause other failures, they are watched again at that load. */
     private FailureOutcome watchedApart(Try first, Try last, long limit, Shortening shortening) {
-        FailureRun apart = new FailureRun(forWatching.orElseThrow(), seed, options.withoutChecks());
-        apart.operated = operated;
-        apart.judged = judged;
-        apart.thinning = judged;
+        FailureRun apart = new FailureRun(this);
         FailureOutcome watched = apart.outcomeAfter(limit, shortening);
         boolean light = !judged.isReal() && !judged.loadsServers();
         if (watched.verdict() == Verdict.MET
@@ -214,7 +201,7 @@ public final class FailureRun {
         return watched.verdict() == Verdict.MISSED && (light || contention)
                 ? new FailureOutcome(
                         first.run(), watched.last(), watched.result(), null, watched.seconds(), false, false)
-                : withTypeEvidence(first, last);
+                : withTypeEvidence(first, last, shortening);
     }
 
     /** Returns true if a passing try has failures of a type that the real load, or another seed, may measure as an outage. */
@@ -234,7 +221,7 @@ public final class FailureRun {
 
     /** A run that cannot be extended passes only if it is already long enough to show that its recovery lasts. */
     private FailureOutcome ofFixedLength(Try only) {
-        if (!judging || endsByItself() || !only.meetsObjectives()) {
+        if (!judges() || endsByItself() || !only.meetsObjectives()) {
             return outcome(only, only);
         }
         String remedy = "; raise 'duration' or 'stop', because a run with repeating faults or 'stop' is not extended";
@@ -246,7 +233,7 @@ public final class FailureRun {
             return unverified(only, only, "the run ended before db-rpo could block commits" + remedy);
         }
         return only.types()
-                .filter(each -> !typesVerified
+                .filter(each -> watches()
                         && !TypeEvidence.lastingFailures(scenario).isEmpty())
                 .flatMap(each -> each.shortfall(tries.recoveredNanos(only), Math.max(SECOND, watched) / 1e9))
                 .map(each -> unverified(only, only, each.reason() + remedy))
@@ -303,7 +290,8 @@ public final class FailureRun {
     }
 
     /** Repeats a passing try until every transaction type has enough requests after the recovery. */
-    private FailureOutcome withTypeEvidence(Try first, Try passed) {
+    private FailureOutcome withTypeEvidence(Try first, Try passed, Shortening shortening) {
+        boolean keepsLoad = shortening == Shortening.WHILE_DOWN && scenario.settings().scale().isReal();
         Try tried = passed;
         boolean lengthened = false;
         while (tried.types().isPresent() && tried.meetsObjectives()) {

@@ -1,10 +1,17 @@
 package dsqlsim.failure.internal;
 
+import static dsqlsim.failure.internal.RunFidelity.FULL;
+import static dsqlsim.failure.internal.RunFidelity.LIGHT;
+import static dsqlsim.failure.internal.RunFidelity.SCALED;
+
+import dsqlsim.failure.internal.RunRequest.RunProof;
 import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
-import dsqlsim.failure.internal.ShareTest.RunSource;
 import dsqlsim.failure.internal.ShareTest.ShareVerdict;
+import dsqlsim.kernel.Invariant;
 import dsqlsim.report.Verdict;
+import dsqlsim.run.Tasks;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,221 +19,286 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Reaches a verdict with the cheapest form of a {@link ScaleModel} that can give it. The {@link ShareTest} begins with the light form. Its
- * deciding run is then repeated in the next form. If that disagrees, the whole test moves up.
+ * Chooses the runs of one failure. A {@link ShareTest} begins in a cheap form of the {@link ScaleModel}, and its deciding run is repeated in
+ * a higher form. If that disagrees, the whole test moves up. {@link #next} holds all rules, and is a pure function of the runs so far.
  *
- * <ul>
- *   <li>The light form can only pass, and only if its worst run passes with the real utilizations too.
- *   <li>The scaled form is confirmed at full size if its worst run is close to a limit, or if a queue caused a miss.
- *   <li>A pass is also confirmed at full size if a thinned transaction type failed outside the outages of any run.
- * </ul>
+ * @param first the run from which all others derive. A test begins in its form, and a screening must pass in it.
+ * @param required the share of runs that must meet the objective
+ * @param minRuns the number of runs that the command reports anyway, all of which count
  */
-public final class FidelityLadder<T> {
+public record FidelityLadder(RunPurpose purpose, RunRequest first, double required, int minRuns) {
     /** A miss is close if it exceeds its limit by less than this factor. */
     private static final double CLOSE_MISS = 1.5;
-
     /** Sparse heartbeats alone move an outage by a fraction of a second, so only a run within this factor of its limit is confirmed. */
     private static final double CLOSE_AT_REAL_LOAD = 1.1;
-
     /** If a queue makes only the scaled form miss, the system is near saturation. This many runs must then pass at full size. */
     private static final int NEAR_SATURATION_RUNS = 3;
-
     /** One such run is enough if it uses at most this part of its limit. */
     private static final double UNTROUBLED = 0.1;
 
-    /** The source of the runs of one failure in each form. */
-    @FunctionalInterface
-    public interface FidelitySource<T> {
-        /** See {@link RunSource#run}. */
-        List<T> run(int from, int to, boolean typesVerified, RunFidelity fidelity);
+    /** The questions that a command can ask. */
+    public enum RunPurpose {
+        /** A verdict that is reported. */
+        VERDICT,
+        /** The verdict on a system that is dropped if it misses. A close miss is not confirmed. */
+        CANDIDATE,
+        /** The confirmation of a margin. It stays in its form, and no run may miss. */
+        MARGIN,
+        /** One seed, to find a miss early. Its pass is no verdict. */
+        FIRST_LOOK
     }
 
-    private final ScaleModel model;
-    private final double required;
-    private final int minRuns;
-    private final FidelitySource<T> source;
-    private final Function<T, RunSample> sampleOf;
-
-    /** The runs of the current test by their number. A confirmation replaces the run that it repeats. */
-    private final Map<Integer, T> runs = new TreeMap<>();
-
-    /** Conflicts have their real rate in every form, so such a miss in the light form counts as the first of two. */
-    private boolean lightMissedByConflicts;
-
-    /** A few failures of a thinned type show only in some runs, so this holds for all later forms. */
-    private boolean needsFullSize;
-
-    /** True if the real load confirmed such failures. One run then cannot decide, because chance decides whether they form an outage. */
-    private boolean failsAtFullSize;
-
-    private boolean confirmsCloseMiss = true;
-
-    /** Prepares a test. See {@link ShareTest#of(double, int, RunSource, Function)}. */
-    public FidelityLadder(
-            ScaleModel model, double required, int minRuns, FidelitySource<T> source, Function<T, RunSample> sampleOf) {
-        this.model = model;
-        this.required = required;
-        this.minRuns = minRuns;
-        this.source = source;
-        this.sampleOf = sampleOf;
+    /** The reasons for a step. */
+    enum StepReason {
+        /** The share test needs more seeds. */
+        SEEDS,
+        /** The light form has spare capacity, so its result must hold with the real utilizations. */
+        UTILIZATION,
+        /** The deciding run is close to a limit. */
+        CLOSE,
+        /** A queue caused the miss, and the model has queues too soon. */
+        QUEUE,
+        /** A light pass missed in the scaled form. */
+        NEAR_SATURATION,
+        /** A thinned transaction type failed outside the outages. At its real rate, the failures may form an outage. */
+        STRAY_FAILURES,
+        /** No further run is needed. */
+        DECIDED
     }
 
-    /** Confirms a scaled miss only if a queue caused it. Use this in a search, where a wrong miss costs a candidate and never gives a wrong pass. */
-    public FidelityLadder<T> forSearch() {
-        confirmsCloseMiss = false;
-        return this;
-    }
+    /** The runs that the test in a form needs next; none if it is decided. */
+    record LadderStep(StepReason reason, RunFidelity form, List<RunRequest> requests) {}
 
-    /** Runs the test, beginning with a form. */
-    public ShareVerdict<T> from(RunFidelity lowest) {
-        RunFidelity fidelity = model.effective(lowest);
-        while (true) {
-            runs.clear();
-            ShareVerdict<T> tested = test(fidelity);
-            if (fidelity == RunFidelity.FULL) {
-                return tested;
+    /** A finished run, with the step that asked for it. */
+    record LadderRun(LadderStep step, RunRequest request, RunSample sample) {}
+
+    /** Makes runs until the question is answered. */
+    public <T> ShareVerdict<T> run(Tasks tasks, Function<RunRequest, T> execute, Function<T, RunSample> sampleOf) {
+        List<LadderRun> runs = new ArrayList<>();
+        Map<Integer, T> results = new TreeMap<>();
+        for (LadderStep step = next(runs); step.reason != StepReason.DECIDED; step = next(runs)) {
+            List<RunRequest> requests = step.requests;
+            List<T> made = ShareTest.each(tasks, 0, requests.size(), i -> execute.apply(requests.get(i)));
+            for (int i = 0; i < made.size(); i++) {
+                runs.add(new LadderRun(step, requests.get(i), sampleOf.apply(made.get(i))));
+                results.put(requests.get(i).number(), made.get(i));
             }
-            if (holds(tested, fidelity) && !(failsAtFullSize && tested.verdict() == Verdict.MET)) {
-                ShareVerdict<T> confirmed = test(fidelity);
-                if (confirmed.verdict() == tested.verdict()) {
-                    return confirmed;
-                }
-            }
-            // The scaled form thins the failing type too.
-            fidelity = failsAtFullSize ? RunFidelity.FULL : above(fidelity);
         }
-    }
-
-    /** Runs the test in one form, and confirms only a pass. A miss may be the form's own, so use this where a miss errs on the safe side. */
-    public ShareVerdict<T> onlyIn(RunFidelity form) {
-        RunFidelity fidelity = model.effective(form);
-        ShareVerdict<T> tested = test(fidelity);
-        if (tested.verdict() != Verdict.MET) {
-            return tested;
+        if (screens()) {
+            return ShareTest.screened(required, List.copyOf(results.values()), sampleOf);
         }
-        passHolds(tested, fidelity);
-        return test(fidelity);
-    }
-
-    private RunFidelity above(RunFidelity fidelity) {
-        return model.effective(fidelity == RunFidelity.LIGHT ? RunFidelity.SCALED : RunFidelity.FULL);
-    }
-
-    private ShareVerdict<T> test(RunFidelity fidelity) {
-        RunSource<T> remembering = (from, to, verified) -> {
-            int first = from;
-            while (first < to && runs.containsKey(first)) {
-                first++;
-            }
-            for (T run : first < to ? source.run(first, to, verified, fidelity) : List.<T>of()) {
-                runs.put(first++, run);
-            }
-            return IntStream.range(from, to).mapToObj(runs::get).toList();
-        };
-        return ShareTest.of(required, minRuns, remembering, run -> {
-            RunSample sample = sampleOf.apply(run);
-            needsFullSize |= sample.needsFullSize();
-            if (sample.passes()) {
-                return sample;
-            }
-            boolean conflicts = sample.cause() == CauseKind.CONFLICTS;
-            lightMissedByConflicts |= fidelity == RunFidelity.LIGHT && conflicts;
-            return fidelity == RunFidelity.LIGHT || (conflicts && lightMissedByConflicts)
-                    ? sample.asDecisive()
-                    : sample;
-        });
-    }
-
-    /** Returns true if the verdict of a form stands, after any confirmation that it needs. */
-    private boolean holds(ShareVerdict<T> tested, RunFidelity fidelity) {
+        ShareVerdict<T> tested = count(current(runs), runs).result(List.copyOf(results.values()), sampleOf);
         if (tested.verdict() == Verdict.MET) {
-            return passHolds(tested, fidelity);
+            assertEvidence(runs);
         }
-        return fidelity == RunFidelity.SCALED
-                && (tested.verdict() == null
-                        || (tested.share().marginal() && !model.scalesLoad())
-                        || missHolds(tested));
+        return tested;
     }
 
-    private boolean passHolds(ShareVerdict<T> tested, RunFidelity fidelity) {
-        int worst = -1;
-        for (int i = 0; i < tested.runs().size(); i++) {
-            if (sample(i).passes()
-                    && (worst < 0 || sample(i).used() > sample(worst).used())) {
-                worst = i;
-            }
+    /** Checks the evidence for a pass, independently of the rules that gathered it. */
+    void assertEvidence(List<LadderRun> runs) {
+        List<LadderRun> met = latest(current(runs)).stream().filter(each -> each.sample.passes()).toList();
+        Invariant.check(met.size() >= ShareTest.runsOfClearPass(required), "a pass has too few runs");
+        if (purpose == RunPurpose.MARGIN) {
+            return; // The verdict on the unchanged system has the other evidence.
         }
-        for (RunFidelity form = fidelity;
-                form == RunFidelity.LIGHT
-                        || (form == RunFidelity.SCALED && (needsFullSize || isClosePass(sample(worst))));
-                form = above(form)) {
-            double before = sample(worst).used();
-            RunSample after = repeat(worst, above(form));
-            if (!after.passes()
-                    && after.cause() != CauseKind.CONFLICTS
-                    && above(form) == RunFidelity.SCALED
-                    && model.scalesLoad()) {
-                return passesNearSaturation(worst);
+        Invariant.check(met.stream().anyMatch(each -> each.request.fidelity() != LIGHT), "a light pass is unconfirmed");
+        Invariant.check(watched(current(runs), LIGHT), "a pass has no watch of its transaction types");
+        Invariant.check(!hasStrayFailures(runs) || watched(runs, FULL), "a pass has unconfirmed stray failures");
+    }
+
+    /** Returns the step that follows some runs. */
+    LadderStep next(List<LadderRun> runs) {
+        if (runs.isEmpty()) {
+            return begin(screens() ? LIGHT : first.fidelity());
+        }
+        if (screens()) {
+            return screen(runs);
+        }
+        RunFidelity form = last(runs).step.form;
+        List<LadderRun> seeds = current(runs);
+        int repeated = repeats(runs).isEmpty() ? seeds.size() : seeds.indexOf(repeats(runs).get(0));
+        ShareTest test = count(seeds.subList(0, repeated), runs);
+        if (!test.isDecided() || form == FULL) {
+            return seeds(test, runs);
+        }
+        List<LadderRun> examined = seeds.subList(0, test.runs());
+        LadderStep step = test.verdict() == Verdict.MET ? afterPass(examined, runs) : afterMiss(test, examined, runs);
+        if (step.reason != StepReason.DECIDED) {
+            return step;
+        }
+        // The repeated runs replace their originals, and the verdict must hold with them too.
+        ShareTest confirmed = count(seeds, runs);
+        return confirmed.isDecided() && confirmed.verdict() != test.verdict() ? moveUp(runs) : seeds(confirmed, runs);
+    }
+
+    private boolean screens() {
+        return purpose == RunPurpose.FIRST_LOOK;
+    }
+
+    private LadderStep screen(List<LadderRun> runs) {
+        LadderRun last = last(runs);
+        RunFidelity form = last.request.fidelity();
+        if (last.sample.passes() && form.compareTo(first.fidelity()) < 0) {
+            return new LadderStep(StepReason.UTILIZATION, form, List.of(first));
+        }
+        // The small pool of the light form can have a queue by chance.
+        if (!last.sample.passes() && last.sample.queued() && form == LIGHT) {
+            return new LadderStep(StepReason.QUEUE, form, List.of(last.request.loaded()));
+        }
+        return decided(runs);
+    }
+
+    private LadderStep afterPass(List<LadderRun> examined, List<LadderRun> runs) {
+        List<LadderRun> repeats = repeats(runs);
+        LadderRun worst = examined.stream()
+                .filter(each -> each.sample.passes())
+                .reduce((one, other) -> other.sample.used() > one.sample.used() ? other : one)
+                .orElseThrow();
+        LadderRun last = repeats.isEmpty() ? worst : last(repeats);
+        RunSample sample = last.sample;
+        RunFidelity reached = last.request.fidelity();
+        if (reached == LIGHT) {
+            return repeat(StepReason.UTILIZATION, worst, SCALED, runs);
+        }
+        boolean byConflicts = sample.cause() == CauseKind.CONFLICTS;
+        if (!sample.passes()) {
+            boolean saturated = reached == SCALED && scalesLoad() && !byConflicts;
+            return saturated ? repeat(StepReason.NEAR_SATURATION, worst, FULL, runs) : moveUp(runs);
+        }
+        if (last.step.reason == StepReason.NEAR_SATURATION) {
+            List<LadderRun> others = latest(current(runs)).stream().filter(each -> !each.request.isFullSize()).toList();
+            boolean enough = repeats.get(1).sample.used() <= UNTROUBLED || repeats.size() > NEAR_SATURATION_RUNS;
+            if (sample.close()) {
+                return moveUp(runs);
+            } else if (!enough && !others.isEmpty()) {
+                return repeat(StepReason.NEAR_SATURATION, others.get(0), FULL, runs);
             }
+        } else if (!repeats.isEmpty()) {
             // If the lower form was too quick, other seeds must have room for that error too. The length of an
             // outage from conflicts is chance, so a difference there is no error of the form.
-            double error = after.cause() == CauseKind.CONFLICTS ? 0 : Math.max(0, after.used() - before);
-            if (!after.passes() || after.used() + error > 1) {
-                return false;
+            LadderRun before = repeats.size() == 1 ? worst : repeats.get(repeats.size() - 2);
+            if (sample.used() + (byConflicts ? 0 : Math.max(0, sample.used() - before.sample.used())) > 1) {
+                return moveUp(runs);
             }
         }
-        return true;
-    }
-
-    private boolean passesNearSaturation(int worst) {
-        RunSample first = repeat(worst, RunFidelity.FULL);
-        if (!first.passes() || first.used() <= UNTROUBLED) {
-            return first.passes();
+        if (hasStrayFailures(runs) && (purpose == RunPurpose.MARGIN ? reached != FULL : !watched(repeats, FULL))) {
+            return repeat(StepReason.STRAY_FAILURES, worst, FULL, runs);
         }
-        return !first.close()
-                && runs.keySet().stream()
-                        .filter(each -> each != worst)
-                        .limit(NEAR_SATURATION_RUNS - 1)
-                        .toList()
-                        .stream()
-                        .map(each -> repeat(each, RunFidelity.FULL))
-                        .allMatch(each -> each.passes() && !each.close());
+        boolean close = scalesLoad() ? sample.close() : sample.used() > 1 / CLOSE_AT_REAL_LOAD && !byConflicts;
+        if (close && reached == SCALED) {
+            return repeat(StepReason.CLOSE, worst, FULL, runs);
+        }
+        return failsAtFullSize(runs) ? moveUp(runs) : decided(runs);
     }
 
     /** If even the mildest miss remains at full size, the others would too. */
-    private boolean missHolds(ShareVerdict<T> tested) {
-        int mildest = -1;
-        for (int i = 0; i < tested.runs().size(); i++) {
-            if (!sample(i).passes()
-                    && (mildest < 0 || sample(i).used() < sample(mildest).used())) {
-                mildest = i;
-            }
+    private LadderStep afterMiss(ShareTest test, List<LadderRun> examined, List<LadderRun> runs) {
+        if (last(runs).step.form == LIGHT || purpose == RunPurpose.MARGIN) {
+            return moveUp(runs);
         }
-        RunSample miss = sample(mildest);
-        boolean close = miss.used() < (model.scalesLoad() ? CLOSE_MISS : CLOSE_AT_REAL_LOAD)
-                && miss.cause() != CauseKind.CONFLICTS
-                && !miss.decisive();
-        boolean doubtful = (close && confirmsCloseMiss) || (miss.queued() && model.scalesLoad());
-        return !doubtful || !repeat(mildest, RunFidelity.FULL).passes();
+        if (test.verdict() == null || (test.share().marginal() && !scalesLoad())) {
+            return decided(runs);
+        }
+        if (!repeats(runs).isEmpty()) {
+            return last(repeats(runs)).sample.passes() ? moveUp(runs) : decided(runs);
+        }
+        LadderRun mildest = examined.stream()
+                .filter(each -> !each.sample.passes())
+                .reduce((one, other) -> other.sample.used() < one.sample.used() ? other : one)
+                .orElseThrow();
+        RunSample miss = mildest.sample;
+        if (miss.queued() && scalesLoad()) {
+            return repeat(StepReason.QUEUE, mildest, FULL, runs);
+        }
+        if (purpose == RunPurpose.CANDIDATE || miss.cause() == CauseKind.CONFLICTS || miss.decisive()) {
+            return decided(runs);
+        }
+        boolean close = miss.used() < (scalesLoad() ? CLOSE_MISS : CLOSE_AT_REAL_LOAD);
+        return close ? repeat(StepReason.CLOSE, mildest, FULL, runs) : decided(runs);
     }
 
-    private boolean isClosePass(RunSample run) {
-        return model.scalesLoad()
-                ? run.close()
-                : run.used() > 1 / CLOSE_AT_REAL_LOAD && run.cause() != CauseKind.CONFLICTS;
+    private LadderStep begin(RunFidelity form) {
+        return new LadderStep(StepReason.SEEDS, first.model().effective(form), List.of(first.in(form)));
     }
 
-    private RunSample sample(int number) {
-        return sampleOf.apply(runs.get(number));
+    /** A type that fails at full size skips the scaled form, which thins it too. */
+    private LadderStep moveUp(List<LadderRun> runs) {
+        if (purpose == RunPurpose.MARGIN) {
+            return decided(runs);
+        }
+        return begin(last(runs).step.form == LIGHT && !failsAtFullSize(runs) ? SCALED : FULL);
+    }
+
+    private LadderStep seeds(ShareTest test, List<LadderRun> runs) {
+        if (test.isDecided()) {
+            return decided(runs);
+        }
+        boolean verified = latest(current(runs)).stream().anyMatch(each -> each.sample.typesVerified());
+        RunRequest request = (verified ? first.unwatched() : first).in(last(runs).step.form);
+        int from = first.number() + test.runs();
+        List<RunRequest> batch = IntStream.range(from, from + test.nextBatch()).mapToObj(request::numbered).toList();
+        return new LadderStep(StepReason.SEEDS, request.fidelity(), batch);
     }
 
     /** Transaction types had their real rate of conflicts in the lower form. They are watched again only if a thinned one failed. */
-    private RunSample repeat(int number, RunFidelity fidelity) {
-        boolean typesVerified = !needsFullSize || fidelity != RunFidelity.FULL;
-        runs.put(number, source.run(number, number + 1, typesVerified, fidelity).get(0));
-        needsFullSize |= sample(number).needsFullSize();
-        failsAtFullSize |=
-                !typesVerified && (!sample(number).passes() || sample(number).needsFullSize());
-        return sample(number);
+    private LadderStep repeat(StepReason reason, LadderRun run, RunFidelity form, List<LadderRun> runs) {
+        RunRequest request = first.numbered(run.request.number()).in(form);
+        boolean watch = request.isFullSize() && hasStrayFailures(runs);
+        return new LadderStep(reason, run.step.form, List.of(watch ? request : request.unwatched()));
+    }
+
+    private static LadderStep decided(List<LadderRun> runs) {
+        return new LadderStep(StepReason.DECIDED, last(runs).step.form, List.of());
+    }
+
+    private ShareTest count(List<LadderRun> counted, List<LadderRun> runs) {
+        boolean lightConflicts = runs.stream().anyMatch(each -> each.request.fidelity() == LIGHT && !each.sample.passes() && each.sample.cause() == CauseKind.CONFLICTS);
+        List<RunSample> samples = new ArrayList<>();
+        for (LadderRun each : latest(counted)) {
+            boolean missEnds = purpose == RunPurpose.MARGIN || each.step.form == LIGHT || (lightConflicts && each.sample.cause() == CauseKind.CONFLICTS);
+            samples.add(missEnds ? each.sample.asDecisive() : each.sample);
+        }
+        return new ShareTest(required, minRuns, samples);
+    }
+
+    private boolean scalesLoad() {
+        return first.model().scalesLoad();
+    }
+
+    /** Stray failures show only in some runs, so they count in all later forms. */
+    private static boolean hasStrayFailures(List<LadderRun> runs) {
+        return runs.stream().anyMatch(each -> each.sample.needsFullSize());
+    }
+
+    /** Returns true if the real load confirmed stray failures. Chance decides whether they form an outage, so one run is too few. */
+    private static boolean failsAtFullSize(List<LadderRun> runs) {
+        return watched(repeats(runs).stream().filter(each -> !each.sample.passes() || each.sample.needsFullSize()).toList(), FULL);
+    }
+
+    private static boolean watched(List<LadderRun> runs, RunFidelity lowest) {
+        return runs.stream()
+                .map(LadderRun::request)
+                .anyMatch(each -> each.proof() == RunProof.ALL_TYPES && each.fidelity().compareTo(lowest) >= 0);
+    }
+
+    /** Returns the runs since the test last moved up. */
+    private static List<LadderRun> current(List<LadderRun> runs) {
+        return runs.stream().filter(each -> each.step.form == last(runs).step.form).toList();
+    }
+
+    /** Returns those of them that repeat a seed in a higher form. */
+    private static List<LadderRun> repeats(List<LadderRun> runs) {
+        return current(runs).stream().filter(each -> each.step.reason != StepReason.SEEDS).toList();
+    }
+
+    /** Returns the last run of each seed. */
+    private static List<LadderRun> latest(List<LadderRun> runs) {
+        Map<Integer, LadderRun> byNumber = new TreeMap<>();
+        runs.forEach(each -> byNumber.put(each.request.number(), each));
+        return List.copyOf(byNumber.values());
+    }
+
+    private static LadderRun last(List<LadderRun> runs) {
+        return runs.get(runs.size() - 1);
     }
 }

@@ -29,7 +29,7 @@ final class RunExtension {
     /** An outage of a running database is watched for this long before it can count as permanent. */
     private static final long MIN_WATCH_NANOS = 120 * SECOND;
 
-    /** With {@link FailureRun#forDowntime}, an outage that outlasts the last repair is watched for this long. */
+    /** If only the downtime is measured, an outage that outlasts the last repair is watched for this long. */
     private static final long AFTER_REPAIR_NANOS = 3_000 * SECOND;
 
     /** The transactions that a run may spend on measuring an outage whose verdict is already known. */
@@ -109,7 +109,7 @@ final class RunExtension {
         return tried.result.faults().stream().anyMatch(RunExtension::isOpen);
     }
 
-    private static boolean isOpen(FaultResult fault) {
+    static boolean isOpen(FaultResult fault) {
         return fault.noEffect() == null
                 && (Double.isInfinite(FailureOutcome.downtimeSeconds(fault))
                         || fault.rtoUnknown() != null && !Story.wasRejected(fault));

@@ -102,7 +102,12 @@ public final class ShareTest {
             return used > CLOSE_PART;
         }
 
-        /** Returns this run as one that ends the test with its own verdict. */
+        /** Returns this run with another part of its limit. */
+        public RunSample using(double part) {
+            return new RunSample(verdict, part, cause, decisive, typesVerified, unknown, needsFullSize);
+        }
+
+        /** Returns this run as one that ends the test unless it passes. */
         public RunSample asDecisive() {
             return new RunSample(verdict, used, cause, true, typesVerified, unknown, needsFullSize);
         }
@@ -120,20 +125,14 @@ public final class ShareTest {
         OTHER
     }
 
-    /** The source of the runs of one failure. */
-    @FunctionalInterface
-    public interface RunSource<T> {
-        /** Returns the runs from {@code from} up to, but not including, {@code to}. See {@link FailureRun#withTypesVerified}. */
-        List<T> run(int from, int to, boolean typesVerified);
-    }
-
     /**
      * The end of a test.
      *
      * @param verdict null if no objective applies
      * @param runs the runs that were examined, in the order of their replications
+     * @param shown those whose figures are reported. A pass leaves out its few runs that missed.
      */
-    public record ShareVerdict<T>(@Nullable Verdict verdict, List<T> runs, RunShare share) {
+    public record ShareVerdict<T>(@Nullable Verdict verdict, List<T> runs, List<T> shown, RunShare share) {
         /** Compares by verdict, and then by share. */
         public boolean isWorseThan(ShareVerdict<T> other) {
             if (verdict != other.verdict) {
@@ -150,12 +149,27 @@ public final class ShareTest {
     private int unknown;
     private boolean close;
     private boolean judged;
-    private boolean typesVerified;
     private @Nullable String reason;
+    private @Nullable Verdict verdict;
 
-    private ShareTest(double required) {
+    /** Examines runs in order, up to the first boundary. Only a decisive run ends the test before {@code minRuns}. */
+    ShareTest(double required, int minRuns, List<RunSample> samples) {
         this.required = required;
         this.tolerated = 1 - required;
+        examine(minRuns, samples);
+    }
+
+    private void examine(int minRuns, List<RunSample> samples) {
+        for (int i = 0; i < samples.size() && !isDecided(); i++) {
+            RunSample sample = samples.get(i);
+            add(sample);
+            if (sample.decisive() && !sample.passes()) {
+                verdict = sample.verdict();
+            } else if (runs >= minRuns) {
+                verdict = boundary();
+                reason = verdict == null || missesTooOften() ? reason : RunShare.MARGINAL;
+            }
+        }
     }
 
     /** Returns the share of runs that must meet an objective. */
@@ -170,7 +184,7 @@ public final class ShareTest {
 
     /** Returns the runs that a pass takes if none comes close to a limit. */
     static int runsOfClearPass(double required) {
-        return new ShareTest(required).runsToPass();
+        return new ShareTest(required, 1, List.of()).runsToPass();
     }
 
     /** Makes the runs from {@code from} up to {@code to} as independent tasks. An interruption cancels the test. */
@@ -183,34 +197,49 @@ public final class ShareTest {
         }
     }
 
-    /** Repeats a failure until its verdict is settled. */
-    public static <T> ShareVerdict<T> of(double required, RunSource<T> source, Function<T, RunSample> sampleOf) {
-        return of(required, 1, source, sampleOf);
+    /** Repeats a failure that has only one form until its verdict is settled. */
+    public static <T> ShareVerdict<T> of(
+            double required, int minRuns, Tasks tasks, IntFunction<T> run, Function<T, RunSample> sampleOf) {
+        List<T> made = new ArrayList<>();
+        ShareTest test = new ShareTest(required, minRuns, List.of());
+        while (!test.isDecided()) {
+            List<T> batch = each(tasks, test.runs, test.runs + test.nextBatch(), run);
+            made.addAll(batch);
+            test.examine(minRuns, batch.stream().map(sampleOf).toList());
+        }
+        return test.result(made, sampleOf);
     }
 
-    /** Does the same, and counts at least {@code minRuns} runs. A caller passes the number of runs that it reports anyway. */
-    public static <T> ShareVerdict<T> of(
-            double required, int minRuns, RunSource<T> source, Function<T, RunSample> sampleOf) {
-        ShareTest test = new ShareTest(required);
-        List<T> examined = new ArrayList<>();
-        while (true) {
-            for (T run : source.run(test.runs, test.runs + test.nextBatch(), test.typesVerified)) {
-                examined.add(run);
-                RunSample sample = sampleOf.apply(run);
-                test.add(sample);
-                Verdict verdict = sample.decisive() ? sample.verdict() : test.runs < minRuns ? null : test.verdict();
-                if (verdict != null || !test.judged) {
-                    return new ShareVerdict<>(verdict, examined, test.share(verdict, sample));
-                }
-            }
-        }
+    /** Returns the result of a screening, which ends at its first miss. */
+    static <T> ShareVerdict<T> screened(double required, List<T> made, Function<T, RunSample> sampleOf) {
+        RunSample last = sampleOf.apply(made.get(made.size() - 1));
+        RunShare share = new RunShare(made.size(), made.size() - (last.passes() ? 0 : 1), required, last.unknown());
+        return new ShareVerdict<>(last.verdict(), made, made, share);
+    }
+
+    <T> ShareVerdict<T> result(List<T> made, Function<T, RunSample> sampleOf) {
+        List<T> examined = made.subList(0, runs);
+        List<T> met = examined.stream().filter(each -> sampleOf.apply(each).passes()).toList();
+        return new ShareVerdict<>(verdict, examined, verdict == Verdict.MET ? met : examined, share());
+    }
+
+    /** A failure that no objective judges is decided by one run, and has no verdict. */
+    boolean isDecided() {
+        return verdict != null || (runs > 0 && !judged);
+    }
+
+    @Nullable Verdict verdict() {
+        return verdict;
+    }
+
+    int runs() {
+        return runs;
     }
 
     private void add(RunSample sample) {
         runs++;
         judged |= sample.verdict() != null;
         close |= sample.close() || !sample.passes();
-        typesVerified |= sample.typesVerified();
         if (sample.verdict() == Verdict.MISSED) {
             missed++;
         } else if (sample.verdict() == Verdict.UNKNOWN) {
@@ -220,13 +249,13 @@ public final class ShareTest {
     }
 
     /** A failure that misses often is decided within a few runs, and those can be long. They are requested one at a time. */
-    private int nextBatch() {
+    int nextBatch() {
         boolean oftenMisses = BATCH * (missed + unknown) >= runs;
         return runs < 2 || oftenMisses ? 1 : Math.max(1, Math.min(BATCH, Math.min(runsToPass(), maxRuns()) - runs));
     }
 
     /** Returns null if more runs are needed. */
-    private @Nullable Verdict verdict() {
+    private @Nullable Verdict boundary() {
         if (!judged) {
             return null;
         }
@@ -239,9 +268,8 @@ public final class ShareTest {
         return runs >= maxRuns() ? Verdict.UNKNOWN : null;
     }
 
-    private RunShare share(@Nullable Verdict verdict, RunSample last) {
-        String why = last.decisive() || missesTooOften() ? reason : RunShare.MARGINAL;
-        return new RunShare(runs, runs - missed - unknown, required, verdict == Verdict.UNKNOWN ? why : null);
+    RunShare share() {
+        return new RunShare(runs, runs - missed - unknown, required, verdict == Verdict.UNKNOWN ? reason : null);
     }
 
     private int maxRuns() {

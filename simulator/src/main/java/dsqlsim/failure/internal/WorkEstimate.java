@@ -58,6 +58,11 @@ public final class WorkEstimate {
         return SETUP_SECONDS + perSecond * simulatedSeconds;
     }
 
+    /** Returns the same at full size. */
+    public double whole(double simulatedSeconds) {
+        return seconds(RunFidelity.FULL, simulatedSeconds);
+    }
+
     /** Returns the cost of a typical run of one failure. */
     public double run(RunFidelity fidelity) {
         boolean hosted = scenario.workloads().stream().anyMatch(WorkloadSpec::hosted);

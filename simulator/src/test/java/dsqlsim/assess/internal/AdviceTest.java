@@ -3,7 +3,6 @@ package dsqlsim.assess.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
-import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.report.AssessmentAdvice.AttainableObjective;
 import dsqlsim.run.Experiment;
 import dsqlsim.yaml.internal.YamlMap;
@@ -88,11 +87,11 @@ class AdviceTest {
                 """);
         FailureRow row = Assessments.row(system, "zone");
         SystemTarget target = new SystemTarget(system, row, row.targets().get(0));
-        CellRun third = target.run(2, true, RunFidelity.FULL);
+        CellRun third = target.run(target.request(2).atFullSize().unwatched());
         CellMeasurement measured = third.simulate();
         assertThat(Assessments.read(third.textOf(measured, "Why?")).seed()).isEqualTo(Experiment.seedOf(7, 2));
         assertThat(measured.effect().rto())
-                .isNotEqualTo(target.run(0, true, RunFidelity.FULL)
+                .isNotEqualTo(target.run(target.request(0).atFullSize().unwatched())
                         .simulate()
                         .effect()
                         .rto());

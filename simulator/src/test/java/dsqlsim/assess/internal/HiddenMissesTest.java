@@ -9,12 +9,13 @@ import dsqlsim.compare.Fit;
 import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.FailureRun;
 import dsqlsim.failure.internal.OperatorPolicy;
+import dsqlsim.failure.internal.RunRequest;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.RiskResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.risk.RiskStudy;
 import dsqlsim.run.Options;
-import dsqlsim.run.Shortening;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -72,7 +73,7 @@ class HiddenMissesTest {
                 faults: [{at: 20s, region-outage: us-west-2}]
                 objectives: {region: {rto: 60s}}
                 """.formatted(limit));
-        FailureOutcome outcome = new FailureRun(scenario, 1, Options.STANDARD).simulate(Shortening.NONE);
+        FailureOutcome outcome = new FailureRun(scenario, 1, Options.STANDARD, RunRequest.report(ScaleModel.NONE).whole()).simulate();
 
         assertThat(outcome.verdict()).isEqualTo(expected);
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.internal.MarginSearch.FoundMargin;
 import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.RunRequest;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.report.AssessmentResult.DecidingFact;
 import dsqlsim.report.Verdict;
 import dsqlsim.testing.Campaign;
@@ -87,7 +89,7 @@ class PassEvidenceTest {
         SystemTarget target = new SystemTarget(system, row, row.targets().get(0));
         List<Double> rto = IntStream.range(0, Campaign.size(20, 600))
                 .peek(each -> Campaign.running("replication " + each))
-                .mapToObj(each -> target.run(each, false, RunFidelity.FULL)
+                .mapToObj(each -> target.run(RunRequest.verdict(ScaleModel.NONE).numbered(each))
                         .simulate()
                         .effect()
                         .rto())
@@ -139,7 +141,7 @@ class PassEvidenceTest {
         // A longer try must not end in a quiet period between two timeouts.
         for (int replication = 0; replication < 2; replication++) {
             assertThat(trial.place()
-                            .run(replication, false, RunFidelity.FULL)
+                            .run(RunRequest.verdict(ScaleModel.NONE).numbered(replication))
                             .simulate()
                             .verdict())
                     .isEqualTo(Verdict.MISSED);
@@ -157,7 +159,7 @@ class PassEvidenceTest {
 
         TargetTrial healthy = Assessments.firstTarget(Assessments.system(temporary.replace("<= 4", "<= 0")), "own");
         assertThat(healthy.measured().verdict()).isEqualTo(Verdict.MET);
-        assertThat(healthy.shown().run().fidelity()).isEqualTo(RunFidelity.SCALED);
+        assertThat(healthy.shown().run().request().fidelity()).isEqualTo(RunFidelity.SCALED);
     }
 
     @Test

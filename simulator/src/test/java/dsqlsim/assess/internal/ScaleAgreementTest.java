@@ -147,7 +147,7 @@ class ScaleAgreementTest {
                             cell.name,
                             cell.failure,
                             verdict,
-                            model.shown().run().fidelity(),
+                            model.shown().run().request().fidelity(),
                             place.model().factor(RunFidelity.SCALED),
                             model.measured().sample().used(),
                             full.verdict(),
@@ -174,7 +174,7 @@ class ScaleAgreementTest {
         SystemTarget place = place(cell, "off");
         Trials trials = Assessments.trials();
         RunSample first =
-                trials.run(place, 0, false, RunFidelity.FULL).measured().sample();
+                trials.run(place, place.request(0).atFullSize()).measured().sample();
         if (first.verdict() == ofModel && (first.used() < 0.7 || first.used() > 1.5)) {
             return first;
         }

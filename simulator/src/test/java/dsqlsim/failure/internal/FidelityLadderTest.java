@@ -1,115 +1,137 @@
 package dsqlsim.failure.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dsqlsim.failure.internal.FidelityLadder.LadderRun;
+import dsqlsim.failure.internal.FidelityLadder.LadderStep;
+import dsqlsim.failure.internal.FidelityLadder.RunPurpose;
 import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
+import dsqlsim.failure.internal.ShareTest.ShareVerdict;
 import dsqlsim.report.Verdict;
+import dsqlsim.run.Tasks;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.ScenarioReader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
+import java.util.Random;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FidelityLadderTest {
-    private static final RunSample CLEAR = sample(0.1, CauseKind.OTHER);
-
-    private static final RunSample LONG_CONFLICTS = sample(3, CauseKind.CONFLICTS);
-
     private static ScaleModel model;
-
-    private final List<RunFidelity> made = new ArrayList<>();
 
     @BeforeAll
     static void buildModel() throws InvalidScenario {
         model = ScaleModel.of(ScenarioReader.read("large.yaml", """
             dsqlsim: 1
             duration: 1m
-            topology: {architecture: dsql-single-region, regions: [us-east-1]}
+            topology: {architecture: aurora-multi-az, regions: [us-east-1]}
             workload: [{name: api, arrivals: 2000/s, connections: {pool: 400}, transactions: {reads: 1}}]
             """, List.of()));
     }
 
-    @Test
-    void aMissByConflictsNeedsOneRunInEachSmallerForm() {
-        assertThat(ladder(run -> LONG_CONFLICTS, LONG_CONFLICTS)
-                        .from(RunFidelity.LIGHT)
-                        .verdict())
-                .isEqualTo(Verdict.MISSED);
-        assertThat(made).containsExactly(RunFidelity.LIGHT, RunFidelity.SCALED);
+    /**
+     * Each form lists its runs by seed, and the last entry stands for all further seeds. An entry is the part of the limit that the run
+     * used, with c for conflicts, q for a queue, s for stray failures, and v for verified types. The steps have their form, their reason,
+     * their number of runs, and a star if they watch the transaction types.
+     */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            VERDICT    | .1v     | .1   | .1  | MET    | L SEEDS* 1, L SEEDS 19, S UTILIZATION 1
+            VERDICT    | .6      | .6   | .6  | MET    | L SEEDS* 36, S UTILIZATION 1, F CLOSE 1
+            VERDICT    | .4      | .6   | .6  | MET    | L SEEDS* 20, S UTILIZATION 1, F CLOSE 1, L SEEDS* 16
+            VERDICT    | .1      | .6   | .6  | MET    | L SEEDS* 20, S UTILIZATION 1, S SEEDS* 36, F CLOSE 1
+            VERDICT    | 3       | .1   | .1  | MET    | L SEEDS* 1, S SEEDS* 20
+            VERDICT    | 3       | 3    | 3   | MISSED | L SEEDS* 1, S SEEDS* 2
+            VERDICT    | 1.2     | 1.2  | 1.2 | MISSED | L SEEDS* 1, S SEEDS* 2, F CLOSE 1
+            VERDICT    | 1.2     | 1.2  | .9  | MET    | L SEEDS* 1, S SEEDS* 2, F CLOSE 1, F SEEDS* 36
+            CANDIDATE  | 1.2     | 1.2  | .9  | MISSED | L SEEDS* 1, S SEEDS* 2
+            VERDICT    | .1      | 3q   | 0   | MET    | L SEEDS* 20, S UTILIZATION 1, F NEAR_SATURATION 1
+            VERDICT    | .1      | 3q   | .3  | MET    | L SEEDS* 20, S UTILIZATION 1, F NEAR_SATURATION 3
+            VERDICT    | .1      | 3q   | 3q  | MISSED | L SEEDS* 20, S UTILIZATION 1, F NEAR_SATURATION 1, S SEEDS* 2, F QUEUE 1
+            VERDICT    | 0 0s 0  | 0    | 0   | MET    | L SEEDS* 20, S UTILIZATION 1, F STRAY_FAILURES* 1
+            VERDICT    | 0 0s 0  | 0    | 0s  | MET    | L SEEDS* 20, S UTILIZATION 1, F STRAY_FAILURES* 1, F SEEDS* 20
+            VERDICT    | 3c      | 3c   | 3c  | MISSED | L SEEDS* 1, S SEEDS* 1
+            MARGIN     | .1 2 .1 | .1   | .1  | MISSED | L SEEDS* 2
+            MARGIN     | .6      | .6   | 2   | MISSED | L SEEDS* 36, S UTILIZATION 1, F CLOSE 1
+            FIRST_LOOK | .9      | 3    | 3   | MET    | L SEEDS* 1
+            FIRST_LOOK | 3q      | .1   | .1  | MET    | L SEEDS* 1, S QUEUE* 1
+            """)
+    void choosesTheRuns(RunPurpose purpose, String light, String scaled, String full, Verdict verdict, String steps) {
+        Function<RunRequest, RunSample> execute = request -> {
+            String[] seeds = List.of(light, scaled, full).get(request.fidelity().ordinal()).split(" ", -1);
+            return sample(seeds[Math.min(request.number(), seeds.length - 1)]);
+        };
+        List<String> names = runs(ladder(purpose), execute).stream()
+                .map(each -> each.request().fidelity().name().charAt(0) + " " + each.step().reason()
+                        + (each.request().proof() == RunRequest.RunProof.ALL_TYPES ? "*" : ""))
+                .toList();
+        List<String> groups = new ArrayList<>();
+        int from = 0;
+        for (int to = 1; to <= names.size(); to++) {
+            if (to == names.size() || !names.get(to).equals(names.get(from))) {
+                groups.add(names.get(from) + " " + (to - from));
+                from = to;
+            }
+        }
+
+        assertThat(String.join(", ", groups)).isEqualTo(steps);
+        assertThat(ladder(purpose).run(Tasks.IN_TURN, execute, each -> each).verdict()).isEqualTo(verdict);
     }
 
     @Test
-    void aSearchLeavesACloseMissUnconfirmed() {
-        RunSample close = sample(1.2, CauseKind.OTHER);
-        assertThat(ladder(run -> close, close)
-                        .forSearch()
-                        .from(RunFidelity.LIGHT)
-                        .verdict())
-                .isEqualTo(Verdict.MISSED);
-        assertThat(made).doesNotContain(RunFidelity.FULL);
+    void aPassWithoutItsEvidenceIsRefused() {
+        FidelityLadder ladder = ladder(RunPurpose.VERDICT);
+        List<LadderRun> runs = runs(ladder, each -> sample(each.number() == 3 ? "0s" : "0"));
 
-        assertThat(ladder(run -> close, close).from(RunFidelity.LIGHT).verdict())
-                .isEqualTo(Verdict.MISSED);
-        assertThat(made).contains(RunFidelity.FULL);
+        ladder.assertEvidence(runs);
+        assertThatThrownBy(() -> ladder.assertEvidence(runs.subList(0, 19))).hasMessageContaining("too few runs");
+        assertThatThrownBy(() -> ladder.assertEvidence(runs.subList(0, 20))).hasMessageContaining("light pass");
+        assertThatThrownBy(() -> ladder.assertEvidence(runs.subList(0, 21))).hasMessageContaining("stray failures");
+        assertThatThrownBy(() -> new FidelityLadder(RunPurpose.VERDICT, ladder.first().unwatched(), 0.95, 1)
+                        .run(Tasks.IN_TURN, each -> sample("0"), each -> each))
+                .hasMessageContaining("no watch");
     }
 
     @Test
-    void conflictsThatOnlyTheLightFormHasDoNotDecide() {
-        assertThat(ladder(run -> LONG_CONFLICTS, CLEAR).from(RunFidelity.LIGHT).verdict())
-                .isEqualTo(Verdict.MET);
+    void anyRunsEndInAVerdictWithItsEvidence() {
+        List<String> odd = List.of(".3", ".55", ".9", ".9c", ".1s", ".1v", "1.2", "3", "3c", "3q", "1.2c");
+        Random random = new Random(1);
+        for (int i = 0; i < 500; i++) {
+            double[] chance = {0.1 * random.nextDouble(), random.nextDouble(), random.nextDouble()};
+            Function<RunRequest, RunSample> execute = each -> sample(
+                    random.nextDouble() < chance[each.fidelity().ordinal()] ? odd.get(random.nextInt(odd.size())) : ".2");
+            RunPurpose purpose = RunPurpose.values()[i % RunPurpose.values().length];
+
+            ShareVerdict<RunSample> tested = ladder(purpose).run(Tasks.IN_TURN, execute, each -> each);
+
+            assertThat(tested.verdict()).isNotNull();
+            assertThat(tested.runs()).filteredOn(RunSample::passes).hasSize(tested.share().met());
+        }
     }
 
-    @Test
-    void anotherMissOfTheLightFormMovesTheTestUp() {
-        assertThat(ladder(run -> sample(3, CauseKind.OTHER), CLEAR)
-                        .from(RunFidelity.LIGHT)
-                        .verdict())
-                .isEqualTo(Verdict.MET);
-        assertThat(made).containsOnlyOnce(RunFidelity.LIGHT);
+    private static List<LadderRun> runs(FidelityLadder ladder, Function<RunRequest, RunSample> execute) {
+        List<LadderRun> runs = new ArrayList<>();
+        for (LadderStep step = ladder.next(runs); !step.requests().isEmpty(); step = ladder.next(runs)) {
+            for (RunRequest each : step.requests()) {
+                runs.add(new LadderRun(step, each, execute.apply(each)));
+            }
+        }
+        return runs;
     }
 
-    @Test
-    void aLightPassFailsIfTheRealLoadSaturates() {
-        assertThat(ladder(run -> CLEAR, sample(3, CauseKind.QUEUE))
-                        .from(RunFidelity.LIGHT)
-                        .verdict())
-                .isEqualTo(Verdict.MISSED);
-        assertThat(made).contains(RunFidelity.FULL);
+    private static FidelityLadder ladder(RunPurpose purpose) {
+        return new FidelityLadder(purpose, RunRequest.verdict(model), 0.95, 1);
     }
 
-    @Test
-    void oneRunWithFailuresOfAThinnedTypeNeedsFullSize() {
-        RunSample failing = new RunSample(Verdict.MET, 0.1, CauseKind.OTHER, false, false, null, true);
-        ladder(run -> CLEAR, CLEAR).from(RunFidelity.LIGHT);
-        assertThat(made).doesNotContain(RunFidelity.FULL);
-
-        ladder(run -> run == 7 ? failing : CLEAR, CLEAR).from(RunFidelity.LIGHT);
-        assertThat(made).containsOnlyOnce(RunFidelity.FULL);
-
-        made.clear();
-        ladder(run -> run == 7 ? failing : CLEAR, failing).from(RunFidelity.LIGHT);
-        assertThat(made).filteredOn(RunFidelity.FULL::equals).hasSizeGreaterThan(20);
-    }
-
-    private FidelityLadder<RunSample> ladder(IntFunction<RunSample> light, RunSample heavier) {
-        return new FidelityLadder<>(
-                model,
-                0.95,
-                1,
-                (from, to, verified, fidelity) -> {
-                    IntStream.range(from, to).forEach(run -> made.add(fidelity));
-                    return IntStream.range(from, to)
-                            .mapToObj(run -> fidelity == RunFidelity.LIGHT ? light.apply(run) : heavier)
-                            .toList();
-                },
-                sample -> sample);
-    }
-
-    private static RunSample sample(double used, CauseKind cause) {
-        return new RunSample(used > 1 ? Verdict.MISSED : Verdict.MET, used, cause, false, false, null);
+    private static RunSample sample(String text) {
+        double used = Double.parseDouble(text.replaceAll("[a-z]", ""));
+        CauseKind cause = text.contains("c") ? CauseKind.CONFLICTS : text.contains("q") ? CauseKind.QUEUE : CauseKind.OTHER;
+        return new RunSample(used > 1 ? Verdict.MISSED : Verdict.MET, used, cause, false, text.contains("v"), null, text.contains("s"));
     }
 }

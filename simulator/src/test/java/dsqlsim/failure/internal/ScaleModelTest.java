@@ -8,7 +8,6 @@ import dsqlsim.report.Verdict;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
-import dsqlsim.run.Shortening;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
@@ -133,9 +132,8 @@ class ScaleModelTest {
     }
 
     private static Verdict lightVerdict(Scenario scenario) {
-        return new FailureRun(scenario, 1, Options.STANDARD.withoutChecks())
-                .on(ScaleModel.of(scenario), RunFidelity.LIGHT)
-                .simulate(Shortening.WAITS)
+        return new FailureRun(scenario, 1, Options.STANDARD.withoutChecks(), RunRequest.verdict(ScaleModel.of(scenario)))
+                .simulate()
                 .verdict();
     }
 

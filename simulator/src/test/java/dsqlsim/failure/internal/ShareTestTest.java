@@ -8,6 +8,7 @@ import dsqlsim.failure.internal.ShareTest.ShareVerdict;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
+import dsqlsim.run.Tasks;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -27,7 +28,7 @@ class ShareTestTest {
         return ShareTest.of(
                 0.95,
                 minRuns,
-                (from, to, verified) -> IntStream.range(from, to).mapToObj(runs).toList(),
+                Tasks.IN_TURN, runs,
                 each -> each);
     }
 
@@ -63,12 +64,10 @@ class ShareTestTest {
         String rule = new RunShare(20, 20, required, null).rule();
         double claimed = Integer.parseInt(rule.replaceFirst(".*?at least (\\d+) %.*", "$1")) / 100.0;
         Random random = new Random(1);
-        ShareTest.RunSource<RunSample> source = (from, to, verified) -> IntStream.range(from, to)
-                .mapToObj(number -> run(random.nextDouble() < claimed ? Verdict.MET : Verdict.MISSED, false))
-                .toList();
+        IntFunction<RunSample> source = number -> run(random.nextDouble() < claimed ? Verdict.MET : Verdict.MISSED, false);
 
         long passed = IntStream.range(0, 10_000)
-                .filter(seed -> ShareTest.of(required, source, each -> each).verdict() == Verdict.MET)
+                .filter(seed -> ShareTest.of(required, 1, Tasks.IN_TURN, source, each -> each).verdict() == Verdict.MET)
                 .count();
 
         assertThat(passed).isLessThan(500);
