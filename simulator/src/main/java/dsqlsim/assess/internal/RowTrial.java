@@ -81,7 +81,7 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
         ServiceRecovery known = worst.measured().effect() == null
                 ? null
                 : worst.measured().effect().detail().application();
-        if (known == null || known.databaseUnknown() == null) {
+        if (known == null || known.databaseUnknown() == null || trials.isScreening()) {
             return known;
         }
         CellRun shown = worst.shown().run();

@@ -1,6 +1,7 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
+import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.assess.internal.TargetTrial.TargetRun;
 import dsqlsim.failure.internal.FidelityLadder;
@@ -24,8 +25,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Runs the targets of an assessment. It repeats a target as often as its verdict needs, and remembers every measurement. */
 final class Trials {
@@ -39,8 +40,8 @@ final class Trials {
     // Looked up, never iterated.
     private final Map<CellRun, CellMeasurement> measurements;
 
-    /** Null unless this is a {@link #screening}. It holds the targets that missed on the original system, by their keys. */
-    private final Map<String, TargetTrial> missed;
+    /** Null unless this is a {@link #screening}. It holds the problems of the original system. */
+    private final List<Symptom> missed;
 
     Trials(Function<CellRun, CellMeasurement> runner, Tasks tasks, Runnable onRun) {
         // Looked up, never iterated.
@@ -52,7 +53,7 @@ final class Trials {
             Tasks tasks,
             Runnable onRun,
             Map<CellRun, CellMeasurement> measurements,
-            Map<String, TargetTrial> missed) {
+            List<Symptom> missed) {
         this.runner = runner;
         this.tasks = tasks;
         this.onRun = onRun;
@@ -60,11 +61,13 @@ final class Trials {
         this.missed = missed;
     }
 
-    /** Returns trials that make one run of each target, with the seed of its symptom if it has one. A search uses them. Their pass is no verdict. */
+    /** Returns trials that screen each target, with the seed of its symptom if it has one. A search uses them. Their pass is no verdict. */
     Trials screening(List<Symptom> symptoms) {
-        Map<String, TargetTrial> byKey = new TreeMap<>();
-        symptoms.forEach(each -> byKey.put(each.trial().place().key(), each.trial()));
-        return new Trials(runner, tasks, onRun, measurements, byKey);
+        return new Trials(runner, tasks, onRun, measurements, List.copyOf(symptoms));
+    }
+
+    boolean isScreening() {
+        return missed != null;
     }
 
     /** Returns the number of distinct runs so far. */
@@ -130,16 +133,56 @@ final class Trials {
         return ask(place, purpose, place.row().isJudged() ? first : first.loaded());
     }
 
-    /** Makes one run of a target. A search uses it to find a miss early. Its pass is no verdict. */
+    /** Makes one run of a target, or a few near the limit of a row that missed. Its pass is no verdict. */
     TargetTrial screened(SystemTarget place) {
-        TargetTrial before = missed == null ? null : missed.get(place.key());
-        int number = before == null ? 0 : before.shown().number();
-        boolean queued = before != null && before.measured().sample().queued();
-        // A search expects a new miss of a single type only after a regional failure. The verdict watches the other
-        // rows.
-        boolean unwatched = missed != null && before == null && place.row().disruption() != Disruption.REGION;
-        RunRequest request = queued ? place.request(number).loaded() : place.request(number);
-        return ask(place, RunPurpose.FIRST_LOOK, unwatched ? request.unwatched() : request);
+        RunRequest request = place.request(0);
+        if (missed == null) {
+            return ask(place, RunPurpose.FIRST_LOOK, request);
+        }
+        List<Symptom> ofRow = missed.stream()
+                .filter(each -> each.trial().row().name().equals(place.row().name()))
+                .toList();
+        List<Symptom> own = ofRow.stream()
+                .filter(each -> each.trial().place().key().equals(place.key()))
+                .toList();
+        // On another architecture, the targets of a row have other names.
+        boolean renamed = ofRow.stream()
+                .allMatch(each -> each.trial().row().targets().stream().noneMatch(old -> old.label().equals(place.target().label())));
+        List<Symptom> known = renamed ? ofRow : own;
+        if (known.isEmpty()) {
+            // A search expects a new miss of a single type only after a regional failure.
+            request = place.row().disruption() == Disruption.REGION ? request.forScreening() : request.unwatched();
+        } else {
+            request = formShowing(known).apply(place.request(known.get(0).trial().shown().number()));
+        }
+        return ask(place, ofRow.isEmpty() ? RunPurpose.FIRST_LOOK : RunPurpose.SCREENING, request);
+    }
+
+    /** Returns the cheapest form in which the unchanged system has some symptoms. No other form can show that a change removes them. */
+    private UnaryOperator<RunRequest> formShowing(List<Symptom> symptoms) {
+        List<UnaryOperator<RunRequest>> forms = List.of(RunRequest::forScreening, each -> each, RunRequest::loaded);
+        for (UnaryOperator<RunRequest> form : forms) {
+            if (symptoms.stream().allMatch(each -> shows(each, form))) {
+                return form;
+            }
+        }
+        return RunRequest::atFullSize;
+    }
+
+    private boolean shows(Symptom symptom, UnaryOperator<RunRequest> form) {
+        TargetTrial before = symptom.trial();
+        RunRequest request = form.apply(before.place().request(before.shown().number()));
+        if (symptom.part() == ObjectivePart.PLACEMENT) {
+            return true;
+        }
+        if (before.measured().sample().queued() && request.hasSpareCapacity()) {
+            return false;
+        }
+        CellMeasurement again = run(before.place(), request).measured();
+        // A risk that no objective judges has no miss to repeat, so at least half of its harm must show.
+        return before.measured().passes(symptom.part())
+                ? 2 * again.harm(symptom.part()) >= symptom.harm()
+                : !again.passes(symptom.part());
     }
 
     /** Runs a target with seeds that its cell did not have, until it passes or one run misses. */

@@ -64,6 +64,7 @@ public final class FailureRun {
         Scenario form = model.apply(real, request.fidelity());
         LoadScale scale = form.settings().scale();
         double factor = model.factor(request.fidelity());
+        boolean screens = request.proof() == RunProof.SUSPECT_TYPES;
         boolean apart = model.watch().factor() >= WATCH_GAIN * factor || factor > model.watch().factor();
         this.scenario = request.databaseFigure()
                 ? form
@@ -71,8 +72,8 @@ public final class FailureRun {
         this.seed = seed;
         this.options = options;
         this.request = request;
-        this.forWatching = apart ? Optional.of(request.model().forWatching(real)) : Optional.empty();
-        this.judged = scale;
+        this.forWatching = apart && !screens ? Optional.of(request.model().forWatching(real)) : Optional.empty();
+        this.judged = screens ? LoadScale.REAL : scale;
         this.thinning = scale.isReal() ? model.light().scale() : judged;
         this.tries = new RunExtension(scenario, seed, options, judges(), this::evidence);
     }

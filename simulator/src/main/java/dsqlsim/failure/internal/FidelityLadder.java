@@ -36,6 +36,9 @@ public record FidelityLadder(RunPurpose purpose, RunRequest first, double requir
     /** One such run is enough if it uses at most this part of its limit. */
     private static final double UNTROUBLED = 0.1;
 
+    /** The seeds of a screening that comes close to a limit. */
+    private static final int CLOSE_SCREENING_RUNS = 4;
+
     /** The questions that a command can ask. */
     public enum RunPurpose {
         /** A verdict that is reported. */
@@ -45,7 +48,9 @@ public record FidelityLadder(RunPurpose purpose, RunRequest first, double requir
         /** The confirmation of a margin. It stays in its form, and no run may miss. */
         MARGIN,
         /** One seed, to find a miss early. Its pass is no verdict. */
-        FIRST_LOOK
+        FIRST_LOOK,
+        /** The same, with a few more seeds if it passes close to a limit. */
+        SCREENING
     }
 
     /** The reasons for a step. */
@@ -132,7 +137,7 @@ public record FidelityLadder(RunPurpose purpose, RunRequest first, double requir
     }
 
     private boolean screens() {
-        return purpose == RunPurpose.FIRST_LOOK;
+        return purpose == RunPurpose.FIRST_LOOK || purpose == RunPurpose.SCREENING;
     }
 
     private LadderStep screen(List<LadderRun> runs) {
@@ -144,6 +149,12 @@ public record FidelityLadder(RunPurpose purpose, RunRequest first, double requir
         // The small pool of the light form can have a queue by chance.
         if (!last.sample.passes() && last.sample.queued() && form == LIGHT) {
             return new LadderStep(StepReason.QUEUE, form, List.of(last.request.loaded()));
+        }
+        List<LadderRun> seeds = latest(runs);
+        boolean close = purpose == RunPurpose.SCREENING && seeds.get(0).sample.close();
+        if (close && last.sample.passes() && seeds.size() < CLOSE_SCREENING_RUNS) {
+            RunRequest further = last.request.after(last.sample).numbered(first.number() + seeds.size());
+            return new LadderStep(StepReason.CLOSE, form, List.of(further));
         }
         return decided(runs);
     }

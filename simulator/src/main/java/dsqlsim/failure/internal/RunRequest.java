@@ -26,6 +26,8 @@ public record RunRequest(
         DOWNTIME,
         /** The verdict on the objectives, without the long watch of transaction types. */
         OBJECTIVES,
+        /** That verdict, without a watch of the types that only the scale model makes rare. */
+        SUSPECT_TYPES,
         /** That verdict, and enough requests of every type that needs a watch. */
         ALL_TYPES
     }
@@ -98,6 +100,12 @@ public record RunRequest(
     /** Returns this run without the long watch of transaction types. */
     public RunRequest unwatched() {
         return new RunRequest(number, model, fidelity, RunProof.OBJECTIVES, shortening, databaseFigure);
+    }
+
+    /** Returns this run with a shorter watch. Its pass is no verdict. */
+    public RunRequest forScreening() {
+        RunProof less = model.factor(fidelity) > 1 ? RunProof.SUSPECT_TYPES : proof;
+        return new RunRequest(number, model, fidelity, less, shortening, databaseFigure);
     }
 
     /** Returns this run without the watch if another seed has made it. */
