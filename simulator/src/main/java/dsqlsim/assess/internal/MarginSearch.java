@@ -15,10 +15,14 @@ import java.util.function.DoubleFunction;
 /**
  * Raises one input of a passing target until its objective is missed.
  *
- * <p>The search uses the seed of the target's worst run. New seeds then confirm the limit by the rule of a verdict, and none of them may miss.
+ * <p>The search uses the seed of the target's worst run. A limit far beyond the plausible values stays an estimate.
+ * New seeds confirm any other by the rule of a verdict, and none of them may miss.
  * A limit at which just 95 % of the runs pass would be marginal when the user tries it.
  */
 final class MarginSearch {
+    /** From this multiple of the plausible maximum on, the exact limit changes no decision. */
+    static final double BEYOND_PLAUSIBLE = 2;
+
     private static final int MAX_PROBES = 10;
 
     /** The number of values that new seeds may reject before the search gives up its margin. */
@@ -52,8 +56,9 @@ final class MarginSearch {
      * @param limit the largest value that passed
      * @param atLimit the runs with that value
      * @param reversed true if a larger value failed
+     * @param estimated true if no new seeds confirmed the limit
      */
-    record FoundMargin(MarginInput input, double limit, TargetTrial atLimit, boolean reversed) {
+    record FoundMargin(MarginInput input, double limit, TargetTrial atLimit, boolean reversed, boolean estimated) {
         ParameterMargin written(String path) {
             List<String> coupled = input.settings.apply(limit).keySet().stream()
                     .filter(each -> !each.equals(input.id)
@@ -69,7 +74,8 @@ final class MarginSearch {
                     limit,
                     reversed,
                     input.plausible,
-                    path);
+                    path,
+                    estimated);
         }
     }
 
@@ -83,7 +89,7 @@ final class MarginSearch {
     private MarginProbe passed;
     private MarginProbe failed = new MarginProbe(Double.POSITIVE_INFINITY, Double.POSITIVE_INFINITY);
 
-    /** Searches with one seed. {@link #confirmed} completes the search. */
+    /** Searches with one seed. {@link #found} completes the search. */
     MarginSearch(Trials trials, TargetTrial trial, MarginInput input) {
         this.trials = trials;
         this.trial = trial;
@@ -140,15 +146,31 @@ final class MarginSearch {
                     * (passed.value
                             + (objective - passed.harm) * (failed.value - passed.value) / (failed.harm - passed.harm));
         }
-        return rounded(Math.min(Math.min(Math.max(value, 1.05 * passed.value), failed.value / 1.05), input.ceiling));
+        value = Math.min(Math.max(value, 1.05 * passed.value), failed.value / 1.05);
+        return value >= input.ceiling ? input.ceiling : rounded(value);
     }
 
     private static double rounded(double seconds) {
         return Double.parseDouble(new BigDecimal(seconds, new MathContext(3)).toPlainString());
     }
 
+    /** Returns the margin. An estimate must pass with the real utilizations, and leave room for the spread between the verdict's seeds. */
+    FoundMargin found() {
+        if (passed.value < BEYOND_PLAUSIBLE * input.plausible) {
+            return confirmed();
+        }
+        List<Double> harms = trial.runs().stream().map(each -> harm(each.measured())).sorted().toList();
+        double spread = harms.get(harms.size() - 1) - harms.get(0);
+        return trial.place()
+                .with(input.settings.apply(passed.value))
+                .map(each -> trials.repeated(each, trial))
+                .filter(each -> each.databasePasses() && harm(each.measured()) + spread <= objective)
+                .map(each -> new FoundMargin(input, passed.value, each, isReversed(), true))
+                .orElseGet(this::confirmed);
+    }
+
     /** Lowers the limit until new seeds pass with it. Without such a value, the limit is the assumed one. */
-    FoundMargin confirmed() {
+    private FoundMargin confirmed() {
         boolean reversed = isReversed();
         double value = passed.value;
         for (int round = 0; round < MAX_CONFIRMATIONS && value > input.assumed; round++) {
@@ -156,7 +178,7 @@ final class MarginSearch {
                     .with(input.settings.apply(value))
                     .map(each -> trials.withNewSeeds(each, trial.lowestFidelity()));
             if (tried.isPresent() && tried.get().databasePasses()) {
-                return new FoundMargin(input, value, tried.get(), reversed);
+                return new FoundMargin(input, value, tried.get(), reversed, false);
             }
             reversed = true;
             double excess = tried.map(each -> harm(each.measured()) - objective).orElse(0.0);
@@ -164,6 +186,6 @@ final class MarginSearch {
             double step = Math.min(excess, (value - input.assumed) / 2);
             value = rounded(Math.min(value / RESOLUTION, value - 1.1 * step));
         }
-        return new FoundMargin(input, input.assumed, trial, reversed);
+        return new FoundMargin(input, input.assumed, trial, reversed, false);
     }
 }

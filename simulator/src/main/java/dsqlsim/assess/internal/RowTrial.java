@@ -97,7 +97,7 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
         String subject = fact.name() + " (" + fact.value() + ")";
         MarginSearch search = fact.input() == null ? null : new MarginSearch(trials, trial, fact.input());
         if (search != null && search.isReversed()) {
-            FoundMargin margin = search.confirmed();
+            FoundMargin margin = search.found();
             String room = margin.limit() > fact.input().assumed()
                     ? "passes up to " + fact.quantity().apply(margin.limit())
                     : "has no margin";

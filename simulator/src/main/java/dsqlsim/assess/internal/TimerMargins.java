@@ -26,9 +26,6 @@ import java.util.stream.Collectors;
 
 /** Chooses the unpublished durations on which the passing targets depend most, and finds their margins. */
 final class TimerMargins {
-    /** The search ends at this multiple of the plausible maximum. A larger limit changes no decision, and its runs are long. */
-    private static final double BEYOND_PLAUSIBLE = 2;
-
     /** The parameters that are tried for one target. */
     private static final int MAX_PARAMETERS = 4;
 
@@ -67,7 +64,7 @@ final class TimerMargins {
         for (Assumption each : parameters(trial)) {
             MarginSearch search = new MarginSearch(trials, trial, input(trial, each));
             if (search.hasEffect()) {
-                return Optional.of(search.confirmed());
+                return Optional.of(search.found());
             }
         }
         return Optional.empty();
@@ -77,10 +74,7 @@ final class TimerMargins {
         Scenario scenario = trial.system().scenario();
         double assumed = seconds(scenario.settings(), parameter.id());
         double plausible = seconds(scenario.settings().with(parameter.id(), parameter.high()), parameter.id());
-        double ceiling = BEYOND_PLAUSIBLE * Math.max(plausible, assumed);
-        if (trial.target().style() == RunStyle.RESTORE) {
-            ceiling = Math.max(plausible, 2 * assumed); // A longer restore needs hours of simulated time.
-        }
+        double ceiling = MarginSearch.BEYOND_PLAUSIBLE * Math.max(plausible, assumed);
         return new MarginInput(
                 parameter.id(),
                 ObjectivePart.RTO,

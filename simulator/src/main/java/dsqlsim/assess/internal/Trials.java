@@ -185,6 +185,12 @@ final class Trials {
                 : !again.passes(symptom.part());
     }
 
+    /** Repeats the worst run of a verdict on a changed system, in the same form. */
+    TargetTrial repeated(SystemTarget place, TargetTrial verdict) {
+        RunRequest request = place.request(verdict.shown().number()).unwatched();
+        return ask(place, RunPurpose.FIRST_LOOK, request.in(verdict.shown().run().request().fidelity()));
+    }
+
     /** Runs a target with seeds that its cell did not have, until it passes or one run misses. */
     TargetTrial withNewSeeds(SystemTarget target, RunFidelity fidelity) {
         return ask(target, RunPurpose.MARGIN, target.request(NEW_SEEDS).in(fidelity).unwatched());
