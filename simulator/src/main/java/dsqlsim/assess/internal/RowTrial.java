@@ -110,17 +110,14 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
                 other.isPresent() && fails(trials, other.get(), trial.runs().size());
         return new TestedFact(
                 fact,
-                needed ? subject + ": does not pass with " + fact.otherwise().text() : null,
+                needed ? subject + ": missed in a run with " + fact.otherwise().text() : null,
                 null);
     }
 
     private static boolean fails(Trials trials, SystemTarget other, int runs) {
         for (int replication = 0; replication < Math.min(runs, SCREENING_RUNS); replication++) {
-            if (!trials.run(other, other.request(replication).unwatched())
-                    .measured()
-                    .passes()) {
-                return !trials.candidate(other.system(), other.row(), other.target())
-                        .databasePasses();
+            if (!trials.firstLook(other, other.request(replication).unwatched()).databasePasses()) {
+                return true; // One miss is reason enough to ask for the fact.
             }
         }
         return false;

@@ -137,7 +137,7 @@ final class Trials {
     TargetTrial screened(SystemTarget place) {
         RunRequest request = place.request(0);
         if (missed == null) {
-            return ask(place, RunPurpose.FIRST_LOOK, request);
+            return firstLook(place, request);
         }
         List<Symptom> ofRow = missed.stream()
                 .filter(each -> each.trial().row().name().equals(place.row().name()))
@@ -188,12 +188,16 @@ final class Trials {
     /** Repeats the worst run of a verdict on a changed system, in the same form. */
     TargetTrial repeated(SystemTarget place, TargetTrial verdict) {
         RunRequest request = place.request(verdict.shown().number()).unwatched();
-        return ask(place, RunPurpose.FIRST_LOOK, request.in(verdict.shown().run().request().fidelity()));
+        return firstLook(place, request.in(verdict.shown().run().request().fidelity()));
     }
 
     /** Runs a target with seeds that its cell did not have, until it passes or one run misses. */
     TargetTrial withNewSeeds(SystemTarget target, RunFidelity fidelity) {
         return ask(target, RunPurpose.MARGIN, target.request(NEW_SEEDS).in(fidelity).unwatched());
+    }
+
+    TargetTrial firstLook(SystemTarget place, RunRequest request) {
+        return ask(place, RunPurpose.FIRST_LOOK, request);
     }
 
     private TargetTrial ask(SystemTarget place, RunPurpose purpose, RunRequest first) {

@@ -29,9 +29,9 @@ class SwitchFactsTest {
     void assumedFactsAreTested() {
         assertThat(needs())
                 .contains(
-                        "health probe (deep): does not pass with 'probe: shallow'",
-                        "standby capacity (100%): does not pass with 'capacity: 50%'",
-                        "health check threshold (3 failed checks): does not pass with 10 failed checks")
+                        "health probe (deep): missed in a run with 'probe: shallow'",
+                        "standby capacity (100%): missed in a run with 'capacity: 50%'",
+                        "health check threshold (3 failed checks): missed in a run with 10 failed checks")
                 .anyMatch(each -> each.startsWith("DNS TTL (60 s)"));
     }
 
