@@ -65,7 +65,7 @@ record StrikeVerdict(Task first, ShareVerdict<DesignRun> tested, DesignRun faile
         StrikeVerdict deciding = null;
         for (StrikeVerdict each : verdicts) {
             each.tested.shown().stream()
-                    .filter(run -> !run.task().request().hasSpareCapacity())
+                    .filter(run -> !run.task().request().hasSpareCapacity() || !run.sample().passes())
                     .forEach(shown::add);
             verdict = Judge.worst(verdict, each.tested.verdict());
             deciding = deciding == null || each.tested.isWorseThan(deciding.tested) ? each : deciding;

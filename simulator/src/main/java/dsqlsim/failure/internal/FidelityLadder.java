@@ -92,7 +92,7 @@ public record FidelityLadder(RunPurpose purpose, RunRequest first, double requir
         if (screens()) {
             return ShareTest.screened(required, List.copyOf(results.values()), sampleOf);
         }
-        ShareVerdict<T> tested = count(current(runs), runs).result(List.copyOf(results.values()), sampleOf);
+        ShareVerdict<T> tested = count(current(runs)).result(List.copyOf(results.values()), sampleOf);
         if (tested.verdict() == Verdict.MET) {
             assertEvidence(runs);
         }
@@ -122,7 +122,7 @@ public record FidelityLadder(RunPurpose purpose, RunRequest first, double requir
         RunFidelity form = last(runs).step.form;
         List<LadderRun> seeds = current(runs);
         int repeated = repeats(runs).isEmpty() ? seeds.size() : seeds.indexOf(repeats(runs).get(0));
-        ShareTest test = count(seeds.subList(0, repeated), runs);
+        ShareTest test = count(seeds.subList(0, repeated));
         if (!test.isDecided() || form == FULL) {
             return seeds(test, runs);
         }
@@ -132,7 +132,7 @@ public record FidelityLadder(RunPurpose purpose, RunRequest first, double requir
             return step;
         }
         // The repeated runs replace their originals, and the verdict must hold with them too.
-        ShareTest confirmed = count(seeds, runs);
+        ShareTest confirmed = count(seeds);
         return confirmed.isDecided() && confirmed.verdict() != test.verdict() ? moveUp(runs) : seeds(confirmed, runs);
     }
 
@@ -205,7 +205,7 @@ public record FidelityLadder(RunPurpose purpose, RunRequest first, double requir
     /** If even the mildest miss remains at full size, the others would too. */
     private LadderStep afterMiss(ShareTest test, List<LadderRun> examined, List<LadderRun> runs) {
         if (last(runs).step.form == LIGHT || purpose == RunPurpose.MARGIN) {
-            return moveUp(runs);
+            return test.verdict() == Verdict.MISSED && isClearConflict(last(examined)) ? decided(runs) : moveUp(runs);
         }
         if (test.verdict() == null || (test.share().marginal() && !scalesLoad())) {
             return decided(runs);
@@ -244,7 +244,9 @@ public record FidelityLadder(RunPurpose purpose, RunRequest first, double requir
         if (test.isDecided()) {
             return decided(runs);
         }
-        boolean verified = latest(current(runs)).stream().anyMatch(each -> each.sample.typesVerified());
+        // After a miss by conflicts, one clear watch says nothing about the other seeds.
+        boolean verified = current(runs).stream().anyMatch(each -> each.sample.typesVerified())
+                && runs.stream().noneMatch(each -> !each.sample.passes() && each.sample.cause() == CauseKind.CONFLICTS);
         RunRequest request = (verified ? first.unwatched() : first).in(last(runs).step.form);
         int from = first.number() + test.runs();
         List<RunRequest> batch = IntStream.range(from, from + test.nextBatch()).mapToObj(request::numbered).toList();
@@ -262,14 +264,21 @@ public record FidelityLadder(RunPurpose purpose, RunRequest first, double requir
         return new LadderStep(StepReason.DECIDED, last(runs).step.form, List.of());
     }
 
-    private ShareTest count(List<LadderRun> counted, List<LadderRun> runs) {
-        boolean lightConflicts = runs.stream().anyMatch(each -> each.request.fidelity() == LIGHT && !each.sample.passes() && each.sample.cause() == CauseKind.CONFLICTS);
+    private ShareTest count(List<LadderRun> counted) {
         List<RunSample> samples = new ArrayList<>();
         for (LadderRun each : latest(counted)) {
-            boolean missEnds = purpose == RunPurpose.MARGIN || each.step.form == LIGHT || (lightConflicts && each.sample.cause() == CauseKind.CONFLICTS);
+            boolean missEnds = purpose == RunPurpose.MARGIN || (each.step.form == LIGHT && !isClearConflict(each));
             samples.add(missEnds ? each.sample.asDecisive() : each.sample);
         }
         return new ShareTest(required, minRuns, samples);
+    }
+
+    /** Conflicts have their real rate in every form, so such a miss counts even in the light one. Slow leaders can add to it. */
+    private boolean isClearConflict(LadderRun run) {
+        return run.sample.verdict() == Verdict.MISSED
+                && run.sample.cause() == CauseKind.CONFLICTS
+                && run.sample.used() >= CLOSE_MISS
+                && !first.model().slowLeaders();
     }
 
     private boolean scalesLoad() {

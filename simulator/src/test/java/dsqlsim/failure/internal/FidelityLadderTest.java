@@ -56,7 +56,10 @@ class FidelityLadderTest {
             VERDICT    | .1      | 3q   | 3q  | MISSED | L SEEDS* 20, S UTILIZATION 1, F NEAR_SATURATION 1, S SEEDS* 2, F QUEUE 1
             VERDICT    | 0 0s 0  | 0    | 0   | MET    | L SEEDS* 20, S UTILIZATION 1, F STRAY_FAILURES* 1
             VERDICT    | 0 0s 0  | 0    | 0s  | MET    | L SEEDS* 20, S UTILIZATION 1, F STRAY_FAILURES* 1, F SEEDS* 20
-            VERDICT    | 3c      | 3c   | 3c  | MISSED | L SEEDS* 1, S SEEDS* 1
+            VERDICT    | 3c      | 3c   | 3c  | MISSED | L SEEDS* 2
+            VERDICT    | 1.2c    | 1.2c | 3c  | MISSED | L SEEDS* 1, S SEEDS* 2
+            VERDICT    | 3c 3    | .1v  | .1  | MET    | L SEEDS* 2, S SEEDS* 20
+            VERDICT    | 3c .1v  | .1   | .1  | MET    | L SEEDS* 56, S UTILIZATION 1
             MARGIN     | .1 2 .1 | .1   | .1  | MISSED | L SEEDS* 2
             MARGIN     | .6      | .6   | 2   | MISSED | L SEEDS* 36, S UTILIZATION 1, F CLOSE 1
             FIRST_LOOK | .9      | 3    | 3   | MET    | L SEEDS* 1
