@@ -183,10 +183,16 @@ public final class FailureRun {
     /** Contended types have the same rate in every form. If this run's load can cause other failures, they are watched again at that load. */
     private FailureOutcome watchedApart(Try first, Try last, long limit, Shortening shortening) {
         FailureRun apart = new FailureRun(this);
-        FailureOutcome watched = apart.outcomeAfter(limit, shortening);
+        // The rates give the length of the watch, so no shorter try is needed to find it.
+        long recovered = tries.recoveredNanos(last);
+        double seconds = apart.evidence().flatMap(each -> each.shortfall(0, 1)).map(Shortfall::seconds).orElse(0.0);
+        double end = recovered + Math.ceil(1.25 * seconds) * 1e9;
+        FailureOutcome watched = end > last.endNanos() && end <= Math.min((double) MAX_NANOS, apart.tries.affordableNanos(last))
+                ? apart.outcomeAfter((long) end, Shortening.WHILE_DOWN)
+                : apart.outcomeAfter(limit, shortening);
         boolean light = !judged.isReal() && !judged.loadsServers();
         if (watched.verdict() == Verdict.MET
-                && (light || last.types().orElseThrow().hasNoFailures(tries.recoveredNanos(last)))) {
+                && (light || last.types().orElseThrow().hasNoFailures(recovered))) {
             return new FailureOutcome(
                     first.run(),
                     last.run(),
@@ -294,7 +300,7 @@ public final class FailureRun {
     private FailureOutcome withTypeEvidence(Try first, Try passed, Shortening shortening) {
         boolean keepsLoad = shortening == Shortening.WHILE_DOWN && scenario.settings().scale().isReal();
         Try tried = passed;
-        boolean lengthened = false;
+        boolean lengthened = shortening == Shortening.WHILE_DOWN;
         while (tried.types().isPresent() && tried.meetsObjectives()) {
             // A chance outage within the objective must not restart the count.
             long recovered = tries.recoveredNanos(passed);
