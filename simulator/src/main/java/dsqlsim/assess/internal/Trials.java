@@ -101,18 +101,20 @@ final class Trials {
         return measure(CellScenario.baseline(system)).normal();
     }
 
-    /** Runs every target of a row. Once one has missed, the row's verdict is known, and a target whose first run passes gets no more. */
+    /** Runs every target of a row. Once one has missed, the row's verdict is known. The others then get one run without a watch, unless that misses. */
     List<TargetTrial> row(SystemFile system, FailureRow row) {
         List<TargetTrial> tried = new ArrayList<>();
-        if (row.isJudged() && row.targets().size() > 1) {
-            tried = each(row.targets(), target -> {
-                TargetTrial first = screened(new SystemTarget(system, row, target));
-                return first.databasePasses() ? first : target(system, row, target);
-            });
+        boolean failed = false;
+        if (missed == null && row.isJudged() && row.targets().size() > 1) {
+            for (FailureTarget target : row.targets()) {
+                SystemTarget place = new SystemTarget(system, row, target);
+                TargetTrial first = firstLook(place, failed ? place.request(0).unwatched() : place.request(0));
+                TargetTrial trial = first.databasePasses() ? first : target(system, row, target);
+                failed |= trial.measured().verdict() == Verdict.MISSED;
+                tried.add(trial);
+            }
         }
-        return tried.stream().anyMatch(each -> each.measured().verdict() == Verdict.MISSED)
-                ? tried
-                : each(row.targets(), target -> target(system, row, target));
+        return failed ? tried : each(row.targets(), target -> target(system, row, target));
     }
 
     /** Runs a target until its verdict is settled. A target without an objective has one run, whose figures are reported. */
