@@ -155,7 +155,11 @@ final class Trials {
             // A search expects a new miss of a single type only after a regional failure.
             request = place.row().disruption() == Disruption.REGION ? request.forScreening() : request.unwatched();
         } else {
-            request = formShowing(known).apply(place.request(known.get(0).trial().shown().number()));
+            TargetTrial before = known.get(0).trial();
+            request = formShowing(known).apply(place.request(before.shown().number()));
+            if (request.hasSpareCapacity() && !before.place().request(0).hasSpareCapacity()) {
+                request = request.loaded(); // Only the changed system has a light form.
+            }
         }
         return ask(place, ofRow.isEmpty() ? RunPurpose.FIRST_LOOK : RunPurpose.SCREENING, request);
     }
