@@ -5,10 +5,12 @@
  *   <li>{@code SystemFile} is the user's file, or a changed copy of it. {@code Refit} moves it to another architecture.
  *   <li>{@code StandardFailures} and {@code FileFault} list the rows of the matrix, each with its targets.
  *   <li>{@code CellScenario} writes the scenario of one target. {@code CellRun} gives it to the engine in
- *       {@code dsqlsim.failure.internal}, and returns a {@code CellMeasurement}. {@code Trials} repeats a target as often as its verdict
- *       needs, and never simulates one scenario twice. {@code RowTrial} adds the range, and tests each assumed {@code UserFact}.
+ *       {@code dsqlsim.failure.internal}, and returns a {@code CellMeasurement}. {@code Trials} asks the engine for a verdict or a
+ *       screening, and never simulates one scenario twice. {@code RowTrial} adds the range, and tests each assumed {@code UserFact}.
  *   <li>{@code FindingCause} names the cause of a {@code Symptom}. Each {@code Remedy} of {@code Remedies} proposes changes for it, and
- *       {@code RemedySearch} tests and combines them.
+ *       {@code RemedySearch} tests each.
+ *   <li>{@code OptionSearch} compares whole options. {@code ArchitectureMoves} proposes other architectures, and {@code RemedyCombination}
+ *       adds remedies until no miss is left.
  *   <li>{@code TimerMargins} chooses unpublished timers, and {@code MarginSearch} raises them until an objective is missed.
  * </ol>
  *

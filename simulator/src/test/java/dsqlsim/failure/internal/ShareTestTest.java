@@ -55,6 +55,8 @@ class ShareTestTest {
     void aFailureThatMissesInAFifthOfItsRunsAlmostNeverPasses() {
         assertThat(passing(0.2, false)).isLessThan(0.02);
         assertThat(passing(0.2, true)).isLessThan(0.002);
+        assertThat(passing(0.07, false)).isBetween(0.31, 0.37);
+        assertThat(passing(0.1, false)).isBetween(0.12, 0.16);
         assertThat(passing(0.1, true)).isLessThan(0.06);
     }
 
