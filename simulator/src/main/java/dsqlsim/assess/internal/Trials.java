@@ -33,6 +33,9 @@ final class Trials {
     /** The first replication that confirms a margin. No cell has so many runs. */
     private static final int NEW_SEEDS = 10_000;
 
+    /** From this RTO on, no seed can bring an election near the limit. */
+    private static final double AMPLE_RTO_SECONDS = 30;
+
     private final Function<CellRun, CellMeasurement> runner;
     private final Tasks tasks;
     private final Runnable onRun;
@@ -132,7 +135,31 @@ final class Trials {
             return screened(place);
         }
         RunRequest first = place.request(0);
+        SystemTarget leader = new SystemTarget(place.system(), place.row(), place.row().targets().get(0));
+        if (isFurtherLeader(place) && isUnnoticed(firstLook(place, first))) {
+            // The seeds of the first leader stand for a leader whose crash is equally unnoticed.
+            TargetTrial own = firstLook(place, first.loaded().unwatched());
+            if (isUnnoticed(own) && isUnnoticed(settled(leader, purpose))) {
+                return own;
+            }
+        }
         return ask(place, purpose, place.row().isJudged() ? first : first.loaded());
+    }
+
+    private static boolean isFurtherLeader(SystemTarget place) {
+        return place.row().name().equals("instance")
+                && place.target().fault().action().targets().get(0).shard() > 0
+                && place.row().rtoSeconds() >= AMPLE_RTO_SECONDS
+                && place.system().settings().all().stream()
+                        .noneMatch(each -> each.overridden() && each.assumption().id().startsWith("adjudicator."));
+    }
+
+    /** Returns true if no run had an outage or an unsuccessful attempt. A conflict could mean that one shard has a hot row. */
+    private static boolean isUnnoticed(TargetTrial trial) {
+        return trial.runs().stream().map(TargetRun::measured).allMatch(each -> each.verdict() == Verdict.MET
+                && each.sample().used() == 0
+                && !each.sample().needsFullSize()
+                && each.evidence().errors().isEmpty());
     }
 
     /** Makes one run of a target, or a few near the limit of a row that missed. Its pass is no verdict. */

@@ -6,9 +6,10 @@ import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A change that changes nothing must not remove a problem. */
+/** Results with less evidence than a verdict must not hide a problem. */
 @Tag("slow")
 class ScreeningTest {
     /** The writer saturates when it slows down, but not in the light form. */
@@ -16,9 +17,43 @@ class ScreeningTest {
             dsqlsim: 1
             duration: 30s
             topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+            settings: {engine.capacity: 4, engine.statement-time: 8ms}
             workload:
               - {arrivals: 100/s, transactions: {reads: 1, writes: 1}, timeout: 2s, application: external}
             """;
+
+    @ParameterizedTest
+    @CsvSource({"1000000, 60s, true", "1, 60s, false", "1000000, 5s, false"})
+    void onlyEqualLeadersShareTheirSeeds(int rows, String rto, boolean shared) {
+        SystemFile system = Assessments.system("""
+                dsqlsim: 1
+                duration: 30s
+                topology: {architecture: dsql-single-region, regions: [us-east-1], shards: 2}
+                settings: {measure.pass-share: 90%%}
+                tables: {stock: {key: [1..%d]}}
+                workload: [{arrivals: 10/s, timeout: 2s, transactions: {steps: [{update: "stock(random(1, %d))"}]}}]
+                objectives: {infrastructure: {rto: %s}}
+                """.formatted(rows, rows, rto));
+        FailureRow row = Assessments.row(system, "instance");
+
+        TargetTrial second = Assessments.trials().target(system, row, row.targets().get(1));
+
+        assertThat(second.passes()).isTrue();
+        assertThat(second.runs().size() == 1).isEqualTo(shared);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30s, false", "30m, true"})
+    void onlyAWideMarginIsAnEstimate(String rto, boolean estimated) {
+        SystemFile system = Assessments.system(
+                BUSY.replace("100/s", "3/s") + "objectives: {zone: {rto: " + rto + "}}", Assessments.FEW_RUNS);
+
+        MarginSearch.FoundMargin margin =
+                TimerMargins.of(Assessments.trials(), List.of(Assessments.firstTarget(system, "zone"))).get(0);
+
+        assertThat(margin.written("").estimated()).isEqualTo(estimated);
+        assertThat(margin.limit() >= 2 * margin.input().plausible()).isEqualTo(estimated);
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "objectives: {infrastructure: {rto: 30s}}"})
