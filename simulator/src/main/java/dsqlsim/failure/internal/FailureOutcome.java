@@ -11,6 +11,7 @@ import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.run.ShortRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param seconds the duration with which a full run gives the same verdict
  * @param typesVerified true if the run was lengthened until it showed that every transaction type is served
  * @param needsFullSize see {@link RunSample#needsFullSize}
+ * @param decisionSeconds the time until the first order at a fixed time, which is the same in every run; 0 without one
  */
 public record FailureOutcome(
         ShortRun first,
@@ -34,7 +36,8 @@ public record FailureOutcome(
         @Nullable String shortfall,
         double seconds,
         boolean typesVerified,
-        boolean needsFullSize) {
+        boolean needsFullSize,
+        double decisionSeconds) {
     /** Returns true if the outcome comes from a longer run than the scenario describes. */
     public boolean extended() {
         return last.trial() != first.trial();
@@ -55,7 +58,7 @@ public record FailureOutcome(
             ObjectiveResult objective = fault.objective();
             if (objective != null) {
                 Invariant.check(objective.rtoVerdict() != Verdict.MET || !RunExtension.isOpen(fault), "a pass has an open outage");
-                used = Math.max(used, ShareTest.used(downtimeSeconds(fault), objective.rto()));
+                used = Math.max(used, usedOfRto(fault, objective.rto()));
                 used = Math.max(used, ShareTest.used(dataAtRiskSeconds(fault), objective.rpo()));
                 CauseKind own = fault.findings().failingLoad() != null
                         ? CauseKind.QUEUE
@@ -74,6 +77,17 @@ public record FailureOutcome(
                 typesVerified,
                 unknown,
                 needsFullSize);
+    }
+
+    /** An operator's fixed time does not vary between seeds or forms, so a pass is compared with the rest of its limit. */
+    private double usedOfRto(FaultResult fault, @Nullable Double limit) {
+        double downtime = downtimeSeconds(fault);
+        if (limit == null || downtime >= limit) {
+            return ShareTest.used(downtime, limit);
+        }
+        double waited = fault.rto().stream().mapToDouble(each -> RecoveryPhase.DECIDE.secondsIn(each.parts())).max().orElse(0);
+        double fixed = Math.min(Math.min(waited, decisionSeconds), downtime);
+        return ShareTest.used(downtime - fixed, limit - fixed);
     }
 
     private boolean hasDeadlocks() {

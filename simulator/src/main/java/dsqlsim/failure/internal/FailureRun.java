@@ -200,14 +200,15 @@ public final class FailureRun {
                     null,
                     Math.max(last.seconds(), watched.seconds()),
                     watched.typesVerified(),
-                    watched.needsFullSize() || needsFullSize(last));
+                    watched.needsFullSize() || needsFullSize(last),
+                    decisionSeconds());
         }
         boolean contention = watched.result().faults().stream()
                 .anyMatch(each -> RecoveryPhase.CONTENTION.is(
                         LongestOutage.of(watched.result(), each, false).phase()));
         return watched.verdict() == Verdict.MISSED && (light || contention)
                 ? new FailureOutcome(
-                        first.run(), watched.last(), watched.result(), null, watched.seconds(), false, false)
+                        first.run(), watched.last(), watched.result(), null, watched.seconds(), false, false, 0)
                 : withTypeEvidence(first, last, shortening);
     }
 
@@ -250,7 +251,20 @@ public final class FailureRun {
     private static FailureOutcome unverified(Try first, Try last, String reason) {
         RunResult result = last.result()
                 .with(last.result().faults().stream().map(Judge::untested).toList());
-        return new FailureOutcome(first.run(), last.run(), result, reason, last.seconds(), false, false);
+        return new FailureOutcome(first.run(), last.run(), result, reason, last.seconds(), false, false, 0);
+    }
+
+    /** Returns the time from the only fault to the first order; 0 if an alarm, whose time is random, can give an order. */
+    private double decisionSeconds() {
+        if (scenario.faults().size() != 1 || !scenario.around().monitors().isEmpty()) {
+            return 0;
+        }
+        long ordered = scenario.around().operations().stream()
+                .filter(each -> each.after() == null)
+                .mapToLong(each -> each.atNanos())
+                .min()
+                .orElse(0);
+        return Math.max(0, ordered - scenario.faults().get(0).atNanos()) / 1e9;
     }
 
     private boolean endsByItself() {
@@ -267,7 +281,7 @@ public final class FailureRun {
 
     private FailureOutcome outcome(Try first, Try last) {
         return new FailureOutcome(
-                first.run(), last.run(), last.result(), null, last.seconds(), false, needsFullSize(last));
+                first.run(), last.run(), last.result(), null, last.seconds(), false, needsFullSize(last), decisionSeconds());
     }
 
     /**
@@ -316,7 +330,8 @@ public final class FailureRun {
                         null,
                         tried.seconds(),
                         verified && tried.types().get().isClear(recovered),
-                        doubtful);
+                        doubtful,
+                        decisionSeconds());
             }
             double wanted = Math.max(2.0 * watched, 1.2e9 * lacking.get().seconds());
             // A type that already fails may miss the objective sooner, so its watch grows in steps.
@@ -340,6 +355,7 @@ public final class FailureRun {
                 null,
                 tried.seconds(),
                 keepsLoad && tried.meetsObjectives(),
-                false);
+                false,
+                decisionSeconds());
     }
 }

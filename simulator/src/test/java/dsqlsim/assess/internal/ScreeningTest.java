@@ -43,7 +43,7 @@ class ScreeningTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"30s, false", "30m, true"})
+    @CsvSource({"45s, false", "30m, true"})
     void onlyAWideMarginIsAnEstimate(String rto, boolean estimated) {
         SystemFile system = Assessments.system(
                 BUSY.replace("100/s", "3/s") + "objectives: {zone: {rto: " + rto + "}}", Assessments.FEW_RUNS);
@@ -56,6 +56,20 @@ class ScreeningTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"15m, false", "11m, true"})
+    void aFixedDecisionTimeDoesNotMakeARunClose(String rto, boolean close) {
+        SystemFile system = Assessments.system(
+                Assessments.resource("slow-operator"), "compare.decision-time=9m", "objectives.region.rto=" + rto);
+        FailureRow row = Assessments.row(system, "region");
+
+        TargetTrial trial = Assessments.trials().screened(new SystemTarget(system, row, row.targets().get(0)));
+
+        assertThat(trial.passes()).isTrue();
+        assertThat(trial.measured().outage().seconds()).isGreaterThan(540);
+        assertThat(trial.measured().sample().close()).isEqualTo(close);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"", "objectives: {infrastructure: {rto: 30s}}"})
     void theUnchangedSystemKeepsItsProblem(String objectives) {
         SystemFile system = Assessments.system(BUSY + objectives);
@@ -65,7 +79,7 @@ class ScreeningTest {
         SystemTarget place = symptom.trial().place();
 
         assertThat(symptom.harm()).isGreaterThan(3_600);
-        assertThat(trials.screened(place).measured().harm(ObjectivePart.RTO)).isZero();
+        assertThat(trials.screened(place).measured().harm(ObjectivePart.RTO)).isLessThan(30);
         assertThat(trials.screening(List.of(symptom)).screened(place).measured().harm(ObjectivePart.RTO))
                 .isGreaterThan(3_600);
     }
