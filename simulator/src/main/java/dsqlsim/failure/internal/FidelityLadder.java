@@ -153,7 +153,8 @@ public record FidelityLadder(RunPurpose purpose, RunRequest first, double requir
         List<LadderRun> seeds = latest(runs);
         boolean close = purpose == RunPurpose.SCREENING && seeds.get(0).sample.close();
         if (close && last.sample.passes() && seeds.size() < CLOSE_SCREENING_RUNS) {
-            RunRequest further = last.request.after(last.sample).numbered(first.number() + seeds.size());
+            // These seeds show the spread of the recovery. The first has watched the transaction types.
+            RunRequest further = last.request.unwatched().numbered(first.number() + seeds.size());
             return new LadderStep(StepReason.CLOSE, form, List.of(further));
         }
         return decided(runs);

@@ -56,7 +56,7 @@ class ScreeningTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"15m, false", "11m, true"})
+    @CsvSource({"15m, false", "10m, true"})
     void aFixedDecisionTimeDoesNotMakeARunClose(String rto, boolean close) {
         SystemFile system = Assessments.system(
                 Assessments.resource("slow-operator"), "compare.decision-time=9m", "objectives.region.rto=" + rto);

@@ -65,7 +65,7 @@ class FidelityLadderTest {
             FIRST_LOOK | .9      | 3    | 3   | MET    | L SEEDS* 1
             SCREENING  | .1 3    | 3    | 3   | MET    | L SEEDS* 1
             SCREENING  | .9v     | 3    | 3   | MET    | L SEEDS* 1, L CLOSE 3
-            SCREENING  | .9 .1 2 | 3    | 3   | MISSED | L SEEDS* 1, L CLOSE* 2
+            SCREENING  | .9 .1 2 | 3    | 3   | MISSED | L SEEDS* 1, L CLOSE 2
             FIRST_LOOK | 3q      | .1   | .1  | MET    | L SEEDS* 1, S QUEUE* 1
             """)
     void choosesTheRuns(RunPurpose purpose, String light, String scaled, String full, Verdict verdict, String steps) {
