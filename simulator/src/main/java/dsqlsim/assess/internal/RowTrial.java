@@ -1,7 +1,7 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.MarginSearch.FoundMargin;
-import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.ledger.Kind;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.report.AssessmentResult.DecidingFact;
@@ -81,15 +81,14 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
         ServiceRecovery known = worst.measured().effect() == null
                 ? null
                 : worst.measured().effect().detail().application();
-        if (known == null || known.databaseUnknown() == null) {
+        if (known == null || known.databaseUnknown() == null || trials.isScreening()) {
             return known;
         }
         CellRun shown = worst.shown().run();
-        CellRun cheap = shown.fidelity() == RunFidelity.FULL && shown.model().scalesLoad()
-                ? shown.on(shown.model(), RunFidelity.SCALED, true)
-                : shown;
+        RunRequest made = shown.request();
+        RunRequest cheap = made.isFullSize() && made.model().scalesLoad() ? made.loaded().unwatched() : made;
         ServiceRecovery both =
-                trials.measure(cheap.withTwoFigures()).effect().detail().application();
+                trials.measure(shown.as(cheap.withDatabaseFigure())).effect().detail().application();
         return new ServiceRecovery(
                 known.strategies(), known.service(), both.database(), both.databaseUnknown(), known.serviceUnknown());
     }
@@ -98,7 +97,7 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
         String subject = fact.name() + " (" + fact.value() + ")";
         MarginSearch search = fact.input() == null ? null : new MarginSearch(trials, trial, fact.input());
         if (search != null && search.isReversed()) {
-            FoundMargin margin = search.confirmed();
+            FoundMargin margin = search.found();
             String room = margin.limit() > fact.input().assumed()
                     ? "passes up to " + fact.quantity().apply(margin.limit())
                     : "has no margin";
@@ -111,17 +110,14 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
                 other.isPresent() && fails(trials, other.get(), trial.runs().size());
         return new TestedFact(
                 fact,
-                needed ? subject + ": does not pass with " + fact.otherwise().text() : null,
+                needed ? subject + ": missed in a run with " + fact.otherwise().text() : null,
                 null);
     }
 
     private static boolean fails(Trials trials, SystemTarget other, int runs) {
         for (int replication = 0; replication < Math.min(runs, SCREENING_RUNS); replication++) {
-            if (!trials.run(other, replication, true, RunFidelity.LIGHT)
-                    .measured()
-                    .passes()) {
-                return !trials.candidate(other.system(), other.row(), other.target())
-                        .databasePasses();
+            if (!trials.firstLook(other, other.request(replication).unwatched()).databasePasses()) {
+                return true; // One miss is reason enough to ask for the fact.
             }
         }
         return false;

@@ -1,18 +1,18 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
+import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.assess.internal.TargetTrial.TargetRun;
 import dsqlsim.failure.internal.FidelityLadder;
+import dsqlsim.failure.internal.FidelityLadder.RunPurpose;
 import dsqlsim.failure.internal.OperatorPolicy;
 import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.failure.internal.ShareTest;
-import dsqlsim.failure.internal.ShareTest.RunSample;
-import dsqlsim.failure.internal.ShareTest.ShareVerdict;
 import dsqlsim.fault.Disruption;
 import dsqlsim.ledger.Settings;
 import dsqlsim.report.FaultResult.RecoveryRange;
-import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.run.Tasks;
@@ -25,7 +25,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -34,6 +33,9 @@ final class Trials {
     /** The first replication that confirms a margin. No cell has so many runs. */
     private static final int NEW_SEEDS = 10_000;
 
+    /** From this RTO on, no seed can bring an election near the limit. */
+    private static final double AMPLE_RTO_SECONDS = 30;
+
     private final Function<CellRun, CellMeasurement> runner;
     private final Tasks tasks;
     private final Runnable onRun;
@@ -41,8 +43,8 @@ final class Trials {
     // Looked up, never iterated.
     private final Map<CellRun, CellMeasurement> measurements;
 
-    /** Null unless this is a {@link #screening}. It holds the targets that missed on the original system, by their keys. */
-    private final Map<String, TargetTrial> missed;
+    /** Null unless this is a {@link #screening}. It holds the problems of the original system. */
+    private final List<Symptom> missed;
 
     Trials(Function<CellRun, CellMeasurement> runner, Tasks tasks, Runnable onRun) {
         // Looked up, never iterated.
@@ -54,7 +56,7 @@ final class Trials {
             Tasks tasks,
             Runnable onRun,
             Map<CellRun, CellMeasurement> measurements,
-            Map<String, TargetTrial> missed) {
+            List<Symptom> missed) {
         this.runner = runner;
         this.tasks = tasks;
         this.onRun = onRun;
@@ -62,11 +64,13 @@ final class Trials {
         this.missed = missed;
     }
 
-    /** Returns trials that make one run of each target, with the seed of its symptom if it has one. A search uses them. Their pass is no verdict. */
+    /** Returns trials that screen each target, with the seed of its symptom if it has one. A search uses them. Their pass is no verdict. */
     Trials screening(List<Symptom> symptoms) {
-        Map<String, TargetTrial> byKey = new TreeMap<>();
-        symptoms.forEach(each -> byKey.put(each.trial().place().key(), each.trial()));
-        return new Trials(runner, tasks, onRun, measurements, byKey);
+        return new Trials(runner, tasks, onRun, measurements, List.copyOf(symptoms));
+    }
+
+    boolean isScreening() {
+        return missed != null;
     }
 
     /** Returns the number of distinct runs so far. */
@@ -100,91 +104,143 @@ final class Trials {
         return measure(CellScenario.baseline(system)).normal();
     }
 
-    /** Runs every target of a row. Once one has missed, the row's verdict is known, and a target whose first run passes gets no more. */
+    /** Runs every target of a row. Once one has missed, the row's verdict is known. The others then get one run without a watch, unless that misses. */
     List<TargetTrial> row(SystemFile system, FailureRow row) {
         List<TargetTrial> tried = new ArrayList<>();
-        if (row.isJudged() && row.targets().size() > 1) {
-            tried = each(row.targets(), target -> {
-                TargetTrial first = screened(new SystemTarget(system, row, target));
-                return first.databasePasses() ? first : target(system, row, target);
-            });
+        boolean failed = false;
+        if (missed == null && row.isJudged() && row.targets().size() > 1) {
+            for (FailureTarget target : row.targets()) {
+                SystemTarget place = new SystemTarget(system, row, target);
+                TargetTrial first = firstLook(place, failed ? place.request(0).unwatched() : place.request(0));
+                TargetTrial trial = first.databasePasses() ? first : target(system, row, target);
+                failed |= trial.measured().verdict() == Verdict.MISSED;
+                tried.add(trial);
+            }
         }
-        return tried.stream().anyMatch(each -> each.measured().verdict() == Verdict.MISSED)
-                ? tried
-                : each(row.targets(), target -> target(system, row, target));
+        return failed ? tried : each(row.targets(), target -> target(system, row, target));
     }
 
     /** Runs a target until its verdict is settled. A target without an objective has one run, whose figures are reported. */
     TargetTrial target(SystemFile system, FailureRow row, FailureTarget target) {
-        return settled(new SystemTarget(system, row, target), UnaryOperator.identity());
+        return settled(new SystemTarget(system, row, target), RunPurpose.VERDICT);
     }
 
     /** Does the same for a system that is dropped if it misses. */
     TargetTrial candidate(SystemFile system, FailureRow row, FailureTarget target) {
-        return settled(new SystemTarget(system, row, target), FidelityLadder::forSearch);
+        return settled(new SystemTarget(system, row, target), RunPurpose.CANDIDATE);
     }
 
-    private TargetTrial settled(SystemTarget place, UnaryOperator<FidelityLadder<TargetRun>> mode) {
+    private TargetTrial settled(SystemTarget place, RunPurpose purpose) {
         if (missed != null) {
             return screened(place);
         }
-        RunFidelity lowest = place.row().isJudged() ? RunFidelity.LIGHT : RunFidelity.SCALED;
-        return TargetTrial.of(
-                place, mode.apply(ladder(place, 0, CellMeasurement::sample)).from(lowest));
+        RunRequest first = place.request(0);
+        SystemTarget leader = new SystemTarget(place.system(), place.row(), place.row().targets().get(0));
+        if (isFurtherLeader(place) && isUnnoticed(firstLook(place, first))) {
+            // The seeds of the first leader stand for a leader whose crash is equally unnoticed.
+            TargetTrial own = firstLook(place, first.loaded().unwatched());
+            if (isUnnoticed(own) && isUnnoticed(settled(leader, purpose))) {
+                return own;
+            }
+        }
+        return ask(place, purpose, place.row().isJudged() ? first : first.loaded());
     }
 
-    /** Makes one run of a target. A search uses it to find a miss early. Its pass is no verdict. */
+    private static boolean isFurtherLeader(SystemTarget place) {
+        return place.row().name().equals("instance")
+                && place.target().fault().action().targets().get(0).shard() > 0
+                && place.row().rtoSeconds() >= AMPLE_RTO_SECONDS
+                && place.system().settings().all().stream()
+                        .noneMatch(each -> each.overridden() && each.assumption().id().startsWith("adjudicator."));
+    }
+
+    /** Returns true if no run had an outage or an unsuccessful attempt. A conflict could mean that one shard has a hot row. */
+    private static boolean isUnnoticed(TargetTrial trial) {
+        return trial.runs().stream().map(TargetRun::measured).allMatch(each -> each.verdict() == Verdict.MET
+                && each.sample().used() == 0
+                && !each.sample().needsFullSize()
+                && each.evidence().errors().isEmpty());
+    }
+
+    /** Makes one run of a target, or a few near the limit of a row that missed. Its pass is no verdict. */
     TargetTrial screened(SystemTarget place) {
-        TargetTrial before = missed == null ? null : missed.get(place.key());
-        int number = before == null ? 0 : before.shown().number();
-        boolean queued = before != null && before.measured().sample().queued();
-        // A search expects a new miss of a single type only after a regional failure. The verdict watches the other
-        // rows.
-        boolean unwatched = missed != null && before == null && place.row().disruption() != Disruption.REGION;
-        TargetRun run = run(place, number, unwatched, RunFidelity.LIGHT);
-        // The light form has room where the system had a queue, and its small pool can have a queue by chance.
-        if (run.measured().passes() ? queued : run.measured().sample().queued()) {
-            run = run(place, number, unwatched, RunFidelity.SCALED);
+        RunRequest request = place.request(0);
+        if (missed == null) {
+            return firstLook(place, request);
         }
-        RunShare share = new RunShare(
-                1,
-                run.measured().passes() ? 1 : 0,
-                ShareTest.required(place.system().settings()),
-                run.measured().sample().unknown());
-        return TargetTrial.of(place, new ShareVerdict<>(run.measured().verdict(), List.of(run), share));
+        List<Symptom> ofRow = missed.stream()
+                .filter(each -> each.trial().row().name().equals(place.row().name()))
+                .toList();
+        List<Symptom> own = ofRow.stream()
+                .filter(each -> each.trial().place().key().equals(place.key()))
+                .toList();
+        // On another architecture, the targets of a row have other names.
+        boolean renamed = ofRow.stream()
+                .allMatch(each -> each.trial().row().targets().stream().noneMatch(old -> old.label().equals(place.target().label())));
+        List<Symptom> known = renamed ? ofRow : own;
+        if (known.isEmpty()) {
+            // A search expects a new miss of a single type only after a regional failure.
+            request = place.row().disruption() == Disruption.REGION ? request.forScreening() : request.unwatched();
+        } else {
+            TargetTrial before = known.get(0).trial();
+            request = formShowing(known).apply(place.request(before.shown().number()));
+            if (request.hasSpareCapacity() && !before.place().request(0).hasSpareCapacity()) {
+                request = request.loaded(); // Only the changed system has a light form.
+            }
+        }
+        return ask(place, ofRow.isEmpty() ? RunPurpose.FIRST_LOOK : RunPurpose.SCREENING, request);
+    }
+
+    /** Returns the cheapest form in which the unchanged system has some symptoms. No other form can show that a change removes them. */
+    private UnaryOperator<RunRequest> formShowing(List<Symptom> symptoms) {
+        List<UnaryOperator<RunRequest>> forms = List.of(RunRequest::forScreening, each -> each, RunRequest::loaded);
+        for (UnaryOperator<RunRequest> form : forms) {
+            if (symptoms.stream().allMatch(each -> shows(each, form))) {
+                return form;
+            }
+        }
+        return RunRequest::atFullSize;
+    }
+
+    private boolean shows(Symptom symptom, UnaryOperator<RunRequest> form) {
+        TargetTrial before = symptom.trial();
+        RunRequest request = form.apply(before.place().request(before.shown().number()));
+        if (symptom.part() == ObjectivePart.PLACEMENT) {
+            return true;
+        }
+        if (before.measured().sample().queued() && request.hasSpareCapacity()) {
+            return false;
+        }
+        CellMeasurement again = run(before.place(), request).measured();
+        // A risk that no objective judges has no miss to repeat, so at least half of its harm must show.
+        return before.measured().passes(symptom.part())
+                ? 2 * again.harm(symptom.part()) >= symptom.harm()
+                : !again.passes(symptom.part());
+    }
+
+    /** Repeats the worst run of a verdict on a changed system, in the same form. */
+    TargetTrial repeated(SystemTarget place, TargetTrial verdict) {
+        RunRequest request = place.request(verdict.shown().number()).unwatched();
+        return firstLook(place, request.in(verdict.shown().run().request().fidelity()));
     }
 
     /** Runs a target with seeds that its cell did not have, until it passes or one run misses. */
     TargetTrial withNewSeeds(SystemTarget target, RunFidelity fidelity) {
-        return TargetTrial.of(
-                target,
-                ladder(
-                                target,
-                                NEW_SEEDS,
-                                each -> each.passes()
-                                        ? each.sample()
-                                        : each.sample().asDecisive())
-                        .onlyIn(fidelity));
+        return ask(target, RunPurpose.MARGIN, target.request(NEW_SEEDS).in(fidelity).unwatched());
     }
 
-    private FidelityLadder<TargetRun> ladder(
-            SystemTarget target, int first, Function<CellMeasurement, RunSample> sampleOf) {
-        return new FidelityLadder<>(
-                target.model(),
-                ShareTest.required(target.system().settings()),
-                1,
-                (from, to, verified, fidelity) -> ShareTest.each(
-                        tasks,
-                        first + from,
-                        first + to,
-                        number -> run(target, number, verified || first > 0, fidelity)),
-                each -> sampleOf.apply(each.measured()));
+    TargetTrial firstLook(SystemTarget place, RunRequest request) {
+        return ask(place, RunPurpose.FIRST_LOOK, request);
     }
 
-    /** Makes one run. See {@link FailureRun#withTypesVerified} for the last argument. */
-    TargetRun run(SystemTarget target, int replication, boolean typesVerified, RunFidelity fidelity) {
-        CellRun run = target.run(replication, typesVerified, fidelity);
-        return new TargetRun(replication, run, measure(run));
+    private TargetTrial ask(SystemTarget place, RunPurpose purpose, RunRequest first) {
+        FidelityLadder ladder = new FidelityLadder(purpose, first, ShareTest.required(place.system().settings()), 1);
+        return TargetTrial.of(place, ladder.run(tasks, each -> run(place, each), each -> each.measured().sample()));
+    }
+
+    TargetRun run(SystemTarget target, RunRequest request) {
+        CellRun run = target.run(request);
+        return new TargetRun(request.number(), run, measure(run));
     }
 
     /** Returns the range of a target's RTO over the seeds and the unpublished parameters; null if it has no RTO. */
@@ -196,24 +252,24 @@ final class Trials {
         List<Double> seeds = trial.runs().stream()
                 .map(each -> each.measured().outage().seconds())
                 .toList();
-        RunFidelity fidelity = trial.measured().outage().dependsOnLoad() ? RunFidelity.SCALED : RunFidelity.LIGHT;
         return RangeStudy.of(
                 trial.target().style() == RunStyle.RESTORE
                         ? scenario
                         : OperatorPolicy.withoutFaults(scenario).answered(List.of()),
                 trial.measured().outage(),
                 seeds,
-                (variation, replication) -> varied(trial, variation, replication, fidelity));
+                (variation, replication) -> varied(trial, variation, replication));
     }
 
     /** The operator's time before a restore adds to the outage second for second. Simulating hours of it would show nothing more. */
-    private MeasuredOutage varied(TargetTrial trial, Variation variation, int replication, RunFidelity fidelity) {
+    private MeasuredOutage varied(TargetTrial trial, Variation variation, int replication) {
         Map<String, String> values = new LinkedHashMap<>(variation.values());
         String decision =
                 trial.target().style() == RunStyle.RESTORE ? values.remove(OperatorPolicy.DECISION_TIME) : null;
         MeasuredOutage outage = trial.place()
                 .with(values)
-                .map(each -> run(each, replication, true, fidelity).measured())
+                .map(each -> run(each, each.request(replication).unwatched().forRangeOf(trial.measured().outage())))
+                .map(TargetRun::measured)
                 .orElse(trial.measured())
                 .outage();
         if (decision == null
