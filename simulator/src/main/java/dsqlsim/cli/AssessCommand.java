@@ -108,7 +108,7 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
     @Option(
             names = "--full",
             description =
-                    "Simulate every run at the real load. Default: use a scale model, and confirm close calls at the real load.")
+                    "Use no scale model. Runs still reduce their load while they wait.")
     private boolean full;
 
     @Option(

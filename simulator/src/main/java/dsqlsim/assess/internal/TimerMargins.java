@@ -40,7 +40,7 @@ final class TimerMargins {
                 parameters(trial).stream()
                         .findFirst()
                         .ifPresent(parameter -> longest.merge(
-                                trial.row().disruption() + " " + parameter.id(),
+                                trial.row().objective() + " " + parameter.id(),
                                 trial,
                                 (one, other) -> rto(other) > rto(one) ? other : one));
             }
@@ -49,7 +49,7 @@ final class TimerMargins {
         for (Optional<FoundMargin> found :
                 trials.each(List.copyOf(longest.values()), each -> firstEffective(trials, each))) {
             found.ifPresent(each -> margins.merge(
-                    each.atLimit().row().disruption() + " " + each.input().id(),
+                    each.atLimit().row().objective() + " " + each.input().id(),
                     each,
                     (one, other) -> other.limit() < one.limit() ? other : one));
         }
