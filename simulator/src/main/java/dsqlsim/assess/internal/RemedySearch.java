@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.report.RunShare;
 import java.util.TreeSet;
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import java.util.ArrayList;
@@ -104,7 +105,8 @@ final class RemedySearch {
             Retest retest = new Retest(inFull ? trials : screening, changed);
             return retest.of(finding.worst()).map(worst -> {
                 // One run cannot show the end of a miss that only some runs have.
-                List<Symptom> occasional = finding.worst().trial().share().met() > 0 ? List.of(finding.worst()) : List.of();
+                RunShare share = finding.worst().trial().share();
+ List<Symptom> occasional = share.met() > 0 && share.met() < share.runs() ? List.of(finding.worst()) : List.of();
                 Optional<TargetTrial> remaining = retest.firstRemaining(finding.symptoms()).or(() -> new Retest(trials, changed).firstRemaining(occasional));
                 if (remaining.isPresent()) {
                     return new RemedyTrial(changes, changed, remaining.get(), false, remaining.get(), true, null);
