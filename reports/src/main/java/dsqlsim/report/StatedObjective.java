@@ -1,17 +1,26 @@
 package dsqlsim.report;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 
 /**
- * The RTO and RPO that a scenario allows after one type of disruption.
+ * The RTO and RPO that a scenario allows after one type of disruption, or after one failure.
  *
  * @param disruption {@code application}, {@code infrastructure}, {@code zone} or {@code region}
  * @param rto seconds; null if not stated
  * @param rpo seconds; null if not stated
+ * @param failure the only failure that this objective covers; null if it covers the whole type of disruption. The
+ *     objective of a failure has all its limits, including those that it inherits from the type.
  */
-@JsonPropertyOrder({"disruption", "rto", "rpo"})
+@JsonPropertyOrder({"disruption", "failure", "rto", "rpo"})
 public record StatedObjective(
         @JsonProperty(required = true) String disruption,
         @JsonProperty(required = true) Double rto,
-        @JsonProperty(required = true) Double rpo) {}
+        @JsonProperty(required = true) Double rpo,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String failure) {
+    /** Creates the objective of a whole type of disruption. */
+    public StatedObjective(String disruption, Double rto, Double rpo) {
+        this(disruption, rto, rpo, null);
+    }
+}
