@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.ClientGroup;
+import dsqlsim.report.AssessmentResult.DesignPart;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.ServiceCurve;
 import dsqlsim.report.AssessmentResult.TransactionType;
@@ -26,14 +27,13 @@ final class AssessmentPictures {
     private static final String BEFORE = "As it is";
     private static final String AFTER = "With the remedy";
 
-    private static final double COLUMN = 170;
-    private static final double BOX = 140;
-    private static final double CLIENTS_TOP = 4;
-    private static final double DATABASE_TOP = 92;
-    private static final double BOX_HEIGHT = 46;
+    private static final double COLUMN = 190;
+    private static final double BOX = 160;
+    private static final double BOX_HEIGHT = 36;
+    private static final double ROW = 56;
 
     /** The characters that fit into a box. */
-    private static final int LABEL_LENGTH = 21;
+    private static final int LABEL_LENGTH = 24;
 
     private AssessmentPictures() {}
 
@@ -128,34 +128,42 @@ final class AssessmentPictures {
         return tenths / 10 + "." + tenths % 10;
     }
 
-    /** Returns one column for each region, with its clients above its part of the database. */
+    /** Returns one column for each region. Its rows are the traffic switch, the application, the database, the backups and the operator. */
     static String regions(AssessedArchitecture system) {
         Set<String> names = new LinkedHashSet<>(system.regions());
         system.clients().forEach(each -> names.add(each.region()));
-        if (system.witness() != null) {
-            names.add(system.witness());
-        }
+        system.design().forEach(each -> names.add(each.region()));
+        names.add(system.witness());
+        names.remove(null);
         List<String> columns = List.copyOf(names);
-
         Svg svg = new Svg();
-        double middle = DATABASE_TOP + BOX_HEIGHT / 2;
-        if (system.regions().size() > 1) {
-            String last = system.witness() == null
-                    ? system.regions().get(system.regions().size() - 1)
-                    : system.witness();
-            svg.line("replication", centre(0), middle, centre(columns.indexOf(last)), middle);
-        }
+        double clientsTop = system.design().stream().anyMatch(each -> each.kind().equals("switch")) ? ROW + 2 : 2;
+        double databaseTop = clientsTop + ROW;
+        double backupsTop = databaseTop + BOX_HEIGHT + 8;
+        double operatorTop = backupsTop + BOX_HEIGHT + 8;
+        double middle = databaseTop + BOX_HEIGHT / 2;
+        int last = system.witness() == null ? system.regions().size() - 1 : columns.indexOf(system.witness());
+        svg.line("replication", centre(0), middle, centre(Math.max(0, last)), middle);
         for (ClientGroup clients : system.clients()) {
             for (int i = 0; i < clients.endpoints().size(); i++) {
-                int to = columns.indexOf(clients.endpoints().get(i));
-                if (to >= 0) {
-                    double from = centre(columns.indexOf(clients.region()));
-                    svg.line(i == 0 ? "home" : "failover", from, CLIENTS_TOP + BOX_HEIGHT, centre(to), DATABASE_TOP);
-                }
+                int to = system.regions().indexOf(clients.endpoints().get(i));
+                double from = centre(columns.indexOf(clients.region()));
+                svg.line(i == 0 ? "home" : "failover", from, clientsTop + BOX_HEIGHT, centre(Math.max(0, to)), databaseTop);
+            }
+        }
+        double standby = 0;
+        for (DesignPart each : system.design()) {
+            double x = each.region() == null ? 0 : centre(columns.indexOf(each.region()));
+            if (each.kind().equals("switch")) {
+                svg.line("home", x, BOX_HEIGHT, x, clientsTop).line("failover", x, BOX_HEIGHT + 2, standby, clientsTop);
+            } else if (each.kind().equals("standby") && each.region() != null) {
+                standby = x;
+                svg.line("failover", x, clientsTop + BOX_HEIGHT, system.regions().contains(each.region()) ? x : centre(0), databaseTop);
             }
         }
         for (int i = 0; i < columns.size(); i++) {
             String region = columns.get(i);
+            List<DesignPart> parts = system.design().stream().filter(each -> region.equals(each.region())).toList();
             List<String> workloads = system.clients().stream()
                     .filter(each -> each.region().equals(region))
                     .map(ClientGroup::name)
@@ -164,16 +172,35 @@ final class AssessmentPictures {
                     .filter(each -> workloads.contains(each.workload()))
                     .mapToDouble(TransactionType::rate)
                     .sum();
-            if (!workloads.isEmpty()) {
-                box(svg, "clients", i, CLIENTS_TOP, String.join(", ", workloads), Figures.rate(rate) + " in " + region);
+            if (workloads.isEmpty()) {
+                part(svg, parts, "standby", i, clientsTop);
+            } else {
+                box(svg, "clients", i, clientsTop, String.join(", ", workloads), Figures.rate(rate) + " in " + region);
             }
-            if (region.equals(system.witness())) {
-                box(svg, "witness", i, DATABASE_TOP, region, "witness");
-            } else if (system.regions().contains(region)) {
-                box(svg, "database", i, DATABASE_TOP, region, "database");
+            if (system.regions().contains(region)) {
+                box(svg, "database", i, databaseTop, region, parts.isEmpty() ? "database" : parts.get(0).label());
+            } else if (region.equals(system.witness())) {
+                box(svg, "witness", i, databaseTop, region, "witness");
             }
+            part(svg, parts, "switch", i, 2);
+            part(svg, parts, "backups", i, backupsTop);
+            part(svg, parts, "operator", i, operatorTop);
         }
-        return svg.picture("regions", columns.size() * COLUMN, DATABASE_TOP + BOX_HEIGHT + 4, "Regions and clients");
+        double height = (system.design().isEmpty() ? databaseTop : operatorTop) + BOX_HEIGHT + 2;
+        return svg.picture("regions", columns.size() * COLUMN, height, "The system by region");
+    }
+
+    private static void part(Svg svg, List<DesignPart> parts, String kind, int column, double top) {
+        parts.stream().filter(each -> each.kind().equals(kind)).findFirst()
+                .ifPresent(each -> box(svg, kind, column, top, title(each), each.label()));
+    }
+
+    static String title(DesignPart part) {
+        return switch (part.kind()) {
+            case "standby" -> "Standby application";
+            case "switch" -> "Traffic switch";
+            default -> Story.capitalized(part.kind());
+        };
     }
 
     private static double centre(int column) {
@@ -182,8 +209,8 @@ final class AssessmentPictures {
 
     private static void box(Svg svg, String style, int column, double top, String title, String detail) {
         svg.rect(style, centre(column) - BOX / 2, top, BOX, BOX_HEIGHT)
-                .text("title", "middle", centre(column), top + 19, clipped(title, LABEL_LENGTH - 3))
-                .text("axis", "middle", centre(column), top + 36, clipped(detail, LABEL_LENGTH + 2));
+                .text("title", "middle", centre(column), top + 15, clipped(title, LABEL_LENGTH - 3))
+                .text("axis", "middle", centre(column), top + 29, clipped(detail, LABEL_LENGTH + 2));
     }
 
     static String clipped(String text, int length) {

@@ -14,8 +14,6 @@ import java.util.stream.Collectors;
 
 /** Renders an assessment as a document. The same result gives the same text. */
 public final class AssessmentReport {
-    private static final int FAILURE_WIDTH = 13;
-
     private AssessmentReport() {}
 
     /** Returns one self-contained web page without scripts. Its first printed page has the verdict, the matrix and the top findings. */
@@ -43,7 +41,7 @@ public final class AssessmentReport {
             }
             String findings = result.findingsOf(cell.architecture()).stream()
                     .filter(each -> each.failures().contains(cell.failure()))
-                    .map(each -> each.cause() + " " + AssessmentWords.remedy(each))
+                    .map(each -> FindingSections.text(result, each))
                     .collect(Collectors.joining("\n"));
             String message = AssessmentWords.status(cell) + ": " + AssessmentWords.cell(cell)
                     + DrillSections.figures(result, cell)
@@ -51,6 +49,7 @@ public final class AssessmentReport {
                             .orElse("");
             cases.add(new JUnitCase(cell.architecture(), cell.failure(), ending, message, findings));
         }
+        AssessmentWords.omitted(result).forEach(each -> cases.add(new JUnitCase(result.own().name(), each, Ending.SKIPPED, "not assessed", "")));
         if (result.own().verdict() == Verdict.UNKNOWN
                 && !result.qualifications().isEmpty()) {
             cases.add(new JUnitCase(
@@ -71,6 +70,9 @@ public final class AssessmentReport {
         properties.put("version", result.version());
         properties.put("model", result.model());
         properties.put("reproduce", result.reproduce());
+        if (result.partial() != null) {
+            properties.put("partial", AssessmentWords.missing(result));
+        }
         return JUnitReport.suite(result.scenario().name(), properties, cases);
     }
 
@@ -100,13 +102,29 @@ public final class AssessmentReport {
                 + (cell.assumed().isEmpty() ? "" : ". " + AssessmentWords.assumed(cell));
     }
 
-    /** Returns one cell as a line for a terminal. */
+    /** Returns the status of a row, such as {@code PASS}, {@code screened} or {@code not judged}. */
+    public static String status(MatrixCell cell) {
+        return AssessmentWords.status(cell);
+    }
+
+    /** Returns the status of an option. A screening can show a {@code FAIL}; otherwise it gives {@code screened}. */
+    public static String status(RemedyOption option) {
+        Verdict verdict = option.changed().verdict();
+        return option.screened() && verdict != Verdict.MISSED ? AssessmentWords.SCREENED : PassStatus.of(verdict).label();
+    }
+
+    /** Returns the column titles for {@link #line(MatrixCell, List, boolean)}. */
+    public static String header() {
+        return MatrixLines.header();
+    }
+
+    /** Returns one cell for a terminal, in one or more lines of at most 100 characters. */
+    public static String line(MatrixCell cell, List<StatedObjective> objectives, boolean colour) {
+        return MatrixLines.of(cell, objectives, new Ink(colour));
+    }
+
+    /** Returns the same without the objective. */
     public static String line(MatrixCell cell, boolean colour) {
-        String failure = Ink.safe(cell.failure());
-        String status = AssessmentWords.status(cell);
-        return "  " + failure + " ".repeat(Math.max(1, FAILURE_WIDTH - failure.length()))
-                + new Ink(colour).tone(PassStatus.of(cell.verdict()).tone(), status)
-                + " ".repeat(Math.max(1, FAILURE_WIDTH - status.length()))
-                + Ink.safe(AssessmentWords.cell(cell));
+        return line(cell, List.of(), colour);
     }
 }

@@ -159,7 +159,7 @@ public record AssessmentResult(
                 .toList();
         List<AssessedArchitecture> columns = new ArrayList<>(architectures);
         if (!missed.isEmpty()) {
-            columns.set(0, own().missed());
+            columns.set(0, own().with(Verdict.MISSED, own().annualDowntime));
         }
         return new AssessmentResult(
                 format,
@@ -266,7 +266,7 @@ public record AssessmentResult(
                     .map(RiskOfDesign::minutesAway)
                     .findFirst()
                     .orElse(null);
-            estimated.add(each.withDowntime(downtime));
+            estimated.add(each.with(each.verdict, downtime));
         }
         return new AssessmentResult(
                 format,
@@ -304,6 +304,7 @@ public record AssessmentResult(
      * @param commitP50 null if no transaction writes
      * @param annualDowntime in minutes; left out without {@code --risk}
      * @param facts the facts that only the user knows, and that entered an outage or a data loss
+     * @param design the means of recovery; left out of older results
      */
     @JsonPropertyOrder({
         "name",
@@ -316,7 +317,8 @@ public record AssessmentResult(
         "cost",
         "commit-p50",
         "annual-downtime",
-        "facts"
+        "facts",
+        "design"
     })
     public record AssessedArchitecture(
             @JsonProperty(required = true) String name,
@@ -332,7 +334,13 @@ public record AssessmentResult(
             @JsonProperty("annual-downtime") @JsonInclude(JsonInclude.Include.NON_NULL)
             BoundedFigure annualDowntime,
 
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DecidingFact> facts) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DecidingFact> facts,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DesignPart> design) {
+        /** Creates a column without a recovery design. */
+        public AssessedArchitecture(String name, Verdict verdict, List<String> regions, String witness, List<String> changes, List<ClientGroup> clients, List<TransactionType> transactions, Double cost, Double commitP50, BoundedFigure annualDowntime, List<DecidingFact> facts) {
+            this(name, verdict, regions, witness, changes, clients, transactions, cost, commitP50, annualDowntime, facts, List.of());
+        }
+
         /** Creates a column without facts. */
         public AssessedArchitecture(
                 String name,
@@ -365,28 +373,27 @@ public record AssessmentResult(
             clients = Frozen.list(clients);
             transactions = Frozen.list(transactions);
             facts = Frozen.list(facts);
+            design = Frozen.list(design);
         }
 
-        private AssessedArchitecture missed() {
-            return new AssessedArchitecture(
-                    name,
-                    Verdict.MISSED,
-                    regions,
-                    witness,
-                    changes,
-                    clients,
-                    transactions,
-                    cost,
-                    commitP50,
-                    annualDowntime,
-                    facts);
-        }
-
-        private AssessedArchitecture withDowntime(BoundedFigure minutes) {
-            return new AssessedArchitecture(
-                    name, verdict, regions, witness, changes, clients, transactions, cost, commitP50, minutes, facts);
+        private AssessedArchitecture with(Verdict other, BoundedFigure minutes) {
+            return new AssessedArchitecture(name, other, regions, witness, changes, clients, transactions, cost, commitP50, minutes, facts, design);
         }
     }
+
+    /**
+     * One part of the recovery design. The databases come first, and a switch follows the standby to which it leads.
+     *
+     * @param kind {@code database}, {@code standby}, {@code switch}, {@code operator} or {@code backups}
+     * @param region its place in the diagram; null if it is not drawn
+     * @param label a few words for the diagram
+     * @param text its description in sentences
+     */
+    public record DesignPart(
+            @JsonProperty(required = true) String kind,
+            String region,
+            @JsonProperty(required = true) String label,
+            @JsonProperty(required = true) String text) {}
 
     /**
      * A fact that only the user knows, and that can decide a verdict.

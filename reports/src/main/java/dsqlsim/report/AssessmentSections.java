@@ -3,6 +3,7 @@ package dsqlsim.report;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.ClientGroup;
 import dsqlsim.report.AssessmentResult.DecidingFact;
+import dsqlsim.report.AssessmentResult.DesignPart;
 import dsqlsim.report.AssessmentResult.ParameterMargin;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
 import dsqlsim.report.AssessmentResult.TransactionType;
@@ -20,8 +21,10 @@ import dsqlsim.report.RiskResult.BoundedFigure;
 import dsqlsim.report.internal.ArchitectureNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Composes the sections of an assessment, in the order of reading. */
 final class AssessmentSections {
@@ -33,7 +36,7 @@ final class AssessmentSections {
 
     AssessmentSections(AssessmentResult result) {
         this.result = result;
-        this.recommendation = result.recommendation();
+        this.recommendation = AssessmentWords.recommendation(result);
     }
 
     ComposedReport document() {
@@ -41,12 +44,13 @@ final class AssessmentSections {
         OptionSections options = new OptionSections(result);
         sections.addAll(List.of(
                 MatrixSections.own(result),
+                system(),
                 FindingSections.all(result),
                 options.details(),
+                options.considered(),
                 MatrixSections.alternatives(result),
                 facts(true),
                 margins(),
-                system(),
                 alternatives(),
                 DrillSections.planned(result),
                 assumptions(),
@@ -75,6 +79,7 @@ final class AssessmentSections {
         sections.add(DrillSections.measured(result));
         sections.add(new Section("margins", "Margins", "", margins));
         sections.add(facts(false));
+        sections.add(new Section("cost", "", List.of(new ReportText(FirstPage.normal(result)))));
         FirstPage.normalFailures(result).ifPresent(each -> sections.add(new Section("normal", "", List.of(each))));
         sections.add(new Section("rule", "", List.of(new ReportText(Tone.SOFT, FirstPage.rule(result)))));
         if (result.architectures().stream().anyMatch(each -> each.annualDowntime() != null)) {
@@ -97,9 +102,9 @@ final class AssessmentSections {
                 DrillSections.verdict(result).orElseGet(() -> AssessmentWords.verdict(result)),
                 status.tone(),
                 status.label(),
-                "Assessment of " + result.scenario().name() + " on " + architecture + " (simulated)",
+                (result.partial() == null ? "Assessment of " : "Partial assessment of ") + result.scenario().name() + " on " + architecture + " (simulated)",
                 "",
-                DrillSections.contradictions(result));
+                (AssessmentWords.missing(result) + " " + DrillSections.contradictions(result)).strip());
     }
 
     private record FactOfSystem(String system, DecidingFact fact) {}
@@ -149,17 +154,15 @@ final class AssessmentSections {
                 .duration("p99", TransactionType::p99)
                 .table("Transactions")
                 .asRecords();
-        return new Section(
-                "system",
-                "The system",
-                List.of(
-                        new Picture(
-                                "Regions and clients. Dashed lines lead to failover endpoints.",
-                                List.of(),
-                                () -> AssessmentPictures.regions(own)),
-                        clients,
-                        new ReportText("In normal operation, with retries included in the latency:"),
-                        transactions));
+        List<ReportBlock> blocks = new ArrayList<>();
+        blocks.add(new Picture("The system by region. Dashed lines are the paths after a failover.", List.of(), () -> AssessmentPictures.regions(own)));
+        Map<String, Set<String>> design = new LinkedHashMap<>();
+        for (DesignPart each : own.design()) {
+            design.computeIfAbsent(AssessmentPictures.title(each), key -> new LinkedHashSet<>()).add(AssessmentWords.units(each.text()));
+        }
+        design.forEach((title, texts) -> blocks.add(new ReportText(Tone.STRONG, title + ".").then(Tone.PLAIN, String.join(" ", texts))));
+        blocks.addAll(List.of(clients, new ReportText("In normal operation, with retries included in the latency:"), transactions));
+        return new Section("system", design.isEmpty() ? "The system" : "The system and its recovery design", blocks);
     }
 
     private Section alternatives() {
@@ -207,10 +210,10 @@ final class AssessmentSections {
         List<ParameterMargin> all = new ArrayList<>(recommendation == null ? List.of() : recommendation.margins());
         all.addAll(result.margins());
         if (all.isEmpty()) {
-            return new Section(
-                    "margins",
-                    "Margins",
-                    List.of(new ReportText("No pass rests on a timer that the provider has not published.")));
+            String text = result.stage() == AssessmentStage.END
+                    ? "No pass rests on a timer that the provider has not published."
+                    : "Margins have not been computed yet.";
+            return new Section("margins", "Margins", List.of(new ReportText(text)));
         }
         ReportTable table = new TableOf<>(all)
                 .column(
@@ -235,7 +238,7 @@ final class AssessmentSections {
                 .figure("Plausible up to", each -> AssessmentWords.time(each.plausible()))
                 .figure(
                         "Passes up to",
-                        each -> (each.reversed() ? "" : "at least ") + AssessmentWords.time(each.limit()),
+                        each -> (each.reversed() ? "" : "at least ") + AssessmentWords.limit(each),
                         each -> each.insidePlausibleRange() ? Tone.UNSURE : Tone.PLAIN)
                 .table("Margins")
                 .asRecords();
@@ -245,7 +248,7 @@ final class AssessmentSections {
                 List.of(
                         new ReportText(
                                 "These passes rest on values that the provider has not published, or that the file does not state. Each value was raised until the"
-                                        + " objective was missed, and new seeds confirmed the limit. A highlighted limit lies inside the plausible range."),
+                                        + " objective was missed. New seeds confirmed each limit that is not marked as an estimate. A highlighted limit lies inside the plausible range."),
                         table));
     }
 
@@ -257,7 +260,7 @@ final class AssessmentSections {
         return new Section("not-tested", "Not tested", "", List.of(points(result.notTested())));
     }
 
-    private static Points points(List<String> sentences) {
+    static Points points(List<String> sentences) {
         return new Points(
                 sentences.stream()
                         .map(each -> new ReportText(AssessmentWords.units(each)))

@@ -1,16 +1,16 @@
 package dsqlsim.report;
 
-import dsqlsim.report.AssessmentResult.AssessmentFinding;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.ParameterMargin;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
-import dsqlsim.report.AssessmentResult.TestedRemedy;
+import dsqlsim.report.AssessmentResult.TransactionType;
+import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.EffectDetail.RunExtremes;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 
 /** The sentences and short phrases of an assessment, which all its formats share. */
 final class AssessmentWords {
+    static final String SCREENED = "screened";
+
     /** A change of cost or latency below these is within the variation between runs. */
     private static final double SAME_COST_SHARE = 0.01;
 
@@ -43,32 +45,59 @@ final class AssessmentWords {
         List<MatrixCell> judged = result.column(result.own().name()).stream()
                 .filter(each -> each.verdict() != null)
                 .toList();
+        String failure = omitted(result).isEmpty() ? "failure" : "assessed failure";
         if (judged.isEmpty()) {
-            return "No objective applies to " + name + ", so its failures were measured but not judged.";
+            return "No objective applies to the " + failure + "s of " + name + ", so they were measured but not judged.";
         }
         List<String> missed = failures(judged, Verdict.MISSED);
         List<String> unknown = failures(judged, Verdict.UNKNOWN);
         if (missed.isEmpty() && unknown.isEmpty()) {
             return name + " meets its objectives in "
-                    + (judged.size() == 1 ? "the failure" : "all " + judged.size() + " failures") + " that they cover"
+                    + (judged.size() == 1 ? "the " + failure : "all " + Figures.counted(judged.size(), failure)) + " that they cover"
                     + (judged.stream().anyMatch(each -> !each.assumed().isEmpty())
                             ? ", if the assumed facts hold."
                             : ".");
         }
         String problem = missed.isEmpty()
                 ? name + " cannot be verified in " + unknown.size() + " of the "
-                        + Figures.counted(judged.size(), "failure") + " that its objectives cover"
+                        + Figures.counted(judged.size(), failure) + " that its objectives cover"
                 : name + " misses its objectives in "
                         + (judged.size() == 1
-                                ? "the failure that they cover"
-                                : missed.size() + " of the " + judged.size() + " failures that they cover");
-        RecommendedChanges remedy = result.recommendation();
+                                ? "the " + failure + " that they cover"
+                                : missed.size() + " of the " + Figures.counted(judged.size(), failure) + " that they cover");
+        RecommendedChanges remedy = recommendation(result);
         if (remedy == null) {
-            return problem + ". No tested change fixes that.";
+            return problem + (result.stage() == AssessmentStage.MATRIX ? "." : ". No tested change meets every objective.");
         }
-        int changes = remedy.changes().size();
-        return problem + (remedy.verdict() == Verdict.MET ? ". It would meet them" : ". It would still miss some")
-                + " with " + (changes == 1 ? "one tested change." : changes + " tested changes.");
+        String changes = remedy.changes().size() == 1 ? "one tested change" : remedy.changes().size() + " tested changes";
+        if (remedy.verdict() == Verdict.MET) {
+            return problem + ". It would meet them with " + changes + ".";
+        }
+        return problem + ". With " + changes + (result.stage() == AssessmentStage.END ? ", its verdict would be unknown." : ", a screening found no miss.");
+    }
+
+    /** Returns the recommended changes; null without any. Older results also recommend changes that still fail. */
+    static RecommendedChanges recommendation(AssessmentResult result) {
+        RecommendedChanges changes = result.recommendation();
+        return changes == null || changes.verdict() == Verdict.MISSED ? null : changes;
+    }
+
+    static List<String> omitted(AssessmentResult result) {
+        return result.partial() == null ? List.of() : result.partial().omitted();
+    }
+
+    /** Returns sentences on the rows and stages that an assessment lacks; empty if it is complete. */
+    static String missing(AssessmentResult result) {
+        String rows = omitted(result).isEmpty()
+                ? ""
+                : "This assessment is partial: it leaves out " + FailureTitles.quoted(result, omitted(result))
+                        + ". The verdict and any options cover only the assessed failures. ";
+        String stages = switch (result.stage()) {
+            case MATRIX -> (result.findings().isEmpty() ? "Remedies" : "Causes are only suspected. Remedies") + ", ranges and margins are still missing.";
+            case ADVICE -> (recommendation(result) == null ? "Ranges" : "The verdict on option 1, the ranges") + " and margins are still missing.";
+            case END -> "";
+        };
+        return (rows + stages).strip();
     }
 
     private static List<String> failures(List<MatrixCell> cells, Verdict verdict) {
@@ -78,23 +107,75 @@ final class AssessmentWords {
                 .toList();
     }
 
-    static String listed(List<String> words) {
-        int last = words.size() - 1;
-        return last == 0 ? words.get(0) : String.join(", ", words.subList(0, last)) + " and " + words.get(last);
+    /** Returns the objective of a cell: {@code RTO 60 s, RPO 0 s}. */
+    static Optional<String> objective(List<StatedObjective> objectives, MatrixCell cell) {
+        Optional<StatedObjective> stated = StatedObjective.covering(objectives, cell.disruption(), cell.failure());
+        List<String> limits = new ArrayList<>();
+        stated.map(StatedObjective::rto).ifPresent(each -> limits.add("RTO " + time(each)));
+        stated.map(StatedObjective::rpo).ifPresent(each -> limits.add("RPO " + time(each)));
+        return limits.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", limits));
     }
 
-    /** Returns the objective of a disruption type: {@code RTO 60 s, RPO 0 s}. */
-    static String objective(AssessmentResult result, String disruption) {
-        List<String> limits = new ArrayList<>();
-        for (StatedObjective each : result.objectives()) {
-            if (each.disruption().equals(disruption) && each.rto() != null) {
-                limits.add("RTO " + time(each.rto()));
-            }
-            if (each.disruption().equals(disruption) && each.rpo() != null) {
-                limits.add("RPO " + time(each.rpo()));
+    /** Returns true if a row met its objective in a screening, which has too few runs for a verdict. */
+    static boolean isScreened(MatrixCell cell) {
+        return cell.verdict() == Verdict.UNKNOWN && cell.share() == null && cell.runsMet() == cell.runs()
+                && cell.effect() != null && !EffectDetail.UNPLACED.equals(cell.effect().unknown());
+    }
+
+    /** Returns true if a judged row neither passed nor met its objective in a screening. */
+    static boolean isUnmet(MatrixCell cell) {
+        return cell.verdict() != null && cell.verdict() != Verdict.MET && !isScreened(cell);
+    }
+
+    static Tone tone(MatrixCell cell) {
+        return isScreened(cell) ? Tone.STRONG : PassStatus.of(cell.verdict()).tone();
+    }
+
+    /** Returns the longest downtime in all runs of a cell; null if one did not end. */
+    static Double longest(FailureEffect effect) {
+        if (effect.detail().extremes() != null) {
+            return effect.detail().extremes().rto();
+        }
+        return effect.rto() != null || isOpen(effect) ? effect.rto() : effect.back();
+    }
+
+    /** Returns the most data at risk in all runs of a cell; null if it has no bound. */
+    static Double mostAtRisk(FailureEffect effect) {
+        return effect.detail().extremes() == null ? effect.rpo() : effect.detail().extremes().rpo();
+    }
+
+    /** Returns the longest downtime for a column. */
+    static String downtime(FailureEffect effect) {
+        Double seconds = longest(effect);
+        if (seconds == null) {
+            return effect.back() == null ? "not back" : "not fully back";
+        }
+        return seconds > 0 ? time(seconds) : effect.rto() == null ? "unknown" : "none";
+    }
+
+    /** Returns a clause on the runs of a passing row that missed the objective; empty if none did. */
+    static String misses(MatrixCell cell) {
+        RunExtremes all = cell.verdict() == Verdict.MET && cell.effect() != null ? cell.effect().detail().extremes() : null;
+        return all == null || all.missed() == 0 ? "" : all.missed() + " of all " + all.runs() + " runs missed the objective";
+    }
+
+    static String abortRate(MatrixCell cell) {
+        Double rate = cell.effect() == null ? null : cell.effect().detail().abortRate();
+        return rate == null ? Figures.NONE : Figures.coarseShare(rate);
+    }
+
+    /** Returns the abort rate of all transaction types together, in normal operation. */
+    static String abortRate(List<TransactionType> types) {
+        double aborted = 0;
+        double all = 0;
+        for (TransactionType each : types) {
+            if (each.aborted() != null && each.failed() != null) {
+                double attempts = each.aborted() == 1 ? each.rate() : each.rate() * (1 - each.failed()) / (1 - each.aborted());
+                aborted += attempts * each.aborted();
+                all += attempts;
             }
         }
-        return limits.isEmpty() ? "no objective" : String.join(", ", limits);
+        return all == 0 ? "unknown" : Figures.coarseShare(aborted / all);
     }
 
     static String status(MatrixCell cell) {
@@ -103,7 +184,7 @@ final class AssessmentWords {
         }
         return cell.verdict() == null
                 ? "not judged"
-                : PassStatus.of(cell.verdict()).label();
+                : isScreened(cell) ? SCREENED : PassStatus.of(cell.verdict()).label();
     }
 
     /** Returns a cell's figures and its worst target on one line. */
@@ -125,6 +206,7 @@ final class AssessmentWords {
         return Stream.of(
                         withTarget ? cell.target() : "",
                         runs(cell),
+                        misses(cell),
                         spread,
                         cell.effect().detail().scale() == null ? "" : "scale model")
                 .filter(each -> !each.isEmpty())
@@ -141,7 +223,7 @@ final class AssessmentWords {
         if (cell.share() != null) {
             return cell.share().text();
         }
-        return cell.runs() == 1 ? "" : "met in " + cell.runsMet() + " of " + cell.runs() + " runs";
+        return cell.runs() == 1 || cell.verdict() == null ? "" : "met in " + cell.runsMet() + " of " + cell.runs() + " runs";
     }
 
     /** Returns the time until service returned, the remaining degradation and the data at risk. */
@@ -152,10 +234,15 @@ final class AssessmentWords {
     /** Returns the same as separate phrases. The first one always describes the outage. */
     static List<String> figures(FailureEffect effect) {
         List<String> phrases = new ArrayList<>(outage(effect));
-        if (effect.rpo() == null) {
+        Double longest = longest(effect);
+        if (effect.rto() != null && !time(effect.rto()).equals(time(longest))) {
+            phrases.add("longest run: " + downtime(effect));
+        }
+        Double loss = mostAtRisk(effect);
+        if (loss == null) {
             phrases.add("data unavailable");
-        } else if (effect.rpo() > 0) {
-            phrases.add(time(effect.rpo()) + " of data at risk");
+        } else if (loss > 0) {
+            phrases.add(time(loss) + (effect.detail().afterMistake() ? " of writes after the mistake" : " of data") + " at risk");
         }
         return phrases;
     }
@@ -172,7 +259,7 @@ final class AssessmentWords {
             String state = effect.back() == null ? " back" : " fully back";
             phrases.add((effect.detail().permanent()
                             ? "never" + state
-                            : "not" + state + " after " + time(effect.observed()))
+                            : "not" + state + " when the run ended")
                     + (effect.back() == null ? "" : ": " + units(effect.degradation())));
         } else if (effect.degradation() != null && effect.back() == 0) {
             phrases.add(units(effect.degradation()));
@@ -184,11 +271,9 @@ final class AssessmentWords {
         ServiceRecovery application = effect.detail().application();
         if (application != null
                 && application.databaseUnknown() == null
-                && effect.detail().failback() == null) {
-            boolean same = Objects.equals(application.service(), application.database());
-            if (!same || (application.database() != null && application.database() > 0)) {
-                phrases.add(same ? "database likewise" : "database " + back(application.database()));
-            }
+                && effect.detail().failback() == null
+                && !time(application.service()).equals(time(application.database()))) {
+            phrases.add("database " + back(application.database()));
         }
         if (effect.detail().failback() != null) {
             phrases.add("moving back: "
@@ -224,21 +309,6 @@ final class AssessmentWords {
         return Figures.count((count + unit / 2) / unit * unit);
     }
 
-    /** Returns the best remedy of a finding, or a sentence that says that nothing helped. */
-    static String remedy(AssessmentFinding finding) {
-        if (finding.remedies().isEmpty()) {
-            return "No remedy in the catalogue applies to this architecture.";
-        }
-        TestedRemedy best = finding.remedies().get(0);
-        if (!best.fixes()) {
-            return finding.remedies().size() == 1
-                    ? "The one change that was tried does not fix it."
-                    : "None of the " + finding.remedies().size() + " changes that were tried fixes it.";
-        }
-        return "Remedy: " + best.change() + "."
-                + (best.verdict() == Verdict.MET ? " With it, every failure passes." : "");
-    }
-
     /** Returns a change of the monthly cost from {@code before}: {@code +$12}. */
     static String costChange(Double change, Double before) {
         if (change == null || before == null) {
@@ -255,9 +325,13 @@ final class AssessmentWords {
         return Math.abs(change) < SAME_LATENCY_SECONDS ? "same" : (change > 0 ? "+" : "") + Figures.duration(change);
     }
 
+    static String limit(ParameterMargin margin) {
+        return time(margin.limit()) + (margin.estimated() ? " (estimate)" : "");
+    }
+
     static String margin(ParameterMargin margin) {
         String assumed = "; the model assumes " + time(margin.assumed());
-        String limit = time(margin.limit());
+        String limit = limit(margin);
         if (!margin.reversed()) {
             return margin.failure() + " still passes with " + margin.parameter() + " at " + limit + assumed + ".";
         }
@@ -292,9 +366,7 @@ final class AssessmentWords {
         return out.append(text.substring(start)).toString();
     }
 
-    static Optional<StatedObjective> stated(AssessmentResult result, String disruption) {
-        return result.objectives().stream()
-                .filter(each -> each.disruption().equals(disruption))
-                .findFirst();
+    static Optional<StatedObjective> stated(AssessmentResult result, MatrixCell cell) {
+        return StatedObjective.covering(result.objectives(), cell.disruption(), cell.failure());
     }
 }

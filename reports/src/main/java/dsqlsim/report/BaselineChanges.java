@@ -24,17 +24,20 @@ public record BaselineChanges(
         others = Frozen.list(others);
     }
 
-    /** Compares the file's own architecture in two assessments. */
+    /** Compares the file's own architecture in the rows that neither of two assessments omits. */
     public static BaselineChanges between(AssessmentResult earlier, AssessmentResult later) {
         List<String> regressions = new ArrayList<>();
         List<String> others = new ArrayList<>();
+        List<String> omitted = new ArrayList<>(AssessmentWords.omitted(earlier));
+        omitted.addAll(AssessmentWords.omitted(later));
         if (!earlier.own().name().equals(later.own().name())) {
             others.add("The database was " + ArchitectureNames.of(earlier.own().name()) + ".");
         }
         Stream.concat(later.objectives().stream(), earlier.objectives().stream())
-                .map(StatedObjective::disruption)
+                .map(each -> new StatedObjective(each.disruption(), null, null, each.failure()))
                 .distinct()
-                .filter(each -> !AssessmentWords.stated(earlier, each).equals(AssessmentWords.stated(later, each)))
+                .filter(each -> each.failure() == null || !omitted.contains(each.failure()))
+                .filter(each -> !allowed(earlier, each).equals(allowed(later, each)))
                 .forEach(each -> others.add("For " + FailureTitles.ofObjective(each) + ", the file allows "
                         + allowed(later, each) + "; it allowed " + allowed(earlier, each) + "."));
         if (earlier.seed() != later.seed()) {
@@ -44,8 +47,8 @@ public record BaselineChanges(
             others.add("The earlier assessment used another model (dsqlsim " + earlier.version()
                     + "), which can change figures too.");
         }
-        List<MatrixCell> before = earlier.column(earlier.own().name());
-        List<MatrixCell> after = later.column(later.own().name());
+        List<MatrixCell> before = earlier.column(earlier.own().name()).stream().filter(each -> !omitted.contains(each.failure())).toList();
+        List<MatrixCell> after = later.column(later.own().name()).stream().filter(each -> !omitted.contains(each.failure())).toList();
         boolean sameSeed = earlier.seed() == later.seed() && earlier.model().equals(later.model());
         for (MatrixCell was : before) {
             Optional<MatrixCell> found = CellChange.same(was, after);
@@ -117,8 +120,8 @@ public record BaselineChanges(
     }
 
     /** Returns an objective in words: {@code 60 s of downtime and no data loss}. */
-    private static String allowed(AssessmentResult result, String disruption) {
-        Optional<StatedObjective> stated = AssessmentWords.stated(result, disruption);
+    private static String allowed(AssessmentResult result, StatedObjective scope) {
+        Optional<StatedObjective> stated = StatedObjective.covering(result.objectives(), scope.disruption(), scope.failure());
         return limit(stated.map(StatedObjective::rto), "downtime") + " and "
                 + limit(stated.map(StatedObjective::rpo), "data loss");
     }

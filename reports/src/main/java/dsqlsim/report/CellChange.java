@@ -82,7 +82,7 @@ final class CellChange {
                 downtime(cell),
                 effect == null || effect.detail().permanent()
                         ? "without an end"
-                        : "unknown (over " + AssessmentWords.time(effect.observed()) + ")");
+                        : "beyond the end of the run");
     }
 
     private static String lossText(MatrixCell cell) {

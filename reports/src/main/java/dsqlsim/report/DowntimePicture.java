@@ -12,7 +12,7 @@ final class DowntimePicture {
     private static final double ROW = 15.5;
     private static final double VERDICT_LEFT = 140;
     private static final double LEFT = 214;
-    private static final double RIGHT = 480;
+    private static final double RIGHT = 455;
     private static final double AXIS_HEIGHT = 16;
     private static final int TITLE_LENGTH = 21;
 
@@ -60,8 +60,8 @@ final class DowntimePicture {
         if (effect == null) {
             return;
         }
-        boolean open = AssessmentWords.isOpen(effect);
-        double seconds = open ? LONGEST_SECONDS : effect.rto() != null ? effect.rto() : effect.back();
+        Double longest = AssessmentWords.longest(effect);
+        double seconds = longest == null ? LONGEST_SECONDS : longest;
         if (seconds > 0) {
             svg.rect("bar " + tone, LEFT, y - 4.5, Math.max(2, x(seconds) - LEFT), 9);
         }
@@ -72,16 +72,14 @@ final class DowntimePicture {
                     .line("range", x(range.low()), y - 3, x(range.low()), y + 3)
                     .line("range", high, y - 3, high, y + 3);
         }
-        AssessmentWords.stated(result, cell.disruption())
+        AssessmentWords.stated(result, cell)
                 .map(StatedObjective::rto)
                 .ifPresent(limit -> svg.path(
                         "objective", "M" + Math.round(x(limit)) + " " + Math.round(y - 5) + "l4 5l-4 5l-4 -5z"));
-        String downtime = open
-                ? (effect.back() == null ? "not back" : "not fully back")
-                : seconds == 0 ? "none" : AssessmentWords.time(seconds);
-        String loss = effect.rpo() == null
-                ? "; data unavailable"
-                : effect.rpo() > 0 ? "; " + AssessmentWords.time(effect.rpo()) + " of data at risk" : "";
+        String downtime = AssessmentWords.downtime(effect);
+        Double span = AssessmentWords.mostAtRisk(effect);
+        String lost = effect.detail().afterMistake() ? " of later writes lost" : " of data at risk";
+        String loss = span == null ? "; data unavailable" : span > 0 ? "; " + AssessmentWords.time(span) + lost : "";
         svg.text(
                 "axis",
                 "start",

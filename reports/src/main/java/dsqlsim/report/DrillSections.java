@@ -26,7 +26,7 @@ final class DrillSections {
         return missed.isEmpty()
                 ? Optional.empty()
                 : Optional.of(result.scenario().name() + " missed its objectives in the real drill of "
-                        + AssessmentWords.listed(missed) + ".");
+                        + Story.listed(missed) + ".");
     }
 
     /** Returns a sentence on the drills that contradict the model; empty without any. */
@@ -37,7 +37,7 @@ final class DrillSections {
                 .toList();
         return outside.isEmpty()
                 ? ""
-                : "The measurement of " + AssessmentWords.listed(outside)
+                : "The measurement of " + Story.listed(outside)
                         + " lies outside the predicted range, so the model does not describe this system yet.";
     }
 

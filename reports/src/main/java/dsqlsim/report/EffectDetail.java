@@ -12,20 +12,46 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  * @param failback the longest downtime after a lost region has returned, in seconds
  * @param transactions the effect in transactions at the real load; only in cells
  * @param scale the run was a scale model with one in so many transactions
+ * @param abortRate at the real load, from the failure until 15 s after the recovery or until the repair. A cell has the
+ *     mean of its worst target's runs. It is left out if service did not return, and for a restore.
+ * @param afterMistake true if the data at risk consists of writes that followed a mistake
+ * @param extremes only in a cell of which some run has more downtime or data at risk than the effect
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EffectDetail(
-        boolean permanent, ServiceRecovery application, Double failback, TransactionToll transactions, Long scale) {
+        boolean permanent, ServiceRecovery application, Double failback, TransactionToll transactions, Long scale,
+        @JsonProperty("abort-rate") Double abortRate,
+        @JsonProperty("after-mistake") @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean afterMistake,
+        RunExtremes extremes) {
     /** The reason why the loss of a workload's own region is unknown although the database passes. */
     public static final String UNPLACED = "the file does not say where the application runs";
 
     /** The detail of an older result. */
     public static final EffectDetail NONE = new EffectDetail(false, null, null, null, null);
 
+    /** Creates a detail without an abort rate and extremes. */
+    public EffectDetail(
+            boolean permanent, ServiceRecovery application, Double failback, TransactionToll transactions, Long scale) {
+        this(permanent, application, failback, transactions, scale, null, false, null);
+    }
+
     /** Returns this detail with the figures that only a cell has. */
     public EffectDetail ofCell(ServiceRecovery both, TransactionToll toll) {
-        return new EffectDetail(permanent, both, failback, toll, scale);
+        return ofCell(both, toll, abortRate, extremes);
     }
+
+    /** Returns the same, with the figures over several runs. */
+    public EffectDetail ofCell(ServiceRecovery both, TransactionToll toll, Double meanAbortRate, RunExtremes all) {
+        return new EffectDetail(permanent, both, failback, toll, scale, meanAbortRate, afterMistake, all);
+    }
+
+    /**
+     * The largest figures in the runs of all targets of a row, including the runs that missed the objective.
+     *
+     * @param rto seconds; null if an outage did not end
+     * @param rpo seconds; null if a loss has no bound
+     */
+    public record RunExtremes(Double rto, Double rpo, int runs, int missed) {}
 
     /**
      * The transactions that one failure costs.

@@ -25,13 +25,23 @@ final class FailureTitles {
         return failures.stream().map(each -> of(result, each)).collect(Collectors.joining(", "));
     }
 
+    /** Returns the titles of some rows for use within a sentence. */
+    static String quoted(AssessmentResult result, List<String> failures) {
+        return Story.listed(failures.stream().map(each -> "'" + of(result, each) + "'").toList());
+    }
+
     /** Returns the failures that an objective covers, as the object of a sentence. */
     static String ofObjective(String disruption) {
         return switch (disruption) {
             case "infrastructure" -> "server failures";
             case "zone" -> "zone failures";
             case "region" -> "regional failures";
-            default -> "mistakes, changes and surges";
+            case "application" -> "mistakes, changes and surges";
+            default -> "'" + of(disruption) + "'";
         };
+    }
+
+    static String ofObjective(StatedObjective objective) {
+        return objective.failure() == null ? ofObjective(objective.disruption()) : "'" + of(objective.failure()) + "'";
     }
 }

@@ -20,12 +20,14 @@ final class FindingSections {
     /** A change that does not fix a finding is listed if it reduces the outage or the loss to this share. */
     private static final double HELPS = 0.75;
 
+    private static final String NOT_YET = "Remedies have not been tested yet.";
+
     private FindingSections() {}
 
     static Section all(AssessmentResult result) {
         List<ReportBlock> all = new ArrayList<>();
         for (AssessmentFinding each : result.findings()) {
-            List<ReportBlock> blocks = new ArrayList<>(List.of(new ReportText(explanation(each))));
+            List<ReportBlock> blocks = new ArrayList<>(List.of(new ReportText(explanation(result, each))));
             List<TestedRemedy> listed = listed(result, each);
             FailureEffect after = each.remedies().stream()
                     .filter(TestedRemedy::fixes)
@@ -49,7 +51,7 @@ final class FindingSections {
             rest(result, each, listed).ifPresent(text -> blocks.add(new ReportText(Tone.SOFT, text)));
             all.add(new Section(
                     "finding-" + each.number(),
-                    each.number() + ". " + each.title(),
+                    each.number() + ". " + title(result, each),
                     "Affects: " + architecture(result, each) + FailureTitles.listed(result, each.failures()),
                     blocks));
         }
@@ -58,7 +60,7 @@ final class FindingSections {
                     "risk",
                     "Without an objective: " + lowered(each.title()),
                     "Affects: " + FailureTitles.listed(result, each.failures()),
-                    List.of(new ReportText(explanation(each)))));
+                    List.of(new ReportText(explanation(result, each)))));
         }
         return new Section("findings", "Findings", all);
     }
@@ -68,17 +70,17 @@ final class FindingSections {
         List<Section> sections = new ArrayList<>();
         for (AssessmentFinding each : result.findings()) {
             List<TestedRemedy> listed = listed(result, each);
-            List<ReportBlock> blocks = new ArrayList<>(List.of(new ReportText(explanation(each))));
+            List<ReportBlock> blocks = new ArrayList<>(List.of(new ReportText(explanation(result, each))));
             blocks.add(new Points(
                     listed.stream()
-                            .map(remedy -> new ReportText(remedy.change() + ": " + outcome(remedy) + "."))
+                            .map(remedy -> new ReportText(remedy.change() + ": " + outcome(result, remedy) + "."))
                             .toList(),
                     Integer.MAX_VALUE));
             rest(result, each, listed).ifPresent(text -> blocks.add(new ReportText(text)));
             sections.add(new Section(
                     "finding",
                     "Finding " + each.number(),
-                    each.title() + " (" + architecture(result, each) + String.join(", ", each.failures()) + ")",
+                    title(result, each) + " (" + architecture(result, each) + String.join(", ", each.failures()) + ")",
                     blocks));
         }
         for (UnjudgedRisk each : risks(result)) {
@@ -86,7 +88,7 @@ final class FindingSections {
                     "risk",
                     "Without an objective",
                     each.title() + " (" + String.join(", ", each.failures()) + ")",
-                    List.of(new ReportText(explanation(each)))));
+                    List.of(new ReportText(explanation(result, each)))));
         }
         return sections;
     }
@@ -103,30 +105,63 @@ final class FindingSections {
         return EffectDetail.UNPLACED.equals(finding.effect().unknown());
     }
 
-    private static String explanation(AssessmentFinding finding) {
-        return AssessmentWords.units(
-                finding.cause().substring(finding.title().length() + 1).strip());
+    /** Returns a finding's title. Its cause is only suspected until a remedy has been tested. */
+    static String title(AssessmentResult result, AssessmentFinding finding) {
+        boolean suspected = result.stage() == AssessmentStage.MATRIX && !isUnplaced(finding);
+        return finding.title() + (suspected ? " (suspected cause)" : "");
     }
 
-    private static String explanation(UnjudgedRisk risk) {
-        return Story.capitalized(harm(risk.objective(), risk.effect())) + ". "
-                + (risk.remedy() == null
-                        ? "No single change removed it."
-                        : risk.remedy() + ". One run with that change gave: " + AssessmentWords.effect(risk.remedied())
-                                + ". Its cost was not estimated.")
-                + " State an objective to have it judged.";
+    /** Returns a finding and its remedies as plain text. */
+    static String text(AssessmentResult result, AssessmentFinding finding) {
+        List<TestedRemedy> listed = listed(result, finding);
+        List<String> sentences = new ArrayList<>(List.of(title(result, finding) + ".", explanation(result, finding)));
+        listed.forEach(each -> sentences.add((each.fixes() ? "Remedy: " : "") + each.change() + ": " + outcome(result, each) + "."));
+        rest(result, finding, listed).ifPresent(sentences::add);
+        return String.join(" ", sentences);
     }
 
-    /** Returns the part of an effect that one limit covers. */
-    static String harm(String objective, FailureEffect effect) {
-        if (!objective.equals("rpo")) {
-            return String.join("; ", AssessmentWords.outage(effect));
+    private static String explanation(AssessmentResult result, AssessmentFinding finding) {
+        boolean unconfirmed = finding.kind().equals("unconfirmed") && result.stage() != AssessmentStage.MATRIX;
+        return AssessmentWords.units(finding.cause().substring(finding.title().length() + 1).strip())
+                + (unconfirmed && !finding.cause().contains("confirm") ? " No experiment confirmed a cause." : "");
+    }
+
+    private static String explanation(AssessmentResult result, UnjudgedRisk risk) {
+        // The outage and the loss of one failure are two risks, and one change can affect both.
+        UnjudgedRisk remedied = risk.remedy() != null ? risk : risks(result).stream()
+                .filter(each -> each.remedy() != null && each.failures().equals(risk.failures()))
+                .filter(each -> helps(risk.objective(), risk.effect(), each.remedied()))
+                .findFirst()
+                .orElse(null);
+        String remedy = result.stage() == AssessmentStage.MATRIX ? NOT_YET : "The assessment found no single change that removes it.";
+        if (remedied != null) {
+            remedy = remedied.remedy() + ". One run with that change gave: " + AssessmentWords.effect(remedied.remedied())
+                    + ". Its cost was not estimated.";
         }
-        return effect.rpo() == null
-                ? "all data is unavailable"
-                : effect.rpo() == 0
-                        ? "no data is at risk"
-                        : "the last " + AssessmentWords.time(effect.rpo()) + " of data can be lost";
+        return harm(risk.objective(), risk.effect()) + " " + remedy + " State an objective to have it judged.";
+    }
+
+    /** Returns the part of an effect that one limit covers, in a sentence. */
+    static String harm(String objective, FailureEffect effect) {
+        if (objective.equals("rpo")) {
+            String span = AssessmentWords.time(effect.rpo());
+            if (effect.detail().afterMistake()) {
+                return "The restore discards the writes of up to " + span + " after the mistake.";
+            }
+            return effect.rpo() == null ? "All data is unavailable." : "Up to " + span + " of data can be lost.";
+        }
+        if (effect.back() == null) {
+            return effect.detail().permanent() ? "Service stays down until the failure is repaired." : "Service did not return in the simulation.";
+        }
+        if (AssessmentWords.isOpen(effect)) {
+            return "Service does not fully recover: " + AssessmentWords.units(effect.degradation()) + ".";
+        }
+        String unknown = effect.unknown() == null || RunShare.MARGINAL.equals(effect.unknown())
+                ? ""
+                : " The result is not verified: " + AssessmentWords.units(effect.unknown()) + ".";
+        String state = effect.degradation() == null ? "down" : effect.back() == 0 ? "degraded" : "down or degraded";
+        double seconds = effect.rto() == null ? effect.back() : effect.rto();
+        return (seconds == 0 ? "No outage was measured." : "Service is " + state + " for " + AssessmentWords.time(seconds) + ".") + unknown;
     }
 
     /** Returns a title within a sentence. Names and abbreviations keep their capitals. */
@@ -139,7 +174,7 @@ final class FindingSections {
     private static List<TestedRemedy> listed(AssessmentResult result, AssessmentFinding finding) {
         return finding.remedies().stream()
                 .filter(each -> !isCombinedOption(result, each)
-                        && (each.fixes() || isUnplaced(finding) || helps(finding, each.effect())))
+                        && (each.fixes() || each.breaks() != null || isUnplaced(finding) || helps(finding.objective(), finding.effect(), each.effect())))
                 .toList();
     }
 
@@ -150,34 +185,38 @@ final class FindingSections {
                         .anyMatch(each -> each.size() > 1 && remedy.change().equalsIgnoreCase(String.join("; ", each)));
     }
 
-    private static boolean helps(AssessmentFinding finding, FailureEffect after) {
-        boolean loss = finding.objective().equals("rpo");
-        Double was = loss ? finding.effect().rpo() : finding.effect().rto();
+    private static boolean helps(String objective, FailureEffect before, FailureEffect after) {
+        boolean loss = objective.equals("rpo");
+        Double was = loss ? before.rpo() : before.rto();
         Double is = after == null ? null : loss ? after.rpo() : after.rto();
         return is != null && (was == null || is < HELPS * was)
-                || (!loss && after != null && finding.effect().back() == null && after.back() != null);
+                || (!loss && after != null && before.back() == null && after.back() != null);
     }
 
     /** Returns a sentence on the changes that are not listed. */
     private static Optional<String> rest(
             AssessmentResult result, AssessmentFinding finding, List<TestedRemedy> listed) {
-        if (finding.remedies().isEmpty()) {
-            return Optional.of(AssessmentWords.remedy(finding));
+        if (result.stage() == AssessmentStage.MATRIX) {
+            return Optional.of(NOT_YET);
         }
-        long options = finding.remedies().stream()
-                .filter(each -> isCombinedOption(result, each))
-                .count();
-        long useless = finding.remedies().size() - listed.size() - options;
-        String others = useless == 0
-                ? ""
-                : Figures.counted(useless, listed.isEmpty() ? "single change" : "other change") + " did not help. ";
-        boolean onlyTogether = options > 0 && listed.stream().noneMatch(TestedRemedy::fixes);
-        return Optional.of((others + (onlyTogether ? "The options fix it with several changes together." : "")).strip())
-                .filter(each -> !each.isEmpty());
+        List<String> useless = finding.remedies().stream()
+                .filter(each -> !listed.contains(each) && !isCombinedOption(result, each))
+                .map(TestedRemedy::change)
+                .toList();
+        String text = finding.remedies().isEmpty() ? "No single remedy in the catalogue applies. " : "";
+        if (finding.architecture().equals(result.own().name()) && listed.stream().noneMatch(TestedRemedy::fixes)) {
+            text += new OptionSections(result).meeting(finding.failures());
+        }
+        if (!useless.isEmpty()) {
+            text += (useless.size() == 1 ? " This change" : " These changes") + " did not help: " + String.join(". ", useless) + ".";
+        }
+        return Optional.of(text.strip()).filter(each -> !each.isEmpty());
     }
 
-    private static String outcome(TestedRemedy remedy) {
-        return (remedy.fixes() ? "fixes it; " : "not enough; ") + AssessmentWords.effect(remedy.effect());
+    private static String outcome(AssessmentResult result, TestedRemedy remedy) {
+        boolean confirmed = remedy.verdict() == Verdict.MET || (remedy.recommended() && result.stage() == AssessmentStage.END);
+        String failed = remedy.breaks() == null ? "not enough" : "removes it, but misses " + remedy.breaks();
+        return (!remedy.fixes() ? failed : confirmed ? "fixes it" : "fixes it (screened)") + "; " + AssessmentWords.effect(remedy.effect());
     }
 
     private static ReportTable table(AssessmentResult result, AssessmentFinding finding, List<TestedRemedy> listed) {
@@ -188,7 +227,7 @@ final class FindingSections {
                 .cost();
         return new TableOf<>(listed)
                 .prose("Change that was tested", TestedRemedy::change)
-                .name("This finding", FindingSections::outcome)
+                .name("This finding", each -> outcome(result, each))
                 .figure("Monthly cost", each -> AssessmentWords.costChange(each.costChange(), cost))
                 .figure("Commit latency", each -> AssessmentWords.latencyChange(each.latencyChange()))
                 .table("Tested remedies")

@@ -93,8 +93,8 @@ final class FirstPage {
         List<ReportBlock> blocks = new ArrayList<>();
         List<AssessmentFinding> own = result.findingsOf(result.own().name());
         for (AssessmentFinding each : own.subList(0, Math.min(TOP + 1, own.size()))) {
-            blocks.add(new ReportText(Tone.STRONG, each.number() + ". " + each.title() + ".")
-                    .then(Tone.PLAIN, subject(each.failures()) + miss(each)));
+            blocks.add(new ReportText(Tone.STRONG, each.number() + ". " + FindingSections.title(result, each) + ".")
+                    .then(Tone.PLAIN, miss(each)));
         }
         if (own.size() > TOP + 1) {
             blocks.add(new ReportText(Tone.STRONG, "Further findings:")
@@ -110,7 +110,7 @@ final class FirstPage {
         for (UnjudgedRisk each : risks.subList(0, Math.min(TOP, risks.size()))) {
             blocks.add(
                     new ReportText(Tone.STRONG, "Without an objective: " + FindingSections.lowered(each.title()) + ".")
-                            .then(Tone.PLAIN, subject(each.failures()) + harm(each.objective(), each.effect()) + "."));
+                            .then(Tone.PLAIN, harm(each.failures(), each.objective(), each.effect())));
         }
         List<String> attainable = attainable(result);
         if (!attainable.isEmpty()) {
@@ -119,12 +119,24 @@ final class FirstPage {
         return new Section("problems", own.isEmpty() ? "Risks" : "What fails, and why", blocks);
     }
 
-    private String subject(List<String> failures) {
-        return FailureTitles.listed(result, failures) + (failures.size() > 1 ? ": at worst, " : ": ");
+    private String harm(List<String> failures, String objective, FailureEffect effect) {
+        return (failures.size() > 1 ? "In the worst of " : "In ") + FailureTitles.quoted(result, failures) + ", "
+                + FindingSections.lowered(FindingSections.harm(objective, effect));
     }
 
-    private static String harm(String objective, FailureEffect effect) {
-        return FindingSections.harm(objective, effect).replace("never back", "down until the failure is repaired");
+    /** Returns a sentence for each passing row in which some runs missed the objective. */
+    static String misses(AssessmentResult result, List<MatrixCell> cells) {
+        return cells.stream()
+                .filter(each -> !AssessmentWords.misses(each).isEmpty())
+                .map(each -> "In '" + FailureTitles.of(result, each.failure()) + "', " + AssessmentWords.misses(each) + ".")
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Returns the cost and the abort rate of the unchanged system, in sentences. */
+    static String normal(AssessmentResult result) {
+        Double cost = result.own().cost();
+        return (cost == null ? "" : "The database costs about " + Figures.value(cost, "USD") + " a month. ")
+                + "The abort rate in normal operation is " + AssessmentWords.abortRate(result.own().transactions()) + ".";
     }
 
     /** Returns the transactions that a failure costs, in a sentence; empty if their number has no bound. */
@@ -143,7 +155,7 @@ final class FirstPage {
     /** Returns the effect of a finding beside the limit that it breaks. */
     private String miss(AssessmentFinding finding) {
         if (EffectDetail.UNPLACED.equals(finding.effect().unknown())) {
-            return "the database recovers in time, but an application in the lost region would stop with it.";
+            return "In " + FailureTitles.quoted(result, finding.failures()) + ", the database recovers in time, but an application in the lost region would stop with it.";
         }
         MatrixCell cell = column.stream()
                 .filter(each -> finding.failures().contains(each.failure())
@@ -151,7 +163,7 @@ final class FirstPage {
                 .findFirst()
                 .orElse(column.get(0));
         boolean loss = finding.objective().equals("rpo");
-        Double limit = AssessmentWords.stated(result, cell.disruption())
+        Double limit = AssessmentWords.stated(result, cell)
                 .map(each -> loss ? each.rpo() : each.rto())
                 .orElse(null);
         String allowed = limit == null
@@ -163,7 +175,9 @@ final class FirstPage {
         boolean sometimes = cell.runsMet() > 0
                 && cell.runsMet() < cell.runs()
                 && cell.target().equals(finding.target());
-        return harm(finding.objective(), finding.effect()) + "." + toll(cell, loss) + allowed
+        // A cell counts the transactions of its own worst case, which another finding can explain.
+        boolean counted = cell.effect() != null && (loss ? Objects.equals(AssessmentWords.mostAtRisk(cell.effect()), finding.effect().rpo()) : cell.target().equals(finding.target()));
+        return harm(finding.failures(), finding.objective(), finding.effect()) + (counted ? toll(cell, loss) : "") + allowed
                 + (sometimes ? " That held in only " + cell.runsMet() + " of " + cell.runs() + " runs." : "");
     }
 
@@ -210,11 +224,13 @@ final class FirstPage {
     }
 
     private Section picture() {
+        String line = column.stream().anyMatch(each -> each.range() != null) ? " the line its plausible range," : "";
         Picture picture = new Picture(
-                "Downtime of each failure. The bar is the worst run, the line its plausible range, and the diamond the objective.",
+                "Downtime of each failure. The bar is the longest run," + line + " and the diamond the objective.",
                 List.of(),
                 () -> DowntimePicture.of(result));
-        return new Section("downtime", "", List.of(picture, new ReportText(Tone.SOFT, rule(result))));
+        ReportText figures = new ReportText((misses(result, column) + " " + normal(result)).strip());
+        return new Section("downtime", "", List.of(picture, figures, new ReportText(Tone.SOFT, rule(result))));
     }
 
     /** Returns the rules behind the verdicts; fewer for an older result. */
@@ -243,7 +259,7 @@ final class FirstPage {
 
     private Section assumed() {
         List<ReportBlock> blocks = new ArrayList<>();
-        RecommendedChanges recommended = result.recommendation();
+        RecommendedChanges recommended = AssessmentWords.recommendation(result);
         Map<String, Set<String>> values = new LinkedHashMap<>();
         Stream.concat(
                         result.own().facts().stream(),
@@ -253,10 +269,10 @@ final class FirstPage {
                         .add(each.value()));
         List<String> facts = new ArrayList<>();
         values.forEach((name, each) ->
-                facts.add(plain(name + ": " + String.join(" or ", each) + (each.size() > 1 ? ", by failure" : ""))));
+                facts.add(plain(name + " (" + String.join(" or ", each) + (each.size() > 1 ? ", by failure)" : ")"))));
         if (!facts.isEmpty()) {
-            blocks.add(new ReportText("The file does not state these facts, so they were assumed. "
-                    + Story.capitalized(String.join("; ", facts)) + "."));
+            blocks.add(new ReportText("The file does not state these facts, so they were assumed: "
+                    + Story.listed(facts) + "."));
         }
         if (!countsApplication(result)) {
             blocks.add(
@@ -274,8 +290,8 @@ final class FirstPage {
         needs.forEach((need, failures) -> blocks.add(new ReportText(Tone.UNSURE, "CHECK")
                 .then(
                         Tone.PLAIN,
-                        FailureTitles.listed(result, List.copyOf(failures)) + when + ": the pass needs an assumption. "
-                                + Story.capitalized(plain(need))
+                        "The result for " + FailureTitles.quoted(result, List.copyOf(failures)) + when + " rests on the assumed "
+                                + plain(need)
                                         .replace("): does not", "). It does not")
                                         .replace("): passes", "). It passes")
                                         .replace("): has", "). It has")
@@ -291,12 +307,12 @@ final class FirstPage {
                 .ifPresent(each -> blocks.add(new ReportText(Tone.UNSURE, "CHECK")
                         .then(
                                 Tone.PLAIN,
-                                FailureTitles.of(result, each.failure())
+                                "The result for " + FailureTitles.quoted(result, List.of(each.failure()))
                                         + (result.margins().contains(each) ? "" : when)
                                         + " rests on an unpublished value: "
                                         + FindingSections.lowered(each.description()) + ". The model assumes "
                                         + AssessmentWords.time(each.assumed()) + ", and passes up to "
-                                        + AssessmentWords.time(each.limit()) + ".")));
+                                        + AssessmentWords.limit(each) + ".")));
         return new Section("assumed", "What was assumed", blocks);
     }
 

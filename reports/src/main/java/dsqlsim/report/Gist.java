@@ -25,9 +25,9 @@ public final class Gist {
 
     private Gist() {}
 
-    /** Returns the verdict of an assessment in one sentence. */
+    /** Returns the verdict of an assessment, and what a partial one lacks. */
     public static String of(AssessmentResult result) {
-        return AssessmentWords.verdict(result);
+        return (AssessmentWords.verdict(result) + " " + AssessmentWords.missing(result)).strip();
     }
 
     /** Returns the figures and the worst target of an assessment's cell, such as {@code back in 4 s (us-east-1 lost)}. */

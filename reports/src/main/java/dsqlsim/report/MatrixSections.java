@@ -26,8 +26,14 @@ final class MatrixSections {
         TableOf<MatrixCell> table = new TableOf<>(cells)
                 .column(CellKind.NAME, "Failure", each -> title(result, each))
                 .column(CellKind.NAME, "Result", each -> cell(result, each, true));
-        String note =
-                "A range covers the random variation and the plausible values of unpublished timers. RTO is the limit on downtime, and RPO the limit on data loss.";
+        String note = (cells.stream().anyMatch(each -> each.range() != null)
+                ? "A range covers the random variation and the plausible values of unpublished timers. " : "")
+                + "RTO is the limit on downtime, and RPO the limit on data loss.";
+        if (cells.stream().anyMatch(each -> !AssessmentWords.abortRate(each).equals(Figures.NONE))) {
+            table.figure("Abort rate (normal: " + AssessmentWords.abortRate(result.own().transactions()) + ")", AssessmentWords::abortRate);
+            note = "The abort rate is the share of answered attempts that the database aborts, from the failure until 15 s after the recovery."
+                    + " It is not measured for a restore, or if service does not return. " + note;
+        }
         if (cells.stream().anyMatch(each -> toll(each) != null)) {
             table.figure(
                             "Failed",
@@ -85,7 +91,7 @@ final class MatrixSections {
 
     private static ReportText title(AssessmentResult result, MatrixCell cell) {
         return new ReportText(Tone.STRONG, FailureTitles.of(result, cell.failure()))
-                .then(Tone.SOFT, cell.failure() + ": " + AssessmentWords.objective(result, cell.disruption()));
+                .then(Tone.SOFT, cell.failure() + ": " + AssessmentWords.objective(result.objectives(), cell).orElse("no objective"));
     }
 
     private static ReportText cell(AssessmentResult result, MatrixCell cell, boolean detailed) {
@@ -94,8 +100,7 @@ final class MatrixSections {
         }
         List<Phrase> phrases = new ArrayList<>();
         if (cell.verdict() != null) {
-            PassStatus status = PassStatus.of(cell.verdict());
-            phrases.add(new Phrase(status.label(), status.tone(), ""));
+            phrases.add(new Phrase(AssessmentWords.status(cell), AssessmentWords.tone(cell), ""));
         }
         phrases.add(new Phrase(AssessmentWords.effect(cell.effect()), Tone.PLAIN, ""));
         ReportText text = new ReportText(Importance.FIRST, phrases);

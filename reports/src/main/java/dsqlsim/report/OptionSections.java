@@ -60,10 +60,32 @@ final class OptionSections {
                 .column(CellKind.NAME, "", each -> new ReportText(Tone.STRONG, each));
         options.forEach(option ->
                 table.column(CellKind.NAME, title(option), row -> facts(option).get(row)));
-        String reason = result.advice() == null ? "" : result.advice().reason();
-        ReportText advice = new ReportText(Tone.STRONG, "Recommended: option 1.").then(Tone.PLAIN, reason);
+        String reason = rank().isEmpty() || result.advice() == null ? "" : result.advice().reason();
+        String choice = rank().isEmpty() ? "No option meets every objective." : Story.capitalized(rank()) + ": option 1.";
+        ReportText advice = new ReportText(Tone.STRONG, choice).then(Tone.PLAIN, reason);
         return new Section(
                 "options", "What to change", List.of(table.table("Options").sideBySide(), advice));
+    }
+
+    /** Returns the standing of the first option; empty if it still fails. */
+    private String rank() {
+        return AssessmentWords.recommendation(result) == null ? "" : options.get(0).screened() ? "leading" : "recommended";
+    }
+
+    /** Returns a sentence on the options that meet the objectives of some rows; empty without options. */
+    String meeting(List<String> failures) {
+        List<String> names = options.stream()
+                .filter(each -> unmet(each.changed().cells()).stream().noneMatch(failures::contains))
+                .map(each -> "option " + (options.indexOf(each) + 1) + (each.screened() ? " (screened)" : ""))
+                .toList();
+        if (names.isEmpty()) {
+            return options.isEmpty() ? "" : "No option meets the objectives of all affected failures.";
+        }
+        return Story.capitalized(Story.listed(names)) + (names.size() == 1 ? " fixes it." : " fix it.");
+    }
+
+    private static List<String> unmet(List<MatrixCell> cells) {
+        return cells.stream().filter(AssessmentWords::isUnmet).map(MatrixCell::failure).toList();
     }
 
     /** Returns an option's column of the overview, by the titles of the rows. */
@@ -82,24 +104,30 @@ final class OptionSections {
     }
 
     private ReportText verdict(RemedyOption option) {
+        String status = AssessmentReport.status(option);
+        Tone tone = status.equals(AssessmentWords.SCREENED) ? Tone.STRONG : PassStatus.of(option.changed().verdict()).tone();
+        List<String> left = unmet(option.changed().cells());
+        List<String> fixed = new ArrayList<>(unmet(result.column(result.own().name())));
+        fixed.removeAll(left);
+        String text = left.isEmpty()
+                ? figures(option)
+                : (fixed.isEmpty() ? "" : "It fixes " + FailureTitles.quoted(result, fixed) + ". ")
+                        + "It does not meet the objective for " + FailureTitles.quoted(result, left) + ".";
+        String evidence = !option.screened() ? "" : tone == Tone.STRONG ? "(too few runs for a verdict). " : "(screened). ";
+        return new ReportText(tone, status).then(Tone.PLAIN, evidence + text);
+    }
+
+    private String figures(RemedyOption option) {
         List<MatrixCell> judged = option.changed().cells().stream()
                 .filter(each -> each.verdict() != null && each.effect() != null)
                 .toList();
-        List<String> left = judged.stream()
-                .filter(each -> each.verdict() != Verdict.MET)
-                .map(MatrixCell::failure)
-                .toList();
-        PassStatus status = PassStatus.of(option.changed().verdict());
-        Optional<Double> downtime = worst(judged, FailureEffect::rto);
-        Optional<Double> loss = worst(judged, FailureEffect::rpo);
-        String figures =
-                downtime.map(each -> each == 0 ? "No downtime" : "Longest downtime " + AssessmentWords.time(each))
-                                .orElse("Some downtime has no limit")
-                        + "; "
-                        + loss.map(each -> (each == 0 ? "no" : AssessmentWords.time(each) + " of") + " data at risk")
-                                .orElse("all data can be unavailable");
-        return new ReportText(status.tone(), status.label())
-                .then(Tone.PLAIN, left.isEmpty() ? figures : "Still not met: " + FailureTitles.listed(result, left));
+        String downtime = worst(judged, AssessmentWords::longest)
+                .map(each -> each == 0 ? "there is no downtime" : "the longest downtime is " + AssessmentWords.time(each))
+                .orElse("one outage did not end");
+        String loss = worst(judged, AssessmentWords::mostAtRisk)
+                .map(each -> (each == 0 ? "no" : AssessmentWords.time(each) + " of") + " data is at risk")
+                .orElse("all data can be unavailable");
+        return ("In the failures that have an objective, " + downtime + ", and " + loss + ". " + FirstPage.misses(result, judged)).strip();
     }
 
     /** Returns the largest figure of some cells; empty if one has no bound. */
@@ -139,7 +167,7 @@ final class OptionSections {
                     if (nowCounted && each.startsWith(CellChange.DOWNTIME)) {
                         placed = true;
                     } else {
-                        clauses.add(FailureTitles.of(result, before.failure()) + ": " + each);
+                        clauses.add(FailureTitles.quoted(result, List.of(before.failure())) + " has " + each.replaceFirst("^downtime (\\d)", "a downtime of $1"));
                     }
                 }
             }
@@ -201,21 +229,16 @@ final class OptionSections {
             blocks.add(new Section(
                     "option",
                     title(option),
-                    "With --out, the corrected scenario is " + option.changed().scenario() + ".",
+                    "With --out, the changed scenario is " + option.changed().scenario() + ".",
                     parts));
         }
-        if (result.advice() != null && !result.advice().considered().isEmpty()) {
-            blocks.add(new Section(
-                    "considered",
-                    "Other architectures that were tried",
-                    "",
-                    List.of(new Points(
-                            result.advice().considered().stream()
-                                    .map(ReportText::new)
-                                    .toList(),
-                            Integer.MAX_VALUE))));
-        }
         return new Section("option-details", "The options in detail", blocks);
+    }
+
+    /** Returns the architectures that are no option, or that were not searched. */
+    Section considered() {
+        List<String> sentences = result.advice() == null ? List.of() : result.advice().considered();
+        return new Section("considered", "Other architectures", "", List.of(AssessmentSections.points(sentences)));
     }
 
     /** Returns the options for a terminal. */
@@ -233,11 +256,12 @@ final class OptionSections {
             if (!option.caveats().isEmpty()) {
                 blocks.add(new ReportText(Tone.SOFT, String.join(" ", option.caveats())));
             }
-            if (first && result.advice() != null) {
+            if (first && !rank().isEmpty() && result.advice() != null) {
                 blocks.add(new ReportText(result.advice().reason()));
             }
-            sections.add(new Section("option", title(option), first ? "recommended" : "", blocks));
+            sections.add(new Section("option", title(option), first ? rank() : "", blocks));
         }
+        sections.add(considered());
         if (result.advice() != null) {
             sections.add(new Section(
                     "attainable",

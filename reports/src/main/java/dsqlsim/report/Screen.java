@@ -63,8 +63,21 @@ final class Screen {
                 line.append(first ? "" : " ").append(word);
             }
             first = false;
+            breakLongWord(line, indent);
         }
         lines.add(line.toString());
+    }
+
+    /** Moves the leading parts of a word that exceeds even the usual width to lines of their own. */
+    private void breakLongWord(StringBuilder line, String indent) {
+        int limit = Math.max(width, USUAL);
+        while (TextTable.width(line.toString()) > limit) {
+            int end = line.toString().offsetByCodePoints(0, limit);
+            int code = line.lastIndexOf("\u001b", end);
+            end = code >= 0 && line.indexOf("m", code) >= end ? code : end;
+            lines.add(line.substring(0, end));
+            line.replace(0, end, indent + "  ");
+        }
     }
 
     String text() {

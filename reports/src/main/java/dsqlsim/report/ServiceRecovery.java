@@ -27,6 +27,10 @@ public record ServiceRecovery(
         String serviceUnknown) {
     public ServiceRecovery {
         strategies = Frozen.list(strategies);
+        // The control run has other clients, which can reconnect later. Served users prove that the database was back.
+        if (service != null && databaseUnknown == null && (database == null || database > service)) {
+            database = service;
+        }
     }
 
     /** Such as {@code The service (warm standby) was fully back in 96 s. The database was fully back in 3.5 s.} */

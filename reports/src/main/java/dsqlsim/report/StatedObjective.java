@@ -3,6 +3,8 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The RTO and RPO that a scenario allows after one type of disruption, or after one failure.
@@ -22,5 +24,12 @@ public record StatedObjective(
     /** Creates the objective of a whole type of disruption. */
     public StatedObjective(String disruption, Double rto, Double rpo) {
         this(disruption, rto, rpo, null);
+    }
+
+    /** Returns the objective that judges a failure: its own, or else that of its type of disruption. */
+    public static Optional<StatedObjective> covering(List<StatedObjective> all, String disruption, String failure) {
+        return all.stream()
+                .filter(each -> each.failure == null ? each.disruption.equals(disruption) : each.failure.equals(failure))
+                .reduce((first, next) -> next.failure == null ? first : next);
     }
 }

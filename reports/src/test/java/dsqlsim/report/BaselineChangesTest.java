@@ -63,7 +63,7 @@ class BaselineChangesTest {
         FailureEffect total = new FailureEffect(null, null, null, 100, 0.0, Map.of(), null, null);
 
         assertThat(CellChange.worse(cell("surge", null, down(20, 0.0), 1), cell("surge", null, total, 1)))
-                .containsExactly("downtime unknown (over 100 s) instead of 20 s");
+                .containsExactly("downtime beyond the end of the run instead of 20 s");
         assertThat(CellChange.better(cell("surge", null, total, 1), cell("surge", null, down(900, 0.0), 1), true))
                 .isEmpty();
         assertThat(CellChange.worse(cell("surge", null, partial, 1), cell("surge", null, total, 1)))

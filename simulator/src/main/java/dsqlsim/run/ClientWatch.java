@@ -2,6 +2,7 @@ package dsqlsim.run;
 
 import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.internal.LoadScale;
+import dsqlsim.measure.internal.AbortLog;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Observer;
 import dsqlsim.txn.Outcome;
@@ -24,6 +25,8 @@ final class ClientWatch implements Observer {
     private static final double LAG_GROWTH = 1.5;
 
     private static final double LAG_NOISE_NANOS = 1e8;
+
+    final AbortLog aborts = new AbortLog();
 
     private final long lateNanos;
     private final LoadScale scale;
@@ -128,6 +131,7 @@ final class ClientWatch implements Observer {
 
     @Override
     public void ended(Attempt attempt) {
+        aborts.add(attempt.outcome, attempt.endedAt, scale.weight(attempt.plan.workload, attempt.plan.kind));
         if (attempt.outcome != Outcome.COMMITTED) {
             badThisSecond[attempt.plan.workload] += attempt.outcome.aborted() ? 0 : 1;
         } else if (firstFaultNanos < 0) {

@@ -8,6 +8,7 @@ import dsqlsim.fault.Partition;
 import dsqlsim.fault.RandomFaults;
 import dsqlsim.measure.Recorder;
 import dsqlsim.measure.UsersAway;
+import dsqlsim.measure.internal.AbortLog;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.Optional;
  * @param commitsPerSecond committed transactions before the first fault
  * @param writesPerSecond committed writing transactions before the first fault
  * @param backupAge present if the database was restored from a backup that is older than the run
+ * @param aborts the abort rate over time
  */
 public record ShortRun(
         Trial trial,
@@ -37,7 +39,8 @@ public record ShortRun(
         String loadBeforeFault,
         double commitsPerSecond,
         double writesPerSecond,
-        Optional<BackupAge> backupAge) {
+        Optional<BackupAge> backupAge,
+        AbortLog aborts) {
 
     /** The upper limit for a run that continues until it has recovered: 60 days. */
     static final long MAX_RECOVERY_NANOS = 60 * 86_400_000_000_000L;
@@ -50,6 +53,11 @@ public record ShortRun(
 
     public ShortRun {
         interruptedAtSeconds = List.copyOf(interruptedAtSeconds);
+    }
+
+    /** Creates a run without abort counts. */
+    public ShortRun(Trial trial, boolean settled, double reducedFromSeconds, boolean down, boolean recovering, List<Double> interruptedAtSeconds, String loadBeforeFault, double commitsPerSecond, double writesPerSecond, Optional<BackupAge> backupAge) {
+        this(trial, settled, reducedFromSeconds, down, recovering, interruptedAtSeconds, loadBeforeFault, commitsPerSecond, writesPerSecond, backupAge, new AbortLog());
     }
 
     /** Runs a scenario once. If the shortened run leaves an RTO open, it is repeated with a much longer quiet period. */
@@ -94,7 +102,8 @@ public record ShortRun(
                 experiment.restores != null
                                 && experiment.restores.restoredCopyAge().isPresent()
                         ? experiment.restores.restoredCopyAge()
-                        : experiment.deployment.restoredBackupAge());
+                        : experiment.deployment.restoredBackupAge(),
+                watch.aborts);
     }
 
     /** Makes a control run of an experiment and returns its recorder. It is repeated in full if the shortened run leaves an RTO open. */

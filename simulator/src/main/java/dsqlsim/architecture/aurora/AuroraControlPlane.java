@@ -282,8 +282,11 @@ final class AuroraControlPlane extends Node {
     private void name() {
         changesRegion = false;
         planned = false;
+        boolean awaited = endpoints.needsDns(toName);
         endpoints.name(toName);
-        happened(EventTypes.REROUTED, toName);
+        if (awaited) {
+            happened(EventTypes.REROUTED, toName);
+        }
         toName = null;
     }
 

@@ -213,6 +213,9 @@ final class AuroraMaintenance implements Maintenance {
         AuroraControlPlane control = primary().control;
         long delayNanos = control.dnsUpdate(global != null, true).sample(control.draw(31));
         endpoints.moveToGreen(delayNanos, config.oldBlueTime.sample(control.draw(32)));
+        if (!endpoints.needsDns(endpoints.named())) {
+            return;
+        }
         world.simulation()
                 .after(
                         delayNanos,

@@ -60,6 +60,11 @@ final class Endpoints implements Directory {
         return named;
     }
 
+    /** Returns true if clients find a new writer by DNS. A topology-aware driver never does, and a proxy only in another region. */
+    boolean needsDns(DbInstance writer) {
+        return !config.wrapper || (config.proxy && named.region != writer.region);
+    }
+
     /** The name stands for another instance. */
     void name(DbInstance writer) {
         named = writer;

@@ -4,6 +4,7 @@ import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.TransactionType;
 import dsqlsim.report.EffectDetail;
+import dsqlsim.report.Figures;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.internal.MeasuredOutage;
 import java.util.Comparator;
@@ -66,7 +67,13 @@ public record CellMeasurement(
             boolean alarmed,
             double usualP99,
             double attempts,
-            FailedWork failed) {}
+            FailedWork failed) {
+        /** Returns this evidence with the data at risk of all runs in place of that of one run. */
+        private RunEvidence withSpan(Double own, Double most) {
+            String text = loss.replace(" " + Figures.duration(own) + " of ", " " + Figures.duration(most) + " of ");
+            return new RunEvidence(cause, subject, outage, text, unserved, timers, errors, hotTables, failingByConflicts, partlyFailed, leaderChanged, alarmed, usualP99, attempts, failed);
+        }
+    }
 
     /**
      * The transactions that did not succeed.
@@ -101,7 +108,7 @@ public record CellMeasurement(
                 rtoVerdict,
                 rpoVerdict,
                 effect.with(rpo, unknown, effect.detail()),
-                evidence,
+                evidence.withSpan(effect.rpo(), rpo),
                 duration,
                 normal,
                 sample);

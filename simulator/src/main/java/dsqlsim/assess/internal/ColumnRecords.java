@@ -2,43 +2,23 @@ package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.CellMeasurement.FailedWork;
 import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
-import dsqlsim.assess.internal.MarginSearch.FoundMargin;
-import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
-import dsqlsim.compare.Objectives;
-import dsqlsim.report.AssessmentAdvice;
-import dsqlsim.report.AssessmentAdvice.OptionMerit;
-import dsqlsim.report.AssessmentAdvice.RemedyOption;
-import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
-import dsqlsim.report.AssessmentResult.AssessmentFinding;
 import dsqlsim.report.AssessmentResult.ClientGroup;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
-import dsqlsim.report.AssessmentResult.ParameterMargin;
-import dsqlsim.report.AssessmentResult.RecommendedChanges;
-import dsqlsim.report.AssessmentResult.TestedRemedy;
 import dsqlsim.report.AssessmentResult.TransactionType;
+import dsqlsim.report.EffectDetail;
+import dsqlsim.report.EffectDetail.RunExtremes;
 import dsqlsim.report.EffectDetail.TransactionToll;
 import dsqlsim.report.Judge;
-import dsqlsim.report.RunResult.ScenarioSource;
 import dsqlsim.report.Verdict;
-import dsqlsim.run.ModelId;
-import dsqlsim.run.ProgramVersion;
-import dsqlsim.run.Reproduction;
-import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
-import dsqlsim.yaml.Document;
-import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.OptionalDouble;
 
 /** Converts the runs of one system to the records of its column in the result. */
 record ColumnRecords(Trials trials) {
@@ -80,12 +60,52 @@ record ColumnRecords(Trials trials) {
             }
             index++;
         }
-        boolean open = effect.rto() == null && (effect.back() == null || effect.degradation() != null);
+        RunExtremes extremes = extremes(row);
+        Double rpo = extremes == null ? effect.rpo() : extremes.rpo();
         TransactionToll toll = new TransactionToll(
-                open ? null : (Long) (failed > 0 ? Math.round(failed) : work.errors()),
-                effect.rpo() == null ? null : (Long) (long) Math.ceil(writes * effect.rpo()),
+                Double.isInfinite(downtime(effect)) ? null : (Long) (failed > 0 ? Math.round(failed) : work.errors()),
+                rpo == null ? null : (Long) (long) Math.ceil(writes * rpo),
                 work.inDoubt());
-        return effect.with(effect.rpo(), effect.unknown(), effect.detail().ofCell(row.application(), toll));
+        EffectDetail detail = effect.detail().ofCell(row.application(), toll, abortRate(row.worst()), extremes);
+        return effect.with(effect.rpo(), effect.unknown(), detail);
+    }
+
+    /** Returns the mean abort rate of the runs that have the same form of the model as the shown one. */
+    private static Double abortRate(TargetTrial trial) {
+        OptionalDouble mean = trial.runs().stream()
+                .filter(each -> each.run().fidelity() == trial.shown().run().fidelity())
+                .map(each -> each.measured().effect())
+                .filter(each -> each != null && each.detail().abortRate() != null)
+                .mapToDouble(each -> each.detail().abortRate())
+                .average();
+        return mean.isEmpty() ? null : (Double) mean.getAsDouble();
+    }
+
+    /** Returns the largest figures of all runs; null if the row's effect has them. */
+    private static RunExtremes extremes(RowTrial row) {
+        List<CellMeasurement> runs = new ArrayList<>();
+        row.targets().forEach(target -> target.runs().forEach(each -> runs.add(each.measured())));
+        FailureEffect shown = row.effect();
+        double rto = downtime(shown);
+        Double rpo = shown.rpo();
+        int missed = 0;
+        for (CellMeasurement run : runs) {
+            FailureEffect each = run.effect() == null ? shown : run.effect();
+            rto = Math.max(rto, downtime(each));
+            rpo = rpo == null || each.rpo() == null ? null : (Double) Math.max(rpo, each.rpo());
+            missed += run.verdict() == Verdict.MISSED ? 1 : 0;
+        }
+        return rto == downtime(shown) && Objects.equals(rpo, shown.rpo())
+                ? null
+                : new RunExtremes(Double.isFinite(rto) ? (Double) rto : null, rpo, runs.size(), missed);
+    }
+
+    /** Returns the length of an outage; infinite if it did not end. */
+    private static double downtime(FailureEffect effect) {
+        if (effect.rto() != null) {
+            return effect.rto();
+        }
+        return effect.back() == null || effect.degradation() != null ? Double.POSITIVE_INFINITY : effect.back();
     }
 
     AssessedArchitecture architecture(
@@ -104,7 +124,8 @@ record ColumnRecords(Trials trials) {
                 normal.cost(),
                 normal.commitP50(),
                 null,
-                RowTrial.facts(rows));
+                RowTrial.facts(rows),
+                RecoveryDesign.of(system));
     }
 
     static Verdict worst(List<MatrixCell> column) {

@@ -10,6 +10,7 @@ import dsqlsim.fault.Target;
 import dsqlsim.report.Figures;
 import dsqlsim.report.ResultJson;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.workload.WorkloadSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,13 @@ record DrillMethod(String advice, List<FisStep> steps) {
         Family family = scenario.topology().design().family();
         String home = scenario.topology().places().regionName(0);
         if (family == Family.DSQL) {
-            return dsql(fault, home);
+            boolean hosted = scenario.workloads().stream().filter(WorkloadSpec::hosted)
+                    .anyMatch(load -> fault.action().targets().stream().anyMatch(each -> load.region().equals(each.region())));
+            return hosted && List.of("zone-outage", "region-outage").contains(fault.kind())
+                    ? new DrillMethod(
+                            "Time a probe of the application's public address. This tests only your side, because only AWS can fail DSQL's.",
+                            List.of(blocked(fault, "the application's subnets")))
+                    : dsql(fault, home);
         }
         DrillMethod method = family == Family.AURORA ? aurora(fault, home) : ownMachines(fault);
         return fault.kind().equals("region-outage") && !fault.lasts()

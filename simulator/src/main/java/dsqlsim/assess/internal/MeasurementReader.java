@@ -49,6 +49,9 @@ import java.util.function.Predicate;
 /** Reduces the result of a run to a {@link CellMeasurement}. It copies the run's verdicts, except that it counts the RTO of a surge from its end. */
 final class MeasurementReader {
 
+    /** The abort rate includes this time after a recovery. Every run continues for so long at its full load. */
+    private static final double ABORT_WATCH_SECONDS = 15;
+
     private final Scenario scenario;
     private final RunStyle style;
     private final double scale;
@@ -149,7 +152,7 @@ final class MeasurementReader {
                 parts,
                 outcome.whyUnknown(fault),
                 ServiceCurves.of(result, fault),
-                detail(ended));
+                detail(ended, back == null ? null : abortRate(longest)));
         return new CellMeasurement(
                 sample.verdict(),
                 rtoVerdict,
@@ -171,7 +174,27 @@ final class MeasurementReader {
         return outcome.downtimeAfter((first.atNanos() + first.forNanos()) / 1e9);
     }
 
-    private EffectDetail detail(boolean ended) {
+    /** Conflicts depend on the load, so the period leaves out a wait at reduced load, and a restore has no rate. */
+    private Double abortRate(RecoveryTime longest) {
+        double recovered = fault.at();
+        if (longest != null && longest.from() != null) {
+            recovered = longest.seconds() == null ? Double.POSITIVE_INFINITY : longest.from() + longest.seconds();
+        }
+        double repaired = fault.healed() == null ? 0 : Math.min(fault.healed(), outcome.last().reducedFromSeconds());
+        double until = Math.max(recovered + ABORT_WATCH_SECONDS, repaired);
+        return style == RunStyle.RESTORE ? null : outcome.last().aborts().rate(fault.at(), until);
+    }
+
+    /** Returns true if at least nine tenths of the data at risk were written after a mistake. */
+    private static boolean losesLaterWrites(FaultResult fault) {
+        if (fault.mistake() == null || dataAtRisk(fault) == null || fault.rpo().seconds() == null) {
+            return false;
+        }
+        double earlier = fault.at() - fault.mistake().restore().point();
+        return fault.rpo().seconds() - earlier > 0.9 * dataAtRisk(fault);
+    }
+
+    private EffectDetail detail(boolean ended, Double abortRate) {
         boolean beforeObjective = fault.objective() != null
                 && fault.objective().rtoVerdict() == Verdict.MISSED
                 && result.run().simulated() < outcome.seconds();
@@ -183,7 +206,10 @@ final class MeasurementReader {
                 style == RunStyle.SURGE ? null : fault.findings().application(),
                 failback,
                 null,
-                scale < 1.01 ? null : (Long) Math.round(scale));
+                scale < 1.01 ? null : (Long) Math.round(scale),
+                abortRate,
+                losesLaterWrites(fault),
+                null);
     }
 
     /** Returns by workload the failed transactions, as seconds of its whole load. The load of a long outage is reduced, so counts would be too low. */
@@ -233,14 +259,14 @@ final class MeasurementReader {
         return FailureOutcome.dataAtRiskSeconds(fault);
     }
 
-    /** Returns a degradation in a few words: {@code 61 % of redeem fails}. */
+    /** Returns a degradation in a few words: {@code 61 % of redeem transactions fail}. */
     private static String brief(Degradation degradation) {
         long percent = Math.max(1, Math.round(100 * degradation.shares().unserved()));
         boolean fails =
                 2 * degradation.shares().failed() >= degradation.shares().unserved();
         boolean named = degradation.transaction() != null;
-        String requests = named ? degradation.transaction() : degradation.operation() + "s";
-        return percent + " % of " + requests + (fails ? " fail" : " stall") + (named ? "s" : "")
+        String requests = named ? degradation.transaction() + " transactions" : degradation.operation() + "s";
+        return percent + " % of " + requests + (fails ? " fail" : " stall")
                 + (degradation.ended() ? " for " + Figures.duration(degradation.seconds()) : "");
     }
 
@@ -285,11 +311,21 @@ final class MeasurementReader {
                         gaveUp(Outcome.UNKNOWN.label()::equals)));
     }
 
-    /** Returns the worst-case exposure in sentences, or the loss of the run if that is larger. */
+    /** Returns the data at risk in sentences. A run can have a reduced load, so only the cell counts the commits. */
     private static String loss(FaultResult fault) {
+        Double span = dataAtRisk(fault);
+        if (span == null) {
+            return fault.leavesDamage() ? "The data is still damaged." : "All data is unavailable until the failed component recovers.";
+        }
+        if (losesLaterWrites(fault)) {
+            return "The restore discards up to " + Figures.duration(span) + " of writes that followed the mistake,"
+                    + " because the application keeps writing to the damaged database.";
+        }
         RpoExposure exposure = fault.findings().exposure();
-        Double lost = fault.rpo().seconds();
-        return exposure == null || lost != null && lost > exposure.seconds() ? Story.loss(fault) : exposure.sentence();
+        if (exposure != null) {
+            return new RpoExposure(span, exposure.cause(), exposure.setting()).sentence();
+        }
+        return span == 0 ? Story.loss(fault) : "Up to " + Figures.duration(span) + " of commits can be lost.";
     }
 
     private static boolean mostlyConflicts(RunResult result) {

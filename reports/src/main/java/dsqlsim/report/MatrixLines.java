@@ -1,0 +1,67 @@
+package dsqlsim.report;
+
+import dsqlsim.report.AssessmentResult.FailureEffect;
+import dsqlsim.report.AssessmentResult.MatrixCell;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The matrix of an assessment in a terminal. Rows are printed as they arrive, so the columns have fixed widths. */
+final class MatrixLines {
+    private static final int WIDTH = 100;
+    private static final List<Integer> COLUMNS = List.of(13, 12, 16, 14, 9);
+
+    private MatrixLines() {}
+
+    static String header() {
+        return row("Failure", "Verdict", "Downtime", "Data loss", "Aborts", "Objective");
+    }
+
+    /** Returns a row, and below it whatever qualifies its figures. A long name gets a line of its own. */
+    static String of(MatrixCell cell, List<StatedObjective> objectives, Ink ink) {
+        Screen screen = new Screen(WIDTH);
+        String name = Ink.safe(cell.failure());
+        if (TextTable.width(name) >= COLUMNS.get(0)) {
+            screen.wrap(name, "  ");
+            name = "";
+        }
+        FailureEffect effect = cell.effect();
+        Double loss = effect == null ? (Double) 0.0 : AssessmentWords.mostAtRisk(effect);
+        screen.wrap(row(
+                name,
+                ink.tone(AssessmentWords.tone(cell), AssessmentWords.status(cell)),
+                effect == null ? "none" : AssessmentWords.downtime(effect),
+                loss == null ? "unavailable" : loss == 0 ? "none" : AssessmentWords.time(loss),
+                AssessmentWords.abortRate(cell),
+                AssessmentWords.objective(objectives, cell).orElse(Figures.NONE)), "");
+        notes(cell).forEach(each -> screen.wrap(Ink.safe(each), " ".repeat(2 + COLUMNS.get(0))));
+        return screen.text().stripTrailing();
+    }
+
+    private static List<String> notes(MatrixCell cell) {
+        List<String> notes = new ArrayList<>();
+        FailureEffect effect = cell.effect();
+        if (effect != null && effect.degradation() != null) {
+            notes.add(AssessmentWords.units(effect.degradation()));
+        }
+        if (effect != null && effect.unknown() != null && !RunShare.MARGINAL.equals(effect.unknown())) {
+            notes.add(AssessmentWords.units(effect.unknown()));
+        }
+        if (!AssessmentWords.misses(cell).isEmpty()) {
+            notes.add(AssessmentWords.misses(cell));
+        } else if (cell.verdict() != null && cell.runsMet() > 0 && cell.runsMet() < cell.runs()) {
+            notes.add(AssessmentWords.runs(cell));
+        }
+        if (!cell.assumed().isEmpty()) {
+            notes.add(AssessmentWords.assumed(cell));
+        }
+        return notes;
+    }
+
+    private static String row(String... cells) {
+        StringBuilder line = new StringBuilder("  ");
+        for (int i = 0; i < COLUMNS.size(); i++) {
+            line.append(cells[i]).append(" ".repeat(Math.max(1, COLUMNS.get(i) - TextTable.width(cells[i]))));
+        }
+        return line + cells[COLUMNS.size()];
+    }
+}
