@@ -291,9 +291,9 @@ final class AssessmentWords {
         return seconds == null ? "not fully back" : seconds == 0 ? "not interrupted" : "back in " + time(seconds);
     }
 
-    /** Names the phases of the application that take at least a quarter of an outage. */
+    /** Names the wait for a repair and the phases of the application, if they take at least a quarter of an outage. */
     private static String applicationPhase(FailureEffect effect) {
-        String phases = Stream.of(RecoveryPhase.TRAFFIC_SWITCH, RecoveryPhase.SCALE_UP)
+        String phases = Stream.of(RecoveryPhase.FAULT, RecoveryPhase.TRAFFIC_SWITCH, RecoveryPhase.SCALE_UP)
                 .filter(each -> 4 * each.secondsIn(effect.parts()) >= effect.rto())
                 .map(each -> each.label() + " " + time(each.secondsIn(effect.parts())))
                 .collect(Collectors.joining(", "));
@@ -315,7 +315,7 @@ final class AssessmentWords {
             return Figures.NONE;
         }
         boolean same = Math.abs(change) < Math.max(0.5, SAME_COST_SHARE * before);
-        return same ? "same" : (change > 0 ? "+" : "") + Figures.value(change, "USD");
+        return same ? "same" : (change > 0 ? "+" : "") + Figures.value(Math.rint(before + change) - Math.rint(before), "USD");
     }
 
     static String latencyChange(Double change) {

@@ -11,6 +11,7 @@ import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.ReportTable.TableOf;
+import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -161,7 +162,8 @@ final class FindingSections {
                 : " The result is not verified: " + AssessmentWords.units(effect.unknown()) + ".";
         String state = effect.degradation() == null ? "down" : effect.back() == 0 ? "degraded" : "down or degraded";
         double seconds = effect.rto() == null ? effect.back() : effect.rto();
-        return (seconds == 0 ? "No outage was measured." : "Service is " + state + " for " + AssessmentWords.time(seconds) + ".") + unknown;
+        String end = 2 * RecoveryPhase.FAULT.secondsIn(effect.parts()) > seconds ? ", because it waits for the repair." : ".";
+        return (seconds == 0 ? "No outage was measured." : "Service is " + state + " for " + AssessmentWords.time(seconds) + end) + unknown;
     }
 
     /** Returns a title within a sentence. Names and abbreviations keep their capitals. */
@@ -208,7 +210,7 @@ final class FindingSections {
             text += new OptionSections(result).meeting(finding.failures());
         }
         if (!useless.isEmpty()) {
-            text += (useless.size() == 1 ? " This change" : " These changes") + " did not help: " + String.join(". ", useless) + ".";
+            text += (useless.size() == 1 ? " This change" : " These changes") + " did not help alone: " + String.join(". ", useless) + ".";
         }
         return Optional.of(text.strip()).filter(each -> !each.isEmpty());
     }

@@ -30,9 +30,9 @@ final class MatrixSections {
                 ? "A range covers the random variation and the plausible values of unpublished timers. " : "")
                 + "RTO is the limit on downtime, and RPO the limit on data loss.";
         if (cells.stream().anyMatch(each -> !AssessmentWords.abortRate(each).equals(Figures.NONE))) {
-            table.figure("Abort rate (normal: " + AssessmentWords.abortRate(result.own().transactions()) + ")", AssessmentWords::abortRate);
+            table.figure("Abort rate (normally " + AssessmentWords.abortRate(result.own().transactions()) + ")", AssessmentWords::abortRate);
             note = "The abort rate is the share of answered attempts that the database aborts, from the failure until 15 s after the recovery."
-                    + " It is not measured for a restore, or if service does not return. " + note;
+                    + " Small differences are chance. It is not measured for a restore, or if service does not return. " + note;
         }
         if (cells.stream().anyMatch(each -> toll(each) != null)) {
             table.figure(
@@ -46,7 +46,7 @@ final class MatrixSections {
                             "Lost, at most",
                             each -> count(
                                     each, toll -> toll.lost() == null ? "all" : AssessmentWords.about(toll.lost())))
-                    .figure("In doubt", each -> count(each, toll -> AssessmentWords.about(toll.inDoubt())));
+                    .figure("In doubt", each -> count(each, toll -> AssessmentWords.about(toll.inDoubt()) + (toll.failed() == null && toll.inDoubt() > 0 ? " or more" : "")));
             note =
                     "The last three columns count transactions. A lost one was confirmed to its user, and is gone. The user of one in doubt never learns whether it took effect. "
                             + note;

@@ -69,7 +69,7 @@ class AssessmentReportTest {
         margins = List.of(new ParameterMargin(OWN, "zone", "timer", List.of(), "A timer", 3, 40, true, 10, "m.yaml", true));
 
         assertThat(documents()).allSatisfy(each -> assertThat(each)
-                .contains("but misses the data loss objective", "did not help: Retry more", "No experiment confirmed", "40 s (estimate)", "DSQL was not searched", "$50 a month")
+                .contains("but misses the data loss objective", "did not help alone: Retry more", "No experiment confirmed", "40 s (estimate)", "DSQL was not searched", "$50 a month")
                 .doesNotContain("fixes it"));
     }
 

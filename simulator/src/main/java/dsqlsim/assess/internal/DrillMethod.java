@@ -57,7 +57,7 @@ record DrillMethod(String advice, List<FisStep> steps) {
         if (family == Family.DSQL) {
             boolean hosted = scenario.workloads().stream().filter(WorkloadSpec::hosted)
                     .anyMatch(load -> fault.action().targets().stream().anyMatch(each -> load.region().equals(each.region())));
-            return hosted && List.of("zone-outage", "region-outage").contains(fault.kind())
+            return hosted && fault.kind().equals("zone-outage")
                     ? new DrillMethod(
                             "Time a probe of the application's public address. This tests only your side, because only AWS can fail DSQL's.",
                             List.of(blocked(fault, "the application's subnets")))
@@ -152,7 +152,7 @@ record DrillMethod(String advice, List<FisStep> steps) {
                 switch (fault.kind()) {
                     case "crash" ->
                         fault.lasts()
-                                ? "Kill the database and its agent on that machine."
+                                ? "Kill the database and its agent on the machine that the matrix names."
                                 : "Kill the database process, and start it again after " + length(fault) + ".";
                     case "slow" -> "Throttle the machine's CPU and disk, as with the cgroup limits cpu.max and io.max.";
                     case "pause" -> "Stop the machine's processes with SIGSTOP.";
