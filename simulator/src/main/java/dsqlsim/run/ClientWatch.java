@@ -2,7 +2,7 @@ package dsqlsim.run;
 
 import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.internal.LoadScale;
-import dsqlsim.measure.internal.AbortLog;
+import dsqlsim.run.internal.AbortLog;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Observer;
 import dsqlsim.txn.Outcome;

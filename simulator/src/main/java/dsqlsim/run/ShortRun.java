@@ -8,7 +8,7 @@ import dsqlsim.fault.Partition;
 import dsqlsim.fault.RandomFaults;
 import dsqlsim.measure.Recorder;
 import dsqlsim.measure.UsersAway;
-import dsqlsim.measure.internal.AbortLog;
+import dsqlsim.run.internal.AbortLog;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.scenario.Scenario;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dsqlsim.measure.internal;
+package dsqlsim.run.internal;
 
 import dsqlsim.txn.Outcome;
 import java.util.ArrayList;

@@ -1,0 +1,29 @@
+package dsqlsim.assess.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.report.AssessmentResult.DesignPart;
+import dsqlsim.scenario.Library;
+import org.junit.jupiter.api.Test;
+
+class RecoveryDesignTest {
+    @Test
+    void namesTheStandbyTheSwitchAndTheBackups() {
+        assertThat(RecoveryDesign.of(Assessments.system(Library.bundled("shop"), "backup.every=never")))
+                .extracting(DesignPart::text)
+                .contains(
+                        "'web' has a standby in us-east-2 with 100 % of its capacity.",
+                        "The users of 'web' are moved by Global Accelerator.",
+                        "No backups are scheduled. Point-in-time recovery is off.");
+    }
+
+    @Test
+    void theZoneOfAnApplicationOnDsqlHasADrill() {
+        String shop = Library.bundled("shop") + "faults: [{at: 10s, zone-outage: %s}]\n";
+
+        assertThat(DrillMethod.of(Assessments.read(shop.replace("%s", "us-east-1a"))).text("zone"))
+                .contains("the application's subnets in us-east-1a");
+        assertThat(DrillMethod.of(Assessments.read(shop.replace("%s", "us-east-2a"))).text("zone"))
+                .startsWith("No drill exists");
+    }
+}
