@@ -385,13 +385,13 @@ public record AssessmentResult(
      * One part of the recovery design. The databases come first, and a switch follows the standby to which it leads.
      *
      * @param kind {@code database}, {@code standby}, {@code switch}, {@code operator} or {@code backups}
-     * @param region its place in the diagram; null if it is not drawn
+     * @param region its place in the diagram; left out if it is not drawn
      * @param label a few words for the diagram
      * @param text its description in sentences
      */
     public record DesignPart(
             @JsonProperty(required = true) String kind,
-            String region,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String region,
             @JsonProperty(required = true) String label,
             @JsonProperty(required = true) String text) {}
 
