@@ -27,6 +27,12 @@ public record ServiceRecovery(
         String serviceUnknown) {
     public ServiceRecovery {
         strategies = Frozen.list(strategies);
+        }
+
+    /** Returns these figures with the database back no later than the service. The clients of its control run can reconnect later. */
+    public ServiceRecovery reconciled() {
+        boolean later = service != null && databaseUnknown == null && (database == null || database > service);
+        return later ? new ServiceRecovery(strategies, service, service, null, serviceUnknown) : this;
     }
 
     /** Such as {@code The service (warm standby) was fully back in 96 s. The database was fully back in 3.5 s.} */

@@ -1,5 +1,6 @@
 package dsqlsim.cli;
 
+import dsqlsim.report.StatedObjective;
 import dsqlsim.report.AssessmentStage;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.assess.internal.AssessmentFiles;
@@ -231,9 +232,10 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
     private AssessmentResult assess(AssessmentRequest request, AssessmentFolder store, Output out)
             throws IOException, InterruptedException, InvalidScenario {
         Progress progress = options.progress(request.scenario().name());
-        CellPrinter printer = new CellPrinter(out, progress, store);
+        
         AssessmentFiles files = store == null ? null : store.finished(request).orElse(null);
-        if (files != null) {
+        CellPrinter printer = new CellPrinter(out, progress, store, files == null ? request.objectives() : files.result().objectives());
+if (files != null) {
             store.otherModel(request)
                     .ifPresent(each -> Output.error(spec.commandLine().getErr(), "warning: " + each + "."));
             files.result().cells().forEach(each -> printer.cell(each, ""));
@@ -251,7 +253,7 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         AssessmentResult result = stored(files, store);
         if (!measured.isEmpty()) {
             result.cells()
-                    .forEach(each -> printer.print(each, missedInDrill(result, each) ? "; missed in a drill" : ""));
+                    .forEach(each -> printer.print(each, missedInDrill(result, each) ? "\n" + " ".repeat(15) + "missed in a drill" : ""));
         }
         return result;
     }
@@ -275,9 +277,11 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         private final Output out;
         private final Progress progress;
         private final AssessmentFolder store;
+ private final List<StatedObjective> objectives;
  private String architecture;
 
- CellPrinter(Output out, Progress progress, AssessmentFolder store) {
+ CellPrinter(Output out, Progress progress, AssessmentFolder store, List<StatedObjective> objectives) {
+ this.objectives = objectives;
  this.store = store;
             this.out = out;
             this.progress = progress;
@@ -327,8 +331,9 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
             if (!cell.architecture().equals(architecture)) {
                 architecture = cell.architecture();
                 out.line(architecture);
+ out.verbatim(AssessmentReport.header());
             }
-            out.verbatim(AssessmentReport.line(cell, Terminal.hasColours()) + remark);
+            out.verbatim(AssessmentReport.line(cell, objectives, Terminal.hasColours()) + remark);
         }
     }
 

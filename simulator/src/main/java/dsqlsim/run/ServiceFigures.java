@@ -49,7 +49,7 @@ final class ServiceFigures {
                     fault.rtoUnknown() == null ? longest(fault) : null,
                     unknown == null ? longest(same) : null,
                     unknown,
-                    fault.rtoUnknown());
+                    fault.rtoUnknown()).reconciled();
             all.add(fault.toBuilder()
                     .detail(fault.findings().withApplication(figures))
                     .build());

@@ -206,10 +206,7 @@ public final class AssessmentDrills {
             RunResult drilled,
             List<String> notes)
             throws InvalidScenario {
-        Optional<StatedObjective> objective = result.objectives().stream()
-                .filter(each -> each.disruption().equals(cell.disruption()))
-                .filter(each -> each.failure() == null || each.failure().equals(cell.failure()))
-                .reduce((ofType, ofRow) -> ofRow);
+        Optional<StatedObjective> objective = StatedObjective.covering(result.objectives(), cell.disruption(), cell.failure());
         Verdict verdict = null;
         String unverified = null;
         double rpo = 0;

@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.report.StatedObjective;
 import dsqlsim.report.AssessmentStage;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.compare.Fit;
@@ -88,6 +89,11 @@ public record AssessmentRequest(
     List<SystemFile> systems() {
         SystemFile own = SystemFile.of(this);
         return Stream.concat(Stream.of(own), alternatives.stream().map(each -> Refit.to(own, each).orElseThrow())).toList();
+    }
+
+    /** Returns the objectives as the result states them. */
+    public List<StatedObjective> objectives() {
+        return StandardFailures.objectives(SystemFile.of(this));
     }
 
     /** Returns the rows of the file's own system that are not assessed. */

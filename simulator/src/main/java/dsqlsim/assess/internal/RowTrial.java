@@ -90,7 +90,7 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
         ServiceRecovery both =
                 trials.measure(shown.as(cheap.withDatabaseFigure())).effect().detail().application();
         return new ServiceRecovery(
-                known.strategies(), known.service(), both.database(), both.databaseUnknown(), known.serviceUnknown());
+                known.strategies(), known.service(), both.database(), both.databaseUnknown(), known.serviceUnknown()).reconciled();
     }
 
     private static TestedFact tested(Trials trials, TargetTrial trial, UserFact fact) {

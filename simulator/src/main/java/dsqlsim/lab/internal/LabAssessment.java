@@ -182,7 +182,7 @@ public final class LabAssessment implements AssessmentListener {
                 .with("failure", cell.failure())
                 .with("title", AssessmentReport.title(result, cell))
                 .with("architecture", cell.architecture())
-                .with("status", cell.verdict() == null ? "" : status.label())
+                .with("status", cell.verdict() == null ? "" : AssessmentReport.status(cell))
                 .with("tone", status.tone().style())
                 .with("effect", Gist.of(cell))
                 .with("brief", AssessmentReport.brief(cell))
