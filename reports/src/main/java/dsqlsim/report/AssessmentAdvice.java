@@ -62,7 +62,12 @@ public record AssessmentAdvice(
             @JsonProperty(required = true) RecommendedChanges changed,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean screened) {
         /** Creates an option that has a verdict. */
-        public RemedyOption(List<OptionMerit> merits, List<String> summary, List<String> edits, List<String> caveats, RecommendedChanges changed) {
+        public RemedyOption(
+                List<OptionMerit> merits,
+                List<String> summary,
+                List<String> edits,
+                List<String> caveats,
+                RecommendedChanges changed) {
             this(merits, summary, edits, caveats, changed, false);
         }
 

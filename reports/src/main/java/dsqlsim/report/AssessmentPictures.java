@@ -137,7 +137,8 @@ final class AssessmentPictures {
         names.remove(null);
         List<String> columns = List.copyOf(names);
         Svg svg = new Svg();
-        double clientsTop = system.design().stream().anyMatch(each -> each.kind().equals("switch")) ? ROW + 2 : 2;
+        double clientsTop =
+                system.design().stream().anyMatch(each -> each.kind().equals("switch")) ? ROW + 2 : 2;
         double databaseTop = clientsTop + ROW;
         double backupsTop = databaseTop + BOX_HEIGHT + 8;
         double operatorTop = backupsTop + BOX_HEIGHT + 8;
@@ -148,7 +149,12 @@ final class AssessmentPictures {
             for (int i = 0; i < clients.endpoints().size(); i++) {
                 int to = system.regions().indexOf(clients.endpoints().get(i));
                 double from = centre(columns.indexOf(clients.region()));
-                svg.line(i == 0 ? "home" : "failover", from, clientsTop + BOX_HEIGHT, centre(Math.max(0, to)), databaseTop);
+                svg.line(
+                        i == 0 ? "home" : "failover",
+                        from,
+                        clientsTop + BOX_HEIGHT,
+                        centre(Math.max(0, to)),
+                        databaseTop);
             }
         }
         double standby = 0;
@@ -158,12 +164,19 @@ final class AssessmentPictures {
                 svg.line("home", x, BOX_HEIGHT, x, clientsTop).line("failover", x, BOX_HEIGHT + 2, standby, clientsTop);
             } else if (each.kind().equals("standby") && each.region() != null) {
                 standby = x;
-                svg.line("failover", x, clientsTop + BOX_HEIGHT, system.regions().contains(each.region()) ? x : centre(0), databaseTop);
+                svg.line(
+                        "failover",
+                        x,
+                        clientsTop + BOX_HEIGHT,
+                        system.regions().contains(each.region()) ? x : centre(0),
+                        databaseTop);
             }
         }
         for (int i = 0; i < columns.size(); i++) {
             String region = columns.get(i);
-            List<DesignPart> parts = system.design().stream().filter(each -> region.equals(each.region())).toList();
+            List<DesignPart> parts = system.design().stream()
+                    .filter(each -> region.equals(each.region()))
+                    .toList();
             List<String> workloads = system.clients().stream()
                     .filter(each -> each.region().equals(region))
                     .map(ClientGroup::name)
@@ -178,7 +191,13 @@ final class AssessmentPictures {
                 box(svg, "clients", i, clientsTop, String.join(", ", workloads), Figures.rate(rate) + " in " + region);
             }
             if (system.regions().contains(region)) {
-                box(svg, "database", i, databaseTop, region, parts.isEmpty() ? "database" : parts.get(0).label());
+                box(
+                        svg,
+                        "database",
+                        i,
+                        databaseTop,
+                        region,
+                        parts.isEmpty() ? "database" : parts.get(0).label());
             } else if (region.equals(system.witness())) {
                 box(svg, "witness", i, databaseTop, region, "witness");
             }
@@ -191,7 +210,9 @@ final class AssessmentPictures {
     }
 
     private static void part(Svg svg, List<DesignPart> parts, String kind, int column, double top) {
-        parts.stream().filter(each -> each.kind().equals(kind)).findFirst()
+        parts.stream()
+                .filter(each -> each.kind().equals(kind))
+                .findFirst()
                 .ifPresent(each -> box(svg, kind, column, top, title(each), each.label()));
     }
 

@@ -49,7 +49,9 @@ public final class AssessmentReport {
                             .orElse("");
             cases.add(new JUnitCase(cell.architecture(), cell.failure(), ending, message, findings));
         }
-        AssessmentWords.omitted(result).forEach(each -> cases.add(new JUnitCase(result.own().name(), each, Ending.SKIPPED, "not assessed", "")));
+        AssessmentWords.omitted(result)
+                .forEach(each ->
+                        cases.add(new JUnitCase(result.own().name(), each, Ending.SKIPPED, "not assessed", "")));
         if (result.own().verdict() == Verdict.UNKNOWN
                 && !result.qualifications().isEmpty()) {
             cases.add(new JUnitCase(
@@ -110,7 +112,9 @@ public final class AssessmentReport {
     /** Returns the status of an option. A screening can show a {@code FAIL}; otherwise it gives {@code screened}. */
     public static String status(RemedyOption option) {
         Verdict verdict = option.changed().verdict();
-        return option.screened() && verdict != Verdict.MISSED ? AssessmentWords.SCREENED : PassStatus.of(verdict).label();
+        return option.screened() && verdict != Verdict.MISSED
+                ? AssessmentWords.SCREENED
+                : PassStatus.of(verdict).label();
     }
 
     /** Returns the column titles for {@link #line(MatrixCell, List, boolean)}. */

@@ -96,8 +96,51 @@ public record AssessmentResult(
     }
 
     /** Creates the result of a complete assessment. */
-    public AssessmentResult(int format, ScenarioSource scenario, long seed, String version, String model, Verdict verdict, List<StatedObjective> objectives, List<AssessedArchitecture> architectures, List<MatrixCell> cells, List<AssessmentFinding> findings, RecommendedChanges recommendation, List<ParameterMargin> margins, List<String> assumptions, List<String> notTested, int runs, String reproduce, List<String> qualifications, List<CellDrill> drills, AssessmentAdvice advice, AssessmentCover cover, BaselineChanges baseline) {
-        this(format, scenario, seed, version, model, verdict, objectives, architectures, cells, findings, recommendation, margins, assumptions, notTested, runs, reproduce, qualifications, drills, advice, cover, baseline, null);
+    public AssessmentResult(
+            int format,
+            ScenarioSource scenario,
+            long seed,
+            String version,
+            String model,
+            Verdict verdict,
+            List<StatedObjective> objectives,
+            List<AssessedArchitecture> architectures,
+            List<MatrixCell> cells,
+            List<AssessmentFinding> findings,
+            RecommendedChanges recommendation,
+            List<ParameterMargin> margins,
+            List<String> assumptions,
+            List<String> notTested,
+            int runs,
+            String reproduce,
+            List<String> qualifications,
+            List<CellDrill> drills,
+            AssessmentAdvice advice,
+            AssessmentCover cover,
+            BaselineChanges baseline) {
+        this(
+                format,
+                scenario,
+                seed,
+                version,
+                model,
+                verdict,
+                objectives,
+                architectures,
+                cells,
+                findings,
+                recommendation,
+                margins,
+                assumptions,
+                notTested,
+                runs,
+                reproduce,
+                qualifications,
+                drills,
+                advice,
+                cover,
+                baseline,
+                null);
     }
 
     /** Creates a result without qualifications and drills. */
@@ -227,7 +270,9 @@ public record AssessmentResult(
      * @param stage the last stage that has ended
      * @param omitted the rows that {@code --only} left out
      */
-    public record PartialAssessment(@JsonProperty(required = true) AssessmentStage stage, @JsonProperty(required = true) List<String> omitted) {
+    public record PartialAssessment(
+            @JsonProperty(required = true) AssessmentStage stage,
+            @JsonProperty(required = true) List<String> omitted) {
         public PartialAssessment {
             omitted = Frozen.list(omitted);
         }
@@ -337,8 +382,31 @@ public record AssessmentResult(
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DecidingFact> facts,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DesignPart> design) {
         /** Creates a column without a recovery design. */
-        public AssessedArchitecture(String name, Verdict verdict, List<String> regions, String witness, List<String> changes, List<ClientGroup> clients, List<TransactionType> transactions, Double cost, Double commitP50, BoundedFigure annualDowntime, List<DecidingFact> facts) {
-            this(name, verdict, regions, witness, changes, clients, transactions, cost, commitP50, annualDowntime, facts, List.of());
+        public AssessedArchitecture(
+                String name,
+                Verdict verdict,
+                List<String> regions,
+                String witness,
+                List<String> changes,
+                List<ClientGroup> clients,
+                List<TransactionType> transactions,
+                Double cost,
+                Double commitP50,
+                BoundedFigure annualDowntime,
+                List<DecidingFact> facts) {
+            this(
+                    name,
+                    verdict,
+                    regions,
+                    witness,
+                    changes,
+                    clients,
+                    transactions,
+                    cost,
+                    commitP50,
+                    annualDowntime,
+                    facts,
+                    List.of());
         }
 
         /** Creates a column without facts. */
@@ -377,7 +445,19 @@ public record AssessmentResult(
         }
 
         private AssessedArchitecture with(Verdict other, BoundedFigure minutes) {
-            return new AssessedArchitecture(name, other, regions, witness, changes, clients, transactions, cost, commitP50, minutes, facts, design);
+            return new AssessedArchitecture(
+                    name,
+                    other,
+                    regions,
+                    witness,
+                    changes,
+                    clients,
+                    transactions,
+                    cost,
+                    commitP50,
+                    minutes,
+                    facts,
+                    design);
         }
     }
 
@@ -677,10 +757,30 @@ public record AssessmentResult(
             @JsonProperty(required = true) List<String> caveats,
             @JsonInclude(JsonInclude.Include.NON_NULL) String breaks) {
         /** Creates a change that breaks no objective. */
-        public TestedRemedy(String change, Verdict verdict, String scenario, boolean recommended, boolean fixes, String stillFails, FailureEffect effect, Double costChange, Double latencyChange, List<String> caveats) {
-            this(change, verdict, scenario, recommended, fixes, stillFails, effect, costChange, latencyChange, caveats, null);
+        public TestedRemedy(
+                String change,
+                Verdict verdict,
+                String scenario,
+                boolean recommended,
+                boolean fixes,
+                String stillFails,
+                FailureEffect effect,
+                Double costChange,
+                Double latencyChange,
+                List<String> caveats) {
+            this(
+                    change,
+                    verdict,
+                    scenario,
+                    recommended,
+                    fixes,
+                    stillFails,
+                    effect,
+                    costChange,
+                    latencyChange,
+                    caveats,
+                    null);
         }
-
 
         public TestedRemedy {
             caveats = Frozen.list(caveats);
@@ -734,10 +834,30 @@ public record AssessmentResult(
             @JsonProperty(required = true) String scenario,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean estimated) {
         /** Creates a confirmed margin. */
-        public ParameterMargin(String architecture, String failure, String parameter, List<String> coupled, String description, double assumed, double limit, boolean reversed, double plausible, String scenario) {
-            this(architecture, failure, parameter, coupled, description, assumed, limit, reversed, plausible, scenario, false);
+        public ParameterMargin(
+                String architecture,
+                String failure,
+                String parameter,
+                List<String> coupled,
+                String description,
+                double assumed,
+                double limit,
+                boolean reversed,
+                double plausible,
+                String scenario) {
+            this(
+                    architecture,
+                    failure,
+                    parameter,
+                    coupled,
+                    description,
+                    assumed,
+                    limit,
+                    reversed,
+                    plausible,
+                    scenario,
+                    false);
         }
-
 
         public ParameterMargin {
             coupled = Frozen.list(coupled);

@@ -102,7 +102,8 @@ final class AssessmentSections {
                 DrillSections.verdict(result).orElseGet(() -> AssessmentWords.verdict(result)),
                 status.tone(),
                 status.label(),
-                (result.partial() == null ? "Assessment of " : "Partial assessment of ") + result.scenario().name() + " on " + architecture + " (simulated)",
+                (result.partial() == null ? "Assessment of " : "Partial assessment of ")
+                        + result.scenario().name() + " on " + architecture + " (simulated)",
                 "",
                 (AssessmentWords.missing(result) + " " + DrillSections.contradictions(result)).strip());
     }
@@ -155,13 +156,19 @@ final class AssessmentSections {
                 .table("Transactions")
                 .asRecords();
         List<ReportBlock> blocks = new ArrayList<>();
-        blocks.add(new Picture("The system by region. Dashed lines are the paths after a failover.", List.of(), () -> AssessmentPictures.regions(own)));
+        blocks.add(new Picture(
+                "The system by region. Dashed lines are the paths after a failover.",
+                List.of(),
+                () -> AssessmentPictures.regions(own)));
         Map<String, Set<String>> design = new LinkedHashMap<>();
         for (DesignPart each : own.design()) {
-            design.computeIfAbsent(AssessmentPictures.title(each), key -> new LinkedHashSet<>()).add(AssessmentWords.units(each.text()));
+            design.computeIfAbsent(AssessmentPictures.title(each), key -> new LinkedHashSet<>())
+                    .add(AssessmentWords.units(each.text()));
         }
-        design.forEach((title, texts) -> blocks.add(new ReportText(Tone.STRONG, title + ".").then(Tone.PLAIN, String.join(" ", texts))));
-        blocks.addAll(List.of(clients, new ReportText("In normal operation, with retries included in the latency:"), transactions));
+        design.forEach((title, texts) ->
+                blocks.add(new ReportText(Tone.STRONG, title + ".").then(Tone.PLAIN, String.join(" ", texts))));
+        blocks.addAll(List.of(
+                clients, new ReportText("In normal operation, with retries included in the latency:"), transactions));
         return new Section("system", design.isEmpty() ? "The system" : "The system and its recovery design", blocks);
     }
 

@@ -47,13 +47,15 @@ final class AssessmentWords {
                 .toList();
         String failure = omitted(result).isEmpty() ? "failure" : "assessed failure";
         if (judged.isEmpty()) {
-            return "No objective applies to the " + failure + "s of " + name + ", so they were measured but not judged.";
+            return "No objective applies to the " + failure + "s of " + name
+                    + ", so they were measured but not judged.";
         }
         List<String> missed = failures(judged, Verdict.MISSED);
         List<String> unknown = failures(judged, Verdict.UNKNOWN);
         if (missed.isEmpty() && unknown.isEmpty()) {
             return name + " meets its objectives in "
-                    + (judged.size() == 1 ? "the " + failure : "all " + Figures.counted(judged.size(), failure)) + " that they cover"
+                    + (judged.size() == 1 ? "the " + failure : "all " + Figures.counted(judged.size(), failure))
+                    + " that they cover"
                     + (judged.stream().anyMatch(each -> !each.assumed().isEmpty())
                             ? ", if the assumed facts hold."
                             : ".");
@@ -64,16 +66,23 @@ final class AssessmentWords {
                 : name + " misses its objectives in "
                         + (judged.size() == 1
                                 ? "the " + failure + " that they cover"
-                                : missed.size() + " of the " + Figures.counted(judged.size(), failure) + " that they cover");
+                                : missed.size() + " of the " + Figures.counted(judged.size(), failure)
+                                        + " that they cover");
         RecommendedChanges remedy = recommendation(result);
         if (remedy == null) {
-            return problem + (result.stage() == AssessmentStage.MATRIX ? "." : ". No tested change meets every objective.");
+            return problem
+                    + (result.stage() == AssessmentStage.MATRIX ? "." : ". No tested change meets every objective.");
         }
-        String changes = remedy.changes().size() == 1 ? "one tested change" : remedy.changes().size() + " tested changes";
+        String changes = remedy.changes().size() == 1
+                ? "one tested change"
+                : remedy.changes().size() + " tested changes";
         if (remedy.verdict() == Verdict.MET) {
             return problem + ". It would meet them with " + changes + ".";
         }
-        return problem + ". With " + changes + (result.stage() == AssessmentStage.END ? ", its verdict would be unknown." : ", a screening found no miss.");
+        return problem + ". With " + changes
+                + (result.stage() == AssessmentStage.END
+                        ? ", its verdict would be unknown."
+                        : ", a screening found no miss.");
     }
 
     /** Returns the recommended changes; null without any. Older results also recommend changes that still fail. */
@@ -93,8 +102,12 @@ final class AssessmentWords {
                 : "This assessment is partial: it leaves out " + FailureTitles.quoted(result, omitted(result))
                         + ". The verdict and any options cover only the assessed failures. ";
         String stages = switch (result.stage()) {
-            case MATRIX -> (result.findings().isEmpty() ? "Remedies" : "Causes are only suspected. Remedies") + ", ranges and margins are still missing.";
-            case ADVICE -> (recommendation(result) == null ? "Ranges" : "The verdict on option 1, the ranges") + " and margins are still missing.";
+            case MATRIX ->
+                (result.findings().isEmpty() ? "Remedies" : "Causes are only suspected. Remedies")
+                        + ", ranges and margins are still missing.";
+            case ADVICE ->
+                (recommendation(result) == null ? "Ranges" : "The verdict on option 1, the ranges")
+                        + " and margins are still missing.";
             case END -> "";
         };
         return (rows + stages).strip();
@@ -118,8 +131,11 @@ final class AssessmentWords {
 
     /** Returns true if a row met its objective in a screening, which has too few runs for a verdict. */
     static boolean isScreened(MatrixCell cell) {
-        return cell.verdict() == Verdict.UNKNOWN && cell.share() == null && cell.runsMet() == cell.runs()
-                && cell.effect() != null && !EffectDetail.UNPLACED.equals(cell.effect().unknown());
+        return cell.verdict() == Verdict.UNKNOWN
+                && cell.share() == null
+                && cell.runsMet() == cell.runs()
+                && cell.effect() != null
+                && !EffectDetail.UNPLACED.equals(cell.effect().unknown());
     }
 
     /** Returns true if a judged row neither passed nor met its objective in a screening. */
@@ -141,7 +157,9 @@ final class AssessmentWords {
 
     /** Returns the most data at risk in all runs of a cell; null if it has no bound. */
     static Double mostAtRisk(FailureEffect effect) {
-        return effect.detail().extremes() == null ? effect.rpo() : effect.detail().extremes().rpo();
+        return effect.detail().extremes() == null
+                ? effect.rpo()
+                : effect.detail().extremes().rpo();
     }
 
     /** Returns the longest downtime for a column. */
@@ -155,8 +173,12 @@ final class AssessmentWords {
 
     /** Returns a clause on the runs of a passing row that missed the objective; empty if none did. */
     static String misses(MatrixCell cell) {
-        RunExtremes all = cell.verdict() == Verdict.MET && cell.effect() != null ? cell.effect().detail().extremes() : null;
-        return all == null || all.missed() == 0 ? "" : all.missed() + " of all " + all.runs() + " runs missed the objective";
+        RunExtremes all = cell.verdict() == Verdict.MET && cell.effect() != null
+                ? cell.effect().detail().extremes()
+                : null;
+        return all == null || all.missed() == 0
+                ? ""
+                : all.missed() + " of all " + all.runs() + " runs missed the objective";
     }
 
     static String abortRate(MatrixCell cell) {
@@ -170,7 +192,8 @@ final class AssessmentWords {
         double all = 0;
         for (TransactionType each : types) {
             if (each.aborted() != null && each.failed() != null) {
-                double attempts = each.aborted() == 1 ? each.rate() : each.rate() * (1 - each.failed()) / (1 - each.aborted());
+                double attempts =
+                        each.aborted() == 1 ? each.rate() : each.rate() * (1 - each.failed()) / (1 - each.aborted());
                 aborted += attempts * each.aborted();
                 all += attempts;
             }
@@ -223,7 +246,9 @@ final class AssessmentWords {
         if (cell.share() != null) {
             return cell.share().text();
         }
-        return cell.runs() == 1 || cell.verdict() == null ? "" : "met in " + cell.runsMet() + " of " + cell.runs() + " runs";
+        return cell.runs() == 1 || cell.verdict() == null
+                ? ""
+                : "met in " + cell.runsMet() + " of " + cell.runs() + " runs";
     }
 
     /** Returns the time until service returned, the remaining degradation and the data at risk. */
@@ -242,7 +267,8 @@ final class AssessmentWords {
         if (loss == null) {
             phrases.add("data unavailable");
         } else if (loss > 0) {
-            phrases.add(time(loss) + (effect.detail().afterMistake() ? " of writes after the mistake" : " of data") + " at risk");
+            phrases.add(time(loss) + (effect.detail().afterMistake() ? " of writes after the mistake" : " of data")
+                    + " at risk");
         }
         return phrases;
     }
@@ -257,9 +283,7 @@ final class AssessmentWords {
         }
         if (isOpen(effect)) {
             String state = effect.back() == null ? " back" : " fully back";
-            phrases.add((effect.detail().permanent()
-                            ? "never" + state
-                            : "not" + state + " when the run ended")
+            phrases.add((effect.detail().permanent() ? "never" + state : "not" + state + " when the run ended")
                     + (effect.back() == null ? "" : ": " + units(effect.degradation())));
         } else if (effect.degradation() != null && effect.back() == 0) {
             phrases.add(units(effect.degradation()));
@@ -315,7 +339,9 @@ final class AssessmentWords {
             return Figures.NONE;
         }
         boolean same = Math.abs(change) < Math.max(0.5, SAME_COST_SHARE * before);
-        return same ? "same" : (change > 0 ? "+" : "") + Figures.value(Math.rint(before + change) - Math.rint(before), "USD");
+        return same
+                ? "same"
+                : (change > 0 ? "+" : "") + Figures.value(Math.rint(before + change) - Math.rint(before), "USD");
     }
 
     static String latencyChange(Double change) {

@@ -47,8 +47,12 @@ public record BaselineChanges(
             others.add("The earlier assessment used another model (dsqlsim " + earlier.version()
                     + "), which can change figures too.");
         }
-        List<MatrixCell> before = earlier.column(earlier.own().name()).stream().filter(each -> !omitted.contains(each.failure())).toList();
-        List<MatrixCell> after = later.column(later.own().name()).stream().filter(each -> !omitted.contains(each.failure())).toList();
+        List<MatrixCell> before = earlier.column(earlier.own().name()).stream()
+                .filter(each -> !omitted.contains(each.failure()))
+                .toList();
+        List<MatrixCell> after = later.column(later.own().name()).stream()
+                .filter(each -> !omitted.contains(each.failure()))
+                .toList();
         boolean sameSeed = earlier.seed() == later.seed() && earlier.model().equals(later.model());
         for (MatrixCell was : before) {
             Optional<MatrixCell> found = CellChange.same(was, after);
@@ -121,7 +125,8 @@ public record BaselineChanges(
 
     /** Returns an objective in words: {@code 60 s of downtime and no data loss}. */
     private static String allowed(AssessmentResult result, StatedObjective scope) {
-        Optional<StatedObjective> stated = StatedObjective.covering(result.objectives(), scope.disruption(), scope.failure());
+        Optional<StatedObjective> stated =
+                StatedObjective.covering(result.objectives(), scope.disruption(), scope.failure());
         return limit(stated.map(StatedObjective::rto), "downtime") + " and "
                 + limit(stated.map(StatedObjective::rpo), "data loss");
     }

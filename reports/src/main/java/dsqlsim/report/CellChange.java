@@ -80,9 +80,7 @@ final class CellChange {
         FailureEffect effect = cell.effect();
         return text(
                 downtime(cell),
-                effect == null || effect.detail().permanent()
-                        ? "without an end"
-                        : "beyond the end of the run");
+                effect == null || effect.detail().permanent() ? "without an end" : "beyond the end of the run");
     }
 
     private static String lossText(MatrixCell cell) {

@@ -19,9 +19,16 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EffectDetail(
-        boolean permanent, ServiceRecovery application, Double failback, TransactionToll transactions, Long scale,
+        boolean permanent,
+        ServiceRecovery application,
+        Double failback,
+        TransactionToll transactions,
+        Long scale,
         @JsonProperty("abort-rate") Double abortRate,
-        @JsonProperty("after-mistake") @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean afterMistake,
+
+        @JsonProperty("after-mistake") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean afterMistake,
+
         RunExtremes extremes) {
     /** The reason why the loss of a workload's own region is unknown although the database passes. */
     public static final String UNPLACED = "the file does not say where the application runs";

@@ -27,7 +27,8 @@ final class FailureTitles {
 
     /** Returns the titles of some rows for use within a sentence. */
     static String quoted(AssessmentResult result, List<String> failures) {
-        return Story.listed(failures.stream().map(each -> "'" + of(result, each) + "'").toList());
+        return Story.listed(
+                failures.stream().map(each -> "'" + of(result, each) + "'").toList());
     }
 
     /** Returns the failures that an objective covers, as the object of a sentence. */

@@ -116,28 +116,34 @@ final class FindingSections {
     static String text(AssessmentResult result, AssessmentFinding finding) {
         List<TestedRemedy> listed = listed(result, finding);
         List<String> sentences = new ArrayList<>(List.of(title(result, finding) + ".", explanation(result, finding)));
-        listed.forEach(each -> sentences.add((each.fixes() ? "Remedy: " : "") + each.change() + ": " + outcome(result, each) + "."));
+        listed.forEach(each ->
+                sentences.add((each.fixes() ? "Remedy: " : "") + each.change() + ": " + outcome(result, each) + "."));
         rest(result, finding, listed).ifPresent(sentences::add);
         return String.join(" ", sentences);
     }
 
     private static String explanation(AssessmentResult result, AssessmentFinding finding) {
         boolean unconfirmed = finding.kind().equals("unconfirmed") && result.stage() != AssessmentStage.MATRIX;
-        return AssessmentWords.units(finding.cause().substring(finding.title().length() + 1).strip())
+        return AssessmentWords.units(
+                        finding.cause().substring(finding.title().length() + 1).strip())
                 + (unconfirmed && !finding.cause().contains("confirm") ? " No experiment confirmed a cause." : "");
     }
 
     private static String explanation(AssessmentResult result, UnjudgedRisk risk) {
         // The outage and the loss of one failure are two risks, and one change can affect both.
-        UnjudgedRisk remedied = risk.remedy() != null ? risk : risks(result).stream()
-                .filter(each -> each.remedy() != null && each.failures().equals(risk.failures()))
-                .filter(each -> helps(risk.objective(), risk.effect(), each.remedied()))
-                .findFirst()
-                .orElse(null);
-        String remedy = result.stage() == AssessmentStage.MATRIX ? NOT_YET : "The assessment found no single change that removes it.";
+        UnjudgedRisk remedied = risk.remedy() != null
+                ? risk
+                : risks(result).stream()
+                        .filter(each -> each.remedy() != null && each.failures().equals(risk.failures()))
+                        .filter(each -> helps(risk.objective(), risk.effect(), each.remedied()))
+                        .findFirst()
+                        .orElse(null);
+        String remedy = result.stage() == AssessmentStage.MATRIX
+                ? NOT_YET
+                : "The assessment found no single change that removes it.";
         if (remedied != null) {
-            remedy = remedied.remedy() + ". One run with that change gave: " + AssessmentWords.effect(remedied.remedied())
-                    + ". Its cost was not estimated.";
+            remedy = remedied.remedy() + ". One run with that change gave: "
+                    + AssessmentWords.effect(remedied.remedied()) + ". Its cost was not estimated.";
         }
         return harm(risk.objective(), risk.effect()) + " " + remedy + " State an objective to have it judged.";
     }
@@ -152,7 +158,9 @@ final class FindingSections {
             return effect.rpo() == null ? "All data is unavailable." : "Up to " + span + " of data can be lost.";
         }
         if (effect.back() == null) {
-            return effect.detail().permanent() ? "Service stays down until the failure is repaired." : "Service did not return in the simulation.";
+            return effect.detail().permanent()
+                    ? "Service stays down until the failure is repaired."
+                    : "Service did not return in the simulation.";
         }
         if (AssessmentWords.isOpen(effect)) {
             return "Service does not fully recover: " + AssessmentWords.units(effect.degradation()) + ".";
@@ -162,8 +170,13 @@ final class FindingSections {
                 : " The result is not verified: " + AssessmentWords.units(effect.unknown()) + ".";
         String state = effect.degradation() == null ? "down" : effect.back() == 0 ? "degraded" : "down or degraded";
         double seconds = effect.rto() == null ? effect.back() : effect.rto();
-        String end = 2 * RecoveryPhase.FAULT.secondsIn(effect.parts()) > seconds ? ", because it waits for the repair." : ".";
-        return (seconds == 0 ? "No outage was measured." : "Service is " + state + " for " + AssessmentWords.time(seconds) + end) + unknown;
+        String end = 2 * RecoveryPhase.FAULT.secondsIn(effect.parts()) > seconds
+                ? ", because it waits for the repair."
+                : ".";
+        return (seconds == 0
+                        ? "No outage was measured."
+                        : "Service is " + state + " for " + AssessmentWords.time(seconds) + end)
+                + unknown;
     }
 
     /** Returns a title within a sentence. Names and abbreviations keep their capitals. */
@@ -176,7 +189,10 @@ final class FindingSections {
     private static List<TestedRemedy> listed(AssessmentResult result, AssessmentFinding finding) {
         return finding.remedies().stream()
                 .filter(each -> !isCombinedOption(result, each)
-                        && (each.fixes() || each.breaks() != null || isUnplaced(finding) || helps(finding.objective(), finding.effect(), each.effect())))
+                        && (each.fixes()
+                                || each.breaks() != null
+                                || isUnplaced(finding)
+                                || helps(finding.objective(), finding.effect(), each.effect())))
                 .toList();
     }
 
@@ -206,19 +222,23 @@ final class FindingSections {
                 .map(TestedRemedy::change)
                 .toList();
         String text = finding.remedies().isEmpty() ? "No single remedy in the catalogue applies. " : "";
-        if (finding.architecture().equals(result.own().name()) && listed.stream().noneMatch(TestedRemedy::fixes)) {
+        if (finding.architecture().equals(result.own().name())
+                && listed.stream().noneMatch(TestedRemedy::fixes)) {
             text += new OptionSections(result).meeting(finding.failures());
         }
         if (!useless.isEmpty()) {
-            text += (useless.size() == 1 ? " This change" : " These changes") + " did not help alone: " + String.join(". ", useless) + ".";
+            text += (useless.size() == 1 ? " This change" : " These changes") + " did not help alone: "
+                    + String.join(". ", useless) + ".";
         }
         return Optional.of(text.strip()).filter(each -> !each.isEmpty());
     }
 
     private static String outcome(AssessmentResult result, TestedRemedy remedy) {
-        boolean confirmed = remedy.verdict() == Verdict.MET || (remedy.recommended() && result.stage() == AssessmentStage.END);
+        boolean confirmed =
+                remedy.verdict() == Verdict.MET || (remedy.recommended() && result.stage() == AssessmentStage.END);
         String failed = remedy.breaks() == null ? "not enough" : "removes it, but misses " + remedy.breaks();
-        return (!remedy.fixes() ? failed : confirmed ? "fixes it" : "fixes it (screened)") + "; " + AssessmentWords.effect(remedy.effect());
+        return (!remedy.fixes() ? failed : confirmed ? "fixes it" : "fixes it (screened)") + "; "
+                + AssessmentWords.effect(remedy.effect());
     }
 
     private static ReportTable table(AssessmentResult result, AssessmentFinding finding, List<TestedRemedy> listed) {

@@ -128,7 +128,8 @@ final class FirstPage {
     static String misses(AssessmentResult result, List<MatrixCell> cells) {
         return cells.stream()
                 .filter(each -> !AssessmentWords.misses(each).isEmpty())
-                .map(each -> "In '" + FailureTitles.of(result, each.failure()) + "', " + AssessmentWords.misses(each) + ".")
+                .map(each ->
+                        "In '" + FailureTitles.of(result, each.failure()) + "', " + AssessmentWords.misses(each) + ".")
                 .collect(Collectors.joining(" "));
     }
 
@@ -136,7 +137,8 @@ final class FirstPage {
     static String normal(AssessmentResult result) {
         Double cost = result.own().cost();
         return (cost == null ? "" : "The database costs about " + Figures.value(cost, "USD") + " a month. ")
-                + "The abort rate in normal operation is " + AssessmentWords.abortRate(result.own().transactions()) + ".";
+                + "The abort rate in normal operation is "
+                + AssessmentWords.abortRate(result.own().transactions()) + ".";
     }
 
     /** Returns the transactions that a failure costs, in a sentence; empty if their number has no bound. */
@@ -155,7 +157,8 @@ final class FirstPage {
     /** Returns the effect of a finding beside the limit that it breaks. */
     private String miss(AssessmentFinding finding) {
         if (EffectDetail.UNPLACED.equals(finding.effect().unknown())) {
-            return "In " + FailureTitles.quoted(result, finding.failures()) + ", the database recovers in time, but an application in the lost region would stop with it.";
+            return "In " + FailureTitles.quoted(result, finding.failures())
+                    + ", the database recovers in time, but an application in the lost region would stop with it.";
         }
         MatrixCell cell = column.stream()
                 .filter(each -> finding.failures().contains(each.failure())
@@ -176,8 +179,15 @@ final class FirstPage {
                 && cell.runsMet() < cell.runs()
                 && cell.target().equals(finding.target());
         // A cell counts the transactions of its own worst case, which another finding can explain.
-        boolean counted = cell.effect() != null && (loss ? Objects.equals(AssessmentWords.mostAtRisk(cell.effect()), finding.effect().rpo()) : cell.target().equals(finding.target()));
-        return harm(finding.failures(), finding.objective(), finding.effect()) + (counted ? toll(cell, loss) : "") + allowed
+        boolean counted = cell.effect() != null
+                && (loss
+                        ? Objects.equals(
+                                AssessmentWords.mostAtRisk(cell.effect()),
+                                finding.effect().rpo())
+                        : cell.target().equals(finding.target()));
+        return harm(finding.failures(), finding.objective(), finding.effect())
+                + (counted ? toll(cell, loss) : "")
+                + allowed
                 + (sometimes ? " That held in only " + cell.runsMet() + " of " + cell.runs() + " runs." : "");
     }
 
@@ -271,8 +281,8 @@ final class FirstPage {
         values.forEach((name, each) ->
                 facts.add(plain(name + " (" + String.join(" or ", each) + (each.size() > 1 ? ", by failure)" : ")"))));
         if (!facts.isEmpty()) {
-            blocks.add(new ReportText("The file does not state these facts, so they were assumed: "
-                    + Story.listed(facts) + "."));
+            blocks.add(new ReportText(
+                    "The file does not state these facts, so they were assumed: " + Story.listed(facts) + "."));
         }
         if (!countsApplication(result)) {
             blocks.add(
@@ -290,7 +300,8 @@ final class FirstPage {
         needs.forEach((need, failures) -> blocks.add(new ReportText(Tone.UNSURE, "CHECK")
                 .then(
                         Tone.PLAIN,
-                        "The result for " + FailureTitles.quoted(result, List.copyOf(failures)) + when + " rests on the assumed "
+                        "The result for " + FailureTitles.quoted(result, List.copyOf(failures)) + when
+                                + " rests on the assumed "
                                 + plain(need)
                                         .replace("): does not", "). It does not")
                                         .replace("): passes", "). It passes")

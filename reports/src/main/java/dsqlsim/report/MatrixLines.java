@@ -26,13 +26,15 @@ final class MatrixLines {
         }
         FailureEffect effect = cell.effect();
         Double loss = effect == null ? (Double) 0.0 : AssessmentWords.mostAtRisk(effect);
-        screen.wrap(row(
-                name,
-                ink.tone(AssessmentWords.tone(cell), AssessmentWords.status(cell)),
-                effect == null ? "none" : AssessmentWords.downtime(effect),
-                loss == null ? "unavailable" : loss == 0 ? "none" : AssessmentWords.time(loss),
-                AssessmentWords.abortRate(cell),
-                AssessmentWords.objective(objectives, cell).orElse(Figures.NONE)), "");
+        screen.wrap(
+                row(
+                        name,
+                        ink.tone(AssessmentWords.tone(cell), AssessmentWords.status(cell)),
+                        effect == null ? "none" : AssessmentWords.downtime(effect),
+                        loss == null ? "unavailable" : loss == 0 ? "none" : AssessmentWords.time(loss),
+                        AssessmentWords.abortRate(cell),
+                        AssessmentWords.objective(objectives, cell).orElse(Figures.NONE)),
+                "");
         notes(cell).forEach(each -> screen.wrap(Ink.safe(each), " ".repeat(2 + COLUMNS.get(0))));
         return screen.text().stripTrailing();
     }

@@ -27,12 +27,18 @@ final class MatrixSections {
                 .column(CellKind.NAME, "Failure", each -> title(result, each))
                 .column(CellKind.NAME, "Result", each -> cell(result, each, true));
         String note = (cells.stream().anyMatch(each -> each.range() != null)
-                ? "A range covers the random variation and the plausible values of unpublished timers. " : "")
+                        ? "A range covers the random variation and the plausible values of unpublished timers. "
+                        : "")
                 + "RTO is the limit on downtime, and RPO the limit on data loss.";
         if (cells.stream().anyMatch(each -> !AssessmentWords.abortRate(each).equals(Figures.NONE))) {
-            table.figure("Abort rate (normally " + AssessmentWords.abortRate(result.own().transactions()) + ")", AssessmentWords::abortRate);
-            note = "The abort rate is the share of answered attempts that the database aborts, from the failure until 15 s after the recovery."
-                    + " Small differences are chance. It is not measured for a restore, or if service does not return. " + note;
+            table.figure(
+                    "Abort rate (normally "
+                            + AssessmentWords.abortRate(result.own().transactions()) + ")",
+                    AssessmentWords::abortRate);
+            note =
+                    "The abort rate is the share of answered attempts that the database aborts, from the failure until 15 s after the recovery."
+                            + " Small differences are chance. It is not measured for a restore, or if service does not return. "
+                            + note;
         }
         if (cells.stream().anyMatch(each -> toll(each) != null)) {
             table.figure(
@@ -46,7 +52,12 @@ final class MatrixSections {
                             "Lost, at most",
                             each -> count(
                                     each, toll -> toll.lost() == null ? "all" : AssessmentWords.about(toll.lost())))
-                    .figure("In doubt", each -> count(each, toll -> AssessmentWords.about(toll.inDoubt()) + (toll.failed() == null && toll.inDoubt() > 0 ? " or more" : "")));
+                    .figure(
+                            "In doubt",
+                            each -> count(
+                                    each,
+                                    toll -> AssessmentWords.about(toll.inDoubt())
+                                            + (toll.failed() == null && toll.inDoubt() > 0 ? " or more" : "")));
             note =
                     "The last three columns count transactions. A lost one was confirmed to its user, and is gone. The user of one in doubt never learns whether it took effect. "
                             + note;
@@ -91,7 +102,11 @@ final class MatrixSections {
 
     private static ReportText title(AssessmentResult result, MatrixCell cell) {
         return new ReportText(Tone.STRONG, FailureTitles.of(result, cell.failure()))
-                .then(Tone.SOFT, cell.failure() + ": " + AssessmentWords.objective(result.objectives(), cell).orElse("no objective"));
+                .then(
+                        Tone.SOFT,
+                        cell.failure() + ": "
+                                + AssessmentWords.objective(result.objectives(), cell)
+                                        .orElse("no objective"));
     }
 
     private static ReportText cell(AssessmentResult result, MatrixCell cell, boolean detailed) {

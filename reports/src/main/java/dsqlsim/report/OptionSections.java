@@ -60,8 +60,11 @@ final class OptionSections {
                 .column(CellKind.NAME, "", each -> new ReportText(Tone.STRONG, each));
         options.forEach(option ->
                 table.column(CellKind.NAME, title(option), row -> facts(option).get(row)));
-        String reason = rank().isEmpty() || result.advice() == null ? "" : result.advice().reason();
-        String choice = rank().isEmpty() ? "No option meets every objective." : Story.capitalized(rank()) + ": option 1.";
+        String reason = rank().isEmpty() || result.advice() == null
+                ? ""
+                : result.advice().reason();
+        String choice =
+                rank().isEmpty() ? "No option meets every objective." : Story.capitalized(rank()) + ": option 1.";
         ReportText advice = new ReportText(Tone.STRONG, choice).then(Tone.PLAIN, reason);
         return new Section(
                 "options", "What to change", List.of(table.table("Options").sideBySide(), advice));
@@ -69,7 +72,9 @@ final class OptionSections {
 
     /** Returns the standing of the first option; empty if it still fails. */
     private String rank() {
-        return AssessmentWords.recommendation(result) == null ? "" : options.get(0).screened() ? "leading" : "recommended";
+        return AssessmentWords.recommendation(result) == null
+                ? ""
+                : options.get(0).screened() ? "leading" : "recommended";
     }
 
     /** Returns a sentence on the options that meet the objectives of some rows; empty without options. */
@@ -85,7 +90,10 @@ final class OptionSections {
     }
 
     private static List<String> unmet(List<MatrixCell> cells) {
-        return cells.stream().filter(AssessmentWords::isUnmet).map(MatrixCell::failure).toList();
+        return cells.stream()
+                .filter(AssessmentWords::isUnmet)
+                .map(MatrixCell::failure)
+                .toList();
     }
 
     /** Returns an option's column of the overview, by the titles of the rows. */
@@ -105,7 +113,9 @@ final class OptionSections {
 
     private ReportText verdict(RemedyOption option) {
         String status = AssessmentReport.status(option);
-        Tone tone = status.equals(AssessmentWords.SCREENED) ? Tone.STRONG : PassStatus.of(option.changed().verdict()).tone();
+        Tone tone = status.equals(AssessmentWords.SCREENED)
+                ? Tone.STRONG
+                : PassStatus.of(option.changed().verdict()).tone();
         List<String> left = unmet(option.changed().cells());
         List<String> fixed = new ArrayList<>(unmet(result.column(result.own().name())));
         fixed.removeAll(left);
@@ -113,7 +123,8 @@ final class OptionSections {
                 ? figures(option)
                 : (fixed.isEmpty() ? "" : "It fixes " + FailureTitles.quoted(result, fixed) + ". ")
                         + "It does not meet the objective for " + FailureTitles.quoted(result, left) + ".";
-        String evidence = !option.screened() ? "" : tone == Tone.STRONG ? "(too few runs for a verdict). " : "(screened). ";
+        String evidence =
+                !option.screened() ? "" : tone == Tone.STRONG ? "(too few runs for a verdict). " : "(screened). ";
         return new ReportText(tone, status).then(Tone.PLAIN, evidence + text);
     }
 
@@ -122,12 +133,15 @@ final class OptionSections {
                 .filter(each -> each.verdict() != null && each.effect() != null)
                 .toList();
         String downtime = worst(judged, AssessmentWords::longest)
-                .map(each -> each == 0 ? "there is no downtime" : "the longest downtime is " + AssessmentWords.time(each))
+                .map(each ->
+                        each == 0 ? "there is no downtime" : "the longest downtime is " + AssessmentWords.time(each))
                 .orElse("one outage did not end");
         String loss = worst(judged, AssessmentWords::mostAtRisk)
                 .map(each -> (each == 0 ? "no" : AssessmentWords.time(each) + " of") + " data is at risk")
                 .orElse("all data can be unavailable");
-        return ("In the failures that have an objective, " + downtime + ", and " + loss + ". " + FirstPage.misses(result, judged)).strip();
+        return ("In the failures that have an objective, " + downtime + ", and " + loss + ". "
+                        + FirstPage.misses(result, judged))
+                .strip();
     }
 
     /** Returns the largest figure of some cells; empty if one has no bound. */
@@ -167,7 +181,8 @@ final class OptionSections {
                     if (nowCounted && each.startsWith(CellChange.DOWNTIME)) {
                         placed = true;
                     } else {
-                        clauses.add(FailureTitles.quoted(result, List.of(before.failure())) + " has " + each.replaceFirst("^downtime (\\d)", "a downtime of $1"));
+                        clauses.add(FailureTitles.quoted(result, List.of(before.failure())) + " has "
+                                + each.replaceFirst("^downtime (\\d)", "a downtime of $1"));
                     }
                 }
             }
@@ -237,7 +252,8 @@ final class OptionSections {
 
     /** Returns the architectures that are no option, or that were not searched. */
     Section considered() {
-        List<String> sentences = result.advice() == null ? List.of() : result.advice().considered();
+        List<String> sentences =
+                result.advice() == null ? List.of() : result.advice().considered();
         return new Section("considered", "Other architectures", "", List.of(AssessmentSections.points(sentences)));
     }
 

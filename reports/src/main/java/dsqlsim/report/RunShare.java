@@ -42,7 +42,8 @@ public record RunShare(
         long proven = Math.round(100 - 300 * (1 - required));
         return required <= ONE_RUN_SHARE
                 ? "A PASS can rest on one run (measure.pass-share). It does not show how often such failures meet the objective."
-                : "In a PASS, at least " + Figures.share(required) + " of the simulated runs met the objective. With 95 % confidence, the share in the model is at least "
+                : "In a PASS, at least " + Figures.share(required)
+                        + " of the simulated runs met the objective. With 95 % confidence, the share in the model is at least "
                         + proven + " %. Rarer misses can go unseen.";
     }
 }

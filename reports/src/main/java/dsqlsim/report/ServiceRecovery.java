@@ -27,7 +27,7 @@ public record ServiceRecovery(
         String serviceUnknown) {
     public ServiceRecovery {
         strategies = Frozen.list(strategies);
-        }
+    }
 
     /** Returns these figures with the database back no later than the service. The clients of its control run can reconnect later. */
     public ServiceRecovery reconciled() {

@@ -29,7 +29,8 @@ public record StatedObjective(
     /** Returns the objective that judges a failure: its own, or else that of its type of disruption. */
     public static Optional<StatedObjective> covering(List<StatedObjective> all, String disruption, String failure) {
         return all.stream()
-                .filter(each -> each.failure == null ? each.disruption.equals(disruption) : each.failure.equals(failure))
+                .filter(each ->
+                        each.failure == null ? each.disruption.equals(disruption) : each.failure.equals(failure))
                 .reduce((first, next) -> next.failure == null ? first : next);
     }
 }

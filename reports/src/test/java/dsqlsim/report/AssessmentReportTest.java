@@ -37,9 +37,11 @@ class AssessmentReportTest {
     void theMatrixMakesNoClaimAboutLaterStages() {
         partial = new PartialAssessment(AssessmentStage.MATRIX, List.of());
 
-        assertThat(allFormats()).allSatisfy(each -> assertThat(each)
-                .contains("only suspected", "still missing")
-                .doesNotContain("No tested change", "ingle change", "catalogue", "No pass rests", "ecommended"));
+        assertThat(allFormats())
+                .allSatisfy(each -> assertThat(each)
+                        .contains("only suspected", "still missing")
+                        .doesNotContain(
+                                "No tested change", "ingle change", "catalogue", "No pass rests", "ecommended"));
     }
 
     @Test
@@ -48,10 +50,15 @@ class AssessmentReportTest {
         options = List.of(option(Verdict.UNKNOWN, cell("zone", Verdict.UNKNOWN, 20), cell("slow", Verdict.UNKNOWN, 5)));
         remedies = List.of(remedy("Add a reader", true, 20, null));
 
-        assertThat(allFormats()).allSatisfy(each -> assertThat(each).contains("screen", "The verdict on option 1").doesNotContain("PASS", "UNKNOWN"));
+        assertThat(allFormats())
+                .allSatisfy(each -> assertThat(each)
+                        .contains("screen", "The verdict on option 1")
+                        .doesNotContain("PASS", "UNKNOWN"));
         assertThat(documents()).allSatisfy(each -> assertThat(each).contains("fixes it (screened)"));
         assertThat(AssessmentReport.status(options.get(0))).isEqualTo("screened");
-        assertThat(options.get(0).changed().cells()).extracting(each -> AssessmentReport.status(each)).containsOnly("screened");
+        assertThat(options.get(0).changed().cells())
+                .extracting(each -> AssessmentReport.status(each))
+                .containsOnly("screened");
     }
 
     @Test
@@ -59,27 +66,42 @@ class AssessmentReportTest {
         options = List.of(option(Verdict.MISSED, cell("zone", Verdict.MISSED, 70), cell("slow", Verdict.UNKNOWN, 5)));
 
         assertThat(allFormats()).allSatisfy(each -> assertThat(each).doesNotContain("ecommended", "fixes it"));
-        assertThat(documents()).allSatisfy(each -> assertThat(each).contains("It fixes 'Server slow'. It does not meet the objective for 'Zone lost'."));
+        assertThat(documents())
+                .allSatisfy(each -> assertThat(each)
+                        .contains("It fixes 'Server slow'. It does not meet the objective for 'Zone lost'."));
     }
 
     @Test
     void namesUselessAndHarmfulChangesAndEstimates() {
         kind = "unconfirmed";
-        remedies = List.of(remedy("Go async", false, 89, "the data loss objective"), remedy("Retry more", false, 90, null));
-        margins = List.of(new ParameterMargin(OWN, "zone", "timer", List.of(), "A timer", 3, 40, true, 10, "m.yaml", true));
+        remedies = List.of(
+                remedy("Go async", false, 89, "the data loss objective"), remedy("Retry more", false, 90, null));
+        margins = List.of(
+                new ParameterMargin(OWN, "zone", "timer", List.of(), "A timer", 3, 40, true, 10, "m.yaml", true));
 
-        assertThat(documents()).allSatisfy(each -> assertThat(each)
-                .contains("but misses the data loss objective", "did not help alone: Retry more", "No experiment confirmed", "40 s (estimate)", "DSQL was not searched", "$50 a month")
-                .doesNotContain("fixes it"));
+        assertThat(documents())
+                .allSatisfy(each -> assertThat(each)
+                        .contains(
+                                "but misses the data loss objective",
+                                "did not help alone: Retry more",
+                                "No experiment confirmed",
+                                "40 s (estimate)",
+                                "DSQL was not searched",
+                                "$50 a month")
+                        .doesNotContain("fixes it"));
     }
 
     @Test
     void theLongestDowntimeIncludesRunsThatMissed() {
-        FailureEffect effect = down(59).with(0.0, null, EffectDetail.NONE.ofCell(null, null, 0.1, new RunExtremes(110.0, 0.0, 30, 1)));
-        options = List.of(option(Verdict.MET, new MatrixCell("zone", OWN, "zone", Verdict.MET, "c.yaml", "target", List.of(), effect, 30, 29)));
+        FailureEffect effect =
+                down(59).with(0.0, null, EffectDetail.NONE.ofCell(null, null, 0.1, new RunExtremes(110.0, 0.0, 30, 1)));
+        options = List.of(option(
+                Verdict.MET,
+                new MatrixCell("zone", OWN, "zone", Verdict.MET, "c.yaml", "target", List.of(), effect, 30, 29)));
 
-        assertThat(documents()).allSatisfy(each -> assertThat(each)
-                .contains("that have an objective, the longest downtime is 110 s", "1 of all 30 runs missed"));
+        assertThat(documents())
+                .allSatisfy(each -> assertThat(each)
+                        .contains("that have an objective, the longest downtime is 110 s", "1 of all 30 runs missed"));
     }
 
     @Test
@@ -89,7 +111,8 @@ class AssessmentReportTest {
         cells = cells.subList(0, 1);
         partial = new PartialAssessment(AssessmentStage.MATRIX, List.of("slow", "region"));
 
-        assertThat(allFormats()).allSatisfy(each -> assertThat(each).contains("is partial", "Region lost", "only the assessed"));
+        assertThat(allFormats())
+                .allSatisfy(each -> assertThat(each).contains("is partial", "Region lost", "only the assessed"));
         assertThat(List.of(BaselineChanges.between(whole, result()), BaselineChanges.between(result(), whole)))
                 .containsOnly(new BaselineChanges("0", List.of(), List.of()));
     }
@@ -103,19 +126,36 @@ class AssessmentReportTest {
         assertThat(AssessmentReport.header() + "\n" + AssessmentReport.line(cells.get(0), objectives, false))
                 .isEqualTo("  Failure      Verdict     Downtime        Data loss     Aborts   Objective\n"
                         + "  zone         FAIL        90 s            none          -        RTO 33 s, RPO 0 s");
-        assertThat(BaselineChanges.between(earlier, result()).others()).singleElement().asString().startsWith("For 'Zone lost', the file allows 33 s");
+        assertThat(BaselineChanges.between(earlier, result()).others())
+                .singleElement()
+                .asString()
+                .startsWith("For 'Zone lost', the file allows 33 s");
     }
 
     @Test
     void longNamesStayWithinTheTerminal() {
         for (int length = 1; length < 230; length++) {
             name = "q".repeat(length);
-            MatrixCell cell = new MatrixCell(name, OWN, "zone", Verdict.MET, "c.yaml", name, List.of(), down(5), 1, 1, null, null, List.of(name + " and more".repeat(20)));
+            MatrixCell cell = new MatrixCell(
+                    name,
+                    OWN,
+                    "zone",
+                    Verdict.MET,
+                    "c.yaml",
+                    name,
+                    List.of(),
+                    down(5),
+                    1,
+                    1,
+                    null,
+                    null,
+                    List.of(name + " and more".repeat(20)));
             for (boolean colour : List.of(false, true)) {
                 String row = AssessmentReport.line(cell, objectives, colour);
                 String text = row + "\n" + TerminalReport.render(AssessmentReport.summary(result()), colour, 100);
 
-                assertThat(text.replaceAll("\u001b\\[[0-9;]*m", "").lines()).allMatch(each -> each.length() <= 100 && !each.contains("\u001b"));
+                assertThat(text.replaceAll("\u001b\\[[0-9;]*m", "").lines())
+                        .allMatch(each -> each.length() <= 100 && !each.contains("\u001b"));
                 assertThat(row.replaceAll("[^q]", "")).hasSize(2 * length);
             }
         }
@@ -137,38 +177,101 @@ class AssessmentReportTest {
         return List.of(
                 AssessmentReport.markdown(result).replace("\\", ""),
                 AssessmentReport.html(result).replaceAll("&#(39|x27);", "'"),
-                TerminalReport.render(AssessmentReport.summary(result), false, 100).replaceAll("\\s+", " "),
+                TerminalReport.render(AssessmentReport.summary(result), false, 100)
+                        .replaceAll("\\s+", " "),
                 AssessmentReport.junit(result),
                 Gist.of(result));
     }
 
     private static FailureEffect down(double seconds) {
-        return new FailureEffect(seconds, seconds, null, 200, 0.0, Map.of(), null, new ServiceCurve(0, 1, List.of(1.0)));
+        return new FailureEffect(
+                seconds, seconds, null, 200, 0.0, Map.of(), null, new ServiceCurve(0, 1, List.of(1.0)));
     }
 
     private static MatrixCell cell(String failure, Verdict verdict, double seconds) {
-        return new MatrixCell(failure, OWN, "zone", verdict, "c.yaml", "target", List.of("target"), down(seconds), 1, verdict == Verdict.MISSED ? 0 : 1);
+        return new MatrixCell(
+                failure,
+                OWN,
+                "zone",
+                verdict,
+                "c.yaml",
+                "target",
+                List.of("target"),
+                down(seconds),
+                1,
+                verdict == Verdict.MISSED ? 0 : 1);
     }
 
     private static TestedRemedy remedy(String change, boolean fixes, double seconds, String breaks) {
-        return new TestedRemedy(change, fixes ? Verdict.UNKNOWN : Verdict.MISSED, "r.yaml", fixes, fixes, null, down(seconds), null, null, List.of(), breaks);
+        return new TestedRemedy(
+                change,
+                fixes ? Verdict.UNKNOWN : Verdict.MISSED,
+                "r.yaml",
+                fixes,
+                fixes,
+                null,
+                down(seconds),
+                null,
+                null,
+                List.of(),
+                breaks);
     }
 
     private static RemedyOption option(Verdict verdict, MatrixCell... rows) {
         List<String> changes = List.of("Add a reader");
-        RecommendedChanges changed = new RecommendedChanges(changes, verdict, "o.yaml", system(verdict), List.of(rows), List.of());
+        RecommendedChanges changed =
+                new RecommendedChanges(changes, verdict, "o.yaml", system(verdict), List.of(rows), List.of());
         return new RemedyOption(List.of(), changes, List.of(), List.of(), changed, verdict != Verdict.MET);
     }
 
     private static AssessedArchitecture system(Verdict verdict) {
-        return new AssessedArchitecture(OWN, verdict, List.of("us-east-1"), null, List.of(), List.of(), List.of(), 50.0, null, null);
+        return new AssessedArchitecture(
+                OWN, verdict, List.of("us-east-1"), null, List.of(), List.of(), List.of(), 50.0, null, null);
     }
 
     private AssessmentResult result() {
-        AssessmentFinding finding = new AssessmentFinding(1, OWN, List.of("zone"), "rto", kind, "It is slow", "It is slow. It waits.", "target", down(90), remedies);
-        UnjudgedRisk risk = new UnjudgedRisk(List.of("mistake"), "rto", "restore-time", "A restore is slow", down(7_200), null, null);
-        RecommendedChanges first = options.stream().map(RemedyOption::changed).filter(each -> each.verdict() != Verdict.MISSED).findFirst().orElse(null);
-        AssessmentAdvice advice = new AssessmentAdvice("", options, "", List.of("DSQL was not searched."), List.of(), List.of(risk));
-        return new AssessmentResult(AssessmentResult.FORMAT, new ScenarioSource(name, null, "0", "system.yaml"), 1, "0", "model", Verdict.MISSED, objectives, List.of(system(Verdict.MISSED)), cells, List.of(finding), first, margins, List.of(), List.of(), 1, "", List.of(), List.of(), advice, null, null, partial);
+        AssessmentFinding finding = new AssessmentFinding(
+                1,
+                OWN,
+                List.of("zone"),
+                "rto",
+                kind,
+                "It is slow",
+                "It is slow. It waits.",
+                "target",
+                down(90),
+                remedies);
+        UnjudgedRisk risk = new UnjudgedRisk(
+                List.of("mistake"), "rto", "restore-time", "A restore is slow", down(7_200), null, null);
+        RecommendedChanges first = options.stream()
+                .map(RemedyOption::changed)
+                .filter(each -> each.verdict() != Verdict.MISSED)
+                .findFirst()
+                .orElse(null);
+        AssessmentAdvice advice =
+                new AssessmentAdvice("", options, "", List.of("DSQL was not searched."), List.of(), List.of(risk));
+        return new AssessmentResult(
+                AssessmentResult.FORMAT,
+                new ScenarioSource(name, null, "0", "system.yaml"),
+                1,
+                "0",
+                "model",
+                Verdict.MISSED,
+                objectives,
+                List.of(system(Verdict.MISSED)),
+                cells,
+                List.of(finding),
+                first,
+                margins,
+                List.of(),
+                List.of(),
+                1,
+                "",
+                List.of(),
+                List.of(),
+                advice,
+                null,
+                null,
+                partial);
     }
 }

@@ -1,7 +1,5 @@
 package dsqlsim.cli;
 
-import dsqlsim.report.StatedObjective;
-import dsqlsim.report.AssessmentStage;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.assess.internal.AssessmentFiles;
 import dsqlsim.assess.internal.AssessmentFolder;
@@ -9,18 +7,19 @@ import dsqlsim.assess.internal.AssessmentListener;
 import dsqlsim.assess.internal.AssessmentRequest;
 import dsqlsim.assess.internal.Assessor;
 import dsqlsim.assess.internal.SharedRunner;
+import dsqlsim.cli.AssessmentOutputs.DocumentFile;
 import dsqlsim.cli.ScenarioOptions.ScenarioNames;
 import dsqlsim.cli.Terminal.Progress;
-import dsqlsim.cli.AssessmentOutputs.DocumentFile;
 import dsqlsim.compare.Fit;
 import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
-import dsqlsim.report.ResultJson;
 import dsqlsim.report.RiskResult;
+import dsqlsim.report.StatedObjective;
 import dsqlsim.report.Verdict;
 import dsqlsim.risk.RiskFolder;
 import dsqlsim.risk.RiskStudy;
@@ -40,7 +39,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -97,19 +95,24 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
             description = "RPO objective for the same failures. Default: the scenario's objectives.")
     private String rpo;
 
-    @Option(names = "--until", paramLabel = "STAGE", description = "Stop after the 'matrix' or after the screened 'advice'. The exit status is the same. Default: end.")
+    @Option(
+            names = "--until",
+            paramLabel = "STAGE",
+            description =
+                    "Stop after the 'matrix' or after the screened 'advice'. The exit status is the same. Default: end.")
     private String until = AssessmentStage.END.label();
 
-    @Option(names = "--only", paramLabel = "ROW", split = ",", description = "Assess only these rows, such as zone,region. Default: all.")
+    @Option(
+            names = "--only",
+            paramLabel = "ROW",
+            split = ",",
+            description = "Assess only these rows, such as zone,region. Default: all.")
     private List<String> only;
 
     @Option(names = "--risk", description = "Also estimate the annual downtime of each architecture.")
     private boolean risk;
 
-    @Option(
-            names = "--full",
-            description =
-                    "Use no scale model. Runs still reduce their load while they wait.")
+    @Option(names = "--full", description = "Use no scale model. Runs still reduce their load while they wait.")
     private boolean full;
 
     @Option(
@@ -155,7 +158,14 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         Optional<AssessmentStage> last = AssessmentRequest.stage(until);
         options.require(last.isPresent(), "--until: expected matrix, advice or end, not '" + until + "'");
         options.require(only == null || !only.isEmpty(), "--only: expected at least one row");
-        AssessmentRequest request = new AssessmentRequest(scenario, options.seed(scenario), alternatives, objective("--rto", rto), objective("--rpo", rpo), last.orElseThrow(), only == null ? List.of() : only.stream().map(String::strip).toList());
+        AssessmentRequest request = new AssessmentRequest(
+                scenario,
+                options.seed(scenario),
+                alternatives,
+                objective("--rto", rto),
+                objective("--rpo", rpo),
+                last.orElseThrow(),
+                only == null ? List.of() : only.stream().map(String::strip).toList());
         request.refusal().ifPresent(reason -> options.require(false, reason));
         if (folder == null || !Files.exists(folder.resolve("assessment.json"))) {
             Optional<String> error = request.errorWithoutFault();
@@ -168,11 +178,13 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
                 "--risk needs a failure rate above 0, and a scenario without 'stop'");
         measured.read(request);
         review.read(scenario);
-        options.require(!review.hasAnyRow(request.omitted()) || outputs.files(folder).stream().noneMatch(each -> review.isBaseline(each.path())),
+        options.require(
+                !review.hasAnyRow(request.omitted())
+                        || outputs.files(folder).stream().noneMatch(each -> review.isBaseline(each.path())),
                 "--only leaves out rows of the baseline, so its result cannot replace that file");
         AssessmentFolder store = folder == null ? null : open(request);
         for (DocumentFile each : outputs.files(folder)) {
- FileOutput.requireWritable(each.path());
+            FileOutput.requireWritable(each.path());
         }
 
         if (workers == null && (store == null || store.finished(request).isEmpty())) {
@@ -209,8 +221,6 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         return nanos.orElseThrow();
     }
 
-    
-
     private AssessmentFolder open(AssessmentRequest request) throws InvalidScenario, UnwritableOutputException {
         refuse(AssessmentFolder.refusal(folder, request));
         try {
@@ -232,10 +242,14 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
     private AssessmentResult assess(AssessmentRequest request, AssessmentFolder store, Output out)
             throws IOException, InterruptedException, InvalidScenario {
         Progress progress = options.progress(request.scenario().name());
-        
+
         AssessmentFiles files = store == null ? null : store.finished(request).orElse(null);
-        CellPrinter printer = new CellPrinter(out, progress, store, files == null ? request.objectives() : files.result().objectives());
-if (files != null) {
+        CellPrinter printer = new CellPrinter(
+                out,
+                progress,
+                store,
+                files == null ? request.objectives() : files.result().objectives());
+        if (files != null) {
             store.otherModel(request)
                     .ifPresent(each -> Output.error(spec.commandLine().getErr(), "warning: " + each + "."));
             files.result().cells().forEach(each -> printer.cell(each, ""));
@@ -253,7 +267,8 @@ if (files != null) {
         AssessmentResult result = stored(files, store);
         if (!measured.isEmpty()) {
             result.cells()
-                    .forEach(each -> printer.print(each, missedInDrill(result, each) ? "\n" + " ".repeat(15) + "missed in a drill" : ""));
+                    .forEach(each -> printer.print(
+                            each, missedInDrill(result, each) ? "\n" + " ".repeat(15) + "missed in a drill" : ""));
         }
         return result;
     }
@@ -277,12 +292,12 @@ if (files != null) {
         private final Output out;
         private final Progress progress;
         private final AssessmentFolder store;
- private final List<StatedObjective> objectives;
- private String architecture;
+        private final List<StatedObjective> objectives;
+        private String architecture;
 
- CellPrinter(Output out, Progress progress, AssessmentFolder store, List<StatedObjective> objectives) {
- this.objectives = objectives;
- this.store = store;
+        CellPrinter(Output out, Progress progress, AssessmentFolder store, List<StatedObjective> objectives) {
+            this.objectives = objectives;
+            this.store = store;
             this.out = out;
             this.progress = progress;
         }
@@ -303,7 +318,9 @@ if (files != null) {
 
         @Override
         public void stageEnded(AssessmentFiles files) {
-            List<DocumentFile> replaceable = outputs.files(folder).stream().filter(each -> !outputs.isStream(each.path()) && !review.isBaseline(each.path())).toList();
+            List<DocumentFile> replaceable = outputs.files(folder).stream()
+                    .filter(each -> !outputs.isStream(each.path()) && !review.isBaseline(each.path()))
+                    .toList();
             if (replaceable.isEmpty()) {
                 return;
             }
@@ -319,7 +336,9 @@ if (files != null) {
             }
             if (!options.quiet()) {
                 progress.close();
-                Output.error(spec.commandLine().getErr(), "saved the " + files.result().stage().label() + "; Ctrl-C keeps this document");
+                Output.error(
+                        spec.commandLine().getErr(),
+                        "saved the " + files.result().stage().label() + "; Ctrl-C keeps this document");
             }
         }
 
@@ -331,7 +350,7 @@ if (files != null) {
             if (!cell.architecture().equals(architecture)) {
                 architecture = cell.architecture();
                 out.line(architecture);
- out.verbatim(AssessmentReport.header());
+                out.verbatim(AssessmentReport.header());
             }
             out.verbatim(AssessmentReport.line(cell, objectives, Terminal.hasColours()) + remark);
         }
@@ -366,8 +385,7 @@ if (files != null) {
         }
     }
 
-    private void report(Scenario scenario, AssessmentResult result, Output out)
-            throws UnwritableOutputException {
+    private void report(Scenario scenario, AssessmentResult result, Output out) throws UnwritableOutputException {
         if (!options.quiet()) {
             out.line("");
             out.report(AssessmentReport.summary(result), scenario);

@@ -1,17 +1,17 @@
 package dsqlsim.cli;
 
-import java.util.ArrayList;
 import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.FileOutput;
-import java.nio.file.Files;
-import java.util.function.Function;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
+import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.report.ResultJson;
 import java.nio.charset.StandardCharsets;
-import dsqlsim.report.FileOutput.UnwritableOutputException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -45,19 +45,29 @@ final class AssessmentOutputs {
         List<DocumentFile> files = new ArrayList<>(of(html, markdown, junit, json));
         files.removeIf(each -> each.path == null);
         if (folder != null) {
-            files.addAll(of(folder.resolve("assessment.html"), folder.resolve("assessment.md"), folder.resolve("junit.xml"), folder.resolve("assessment.json")));
+            files.addAll(of(
+                    folder.resolve("assessment.html"),
+                    folder.resolve("assessment.md"),
+                    folder.resolve("junit.xml"),
+                    folder.resolve("assessment.json")));
         }
         return files;
     }
 
     private static List<DocumentFile> of(Path html, Path markdown, Path junit, Path json) {
-        return List.of(new DocumentFile(html, AssessmentReport::html), new DocumentFile(markdown, AssessmentReport::markdown), new DocumentFile(junit, AssessmentReport::junit), new DocumentFile(json, ResultJson::text));
+        return List.of(
+                new DocumentFile(html, AssessmentReport::html),
+                new DocumentFile(markdown, AssessmentReport::markdown),
+                new DocumentFile(junit, AssessmentReport::junit),
+                new DocumentFile(json, ResultJson::text));
     }
 
     /** Returns true if a second document would not replace the first. {@code /dev/stdout} can lead to a regular file. */
     boolean isStream(Path path) {
         return (Files.exists(path) && !Files.isRegularFile(path))
                 || path.toAbsolutePath().normalize().toString().matches("/dev/std(out|err)|/(dev|proc/[^/]+)/fd/.*")
-                || OutputGuard.outputs(spec).stream().anyMatch(each -> path.equals(each.getValue()) && each.stringValues().contains(InputFiles.STANDARD_STREAM));
+                || OutputGuard.outputs(spec).stream()
+                        .anyMatch(each -> path.equals(each.getValue())
+                                && each.stringValues().contains(InputFiles.STANDARD_STREAM));
     }
 }

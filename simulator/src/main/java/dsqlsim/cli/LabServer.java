@@ -185,7 +185,13 @@ final class LabServer implements AutoCloseable {
             case "compare" -> LabEngine.compare(path, text, overrides, ALL_CORES, progress);
             case "assess" ->
                 assess(new LabAssessment(
-                        path, text, overrides, question.path("alternative").asText(), question.path("until").asText(), progress, progress::event));
+                        path,
+                        text,
+                        overrides,
+                        question.path("alternative").asText(),
+                        question.path("until").asText(),
+                        progress,
+                        progress::event));
             case "step" ->
                 LabEngine.step(
                         path,

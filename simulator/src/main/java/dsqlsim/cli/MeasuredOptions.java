@@ -1,6 +1,5 @@
 package dsqlsim.cli;
 
-import java.util.Set;
 import dsqlsim.assess.internal.AssessmentDrills;
 import dsqlsim.assess.internal.AssessmentDrills.RowMeasurement;
 import dsqlsim.assess.internal.AssessmentFiles;
@@ -25,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -219,7 +219,7 @@ final class MeasuredOptions {
 
     private void warn(String text) {
         if (warned.add(text)) { // Each stage adds the drills again.
- Output.error(spec.commandLine().getErr(), "warning: " + text);
-}
+            Output.error(spec.commandLine().getErr(), "warning: " + text);
+        }
     }
 }

@@ -65,7 +65,8 @@ final class ReviewOptions {
     }
 
     boolean hasAnyRow(List<String> rows) {
-        return baseline != null && baseline.column(baseline.own().name()).stream().anyMatch(each -> rows.contains(each.failure()));
+        return baseline != null
+                && baseline.column(baseline.own().name()).stream().anyMatch(each -> rows.contains(each.failure()));
     }
 
     /** The reader requires these keys, but accepts null as their value. */

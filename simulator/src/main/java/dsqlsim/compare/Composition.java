@@ -86,8 +86,8 @@ final class Composition {
         assumed.addAll(VerdictScope.notes(
                 scenario, scenario.faults().stream().map(Fault::action).toList()));
         Map<String, ScaleModel> models = new LinkedHashMap<>();
-        all.forEach(each ->
-                models.put(each.task().fit().architecture().name(), each.task().request().model()));
+        all.forEach(each -> models.put(
+                each.task().fit().architecture().name(), each.task().request().model()));
         assumed.addAll(ScaleModel.notes(models));
         List<String> warnings = new ArrayList<>(assumed);
         if (scenario.workloads().stream().anyMatch(each -> !each.tables().isEmpty())) {

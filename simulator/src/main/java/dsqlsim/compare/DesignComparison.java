@@ -234,8 +234,8 @@ public final class DesignComparison {
                     .filter(each -> Objects.equals(each.region(), worst.struck()))
                     .findFirst()
                     .orElse(strikes.get(0));
-            return RecoveryRanges.longest(RecoveryRanges.follow(
-                    strike.scenario(), Experiment.seedOf(seed, replication), request));
+            return RecoveryRanges.longest(
+                    RecoveryRanges.follow(strike.scenario(), Experiment.seedOf(seed, replication), request));
         }));
     }
 }

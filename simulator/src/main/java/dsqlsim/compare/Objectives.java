@@ -26,9 +26,10 @@ public final class Objectives {
     /** Returns the objectives of the types, and then those of the scenario's faults that differ from them. */
     static List<StatedObjective> withFaults(Scenario scenario) {
         List<StatedObjective> all = new ArrayList<>(stated(scenario));
-        scenario.faults().forEach(fault -> scenario.objectiveOf(fault)
-                .filter(each -> !scenario.objectives().contains(each))
-                .ifPresent(each -> all.add(stated(each, fault.id()))));
+        scenario.faults()
+                .forEach(fault -> scenario.objectiveOf(fault)
+                        .filter(each -> !scenario.objectives().contains(each))
+                        .ifPresent(each -> all.add(stated(each, fault.id()))));
         return all;
     }
 

@@ -100,7 +100,10 @@ public final class RecoveryRanges {
     }
 
     private List<FaultResult> run(RunKey key) {
-        return follow(varied(scenario, key.variation), Experiment.seedOf(seed, key.replication), RunRequest.recovery(ScaleModel.NONE));
+        return follow(
+                varied(scenario, key.variation),
+                Experiment.seedOf(seed, key.replication),
+                RunRequest.recovery(ScaleModel.NONE));
     }
 
     /** Monitors and applications take their defaults when a file is read, so a scenario that has any is read again. */

@@ -39,10 +39,12 @@ record StrikeVerdict(Task first, ShareVerdict<DesignRun> tested, DesignRun faile
         Function<RunRequest, DesignRun> execute = request -> made.stream()
                 .filter(each -> each.task().request().covers(request))
                 .findFirst()
-                .orElseGet(() -> DesignRun.of(new Task(first.fit(), first.strike(), request), seed, options).figuresOnly());
+                .orElseGet(() -> DesignRun.of(new Task(first.fit(), first.strike(), request), seed, options)
+                        .figuresOnly());
         RunRequest report = RunRequest.report(first.request().model());
         RunRequest start = shorten ? report.forVerdictAfter(made.get(0).sample()) : report.whole();
-        ShareVerdict<DesignRun> tested = new FidelityLadder(RunPurpose.VERDICT, start, ShareTest.required(scenario.settings()), made.size())
+        ShareVerdict<DesignRun> tested = new FidelityLadder(
+                        RunPurpose.VERDICT, start, ShareTest.required(scenario.settings()), made.size())
                 .run(Tasks.IN_TURN, execute, each -> each.failed() ? FAILED : each.sample());
         return new StrikeVerdict(
                 first,
@@ -65,7 +67,8 @@ record StrikeVerdict(Task first, ShareVerdict<DesignRun> tested, DesignRun faile
         StrikeVerdict deciding = null;
         for (StrikeVerdict each : verdicts) {
             each.tested.shown().stream()
-                    .filter(run -> !run.task().request().hasSpareCapacity() || !run.sample().passes())
+                    .filter(run -> !run.task().request().hasSpareCapacity()
+                            || !run.sample().passes())
                     .forEach(shown::add);
             verdict = Judge.worst(verdict, each.tested.verdict());
             deciding = deciding == null || each.tested.isWorseThan(deciding.tested) ? each : deciding;

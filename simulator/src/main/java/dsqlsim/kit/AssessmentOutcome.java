@@ -1,12 +1,12 @@
 package dsqlsim.kit;
 
-import dsqlsim.report.AssessmentStage;
 import dsqlsim.assess.internal.AssessmentFiles;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.AssessmentFinding;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.ParameterMargin;
 import dsqlsim.report.AssessmentResult.TestedRemedy;
+import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Verdict;
 import java.util.List;

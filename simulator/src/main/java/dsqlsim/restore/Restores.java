@@ -179,9 +179,9 @@ public final class Restores implements RunningSystem.DataRecovery, RestoredClust
             move = running();
         }
         if (stopsWrites) {
- gate.stopWrites();
- }
- running().begin();
+            gate.stopWrites();
+        }
+        running().begin();
         return Optional.empty();
     }
 
@@ -274,7 +274,8 @@ public final class Restores implements RunningSystem.DataRecovery, RestoredClust
                 : policy.greatestAgeSeconds(job.orderedNanos - mistake.atNanos());
         // The restore also discards what clients committed after the mistake.
         boolean committedSince = job.isDone() && lostSeconds > (mistake.atNanos() - job.point.nanos()) / 1e9;
-        double since = committedSince ? ((stopsWrites ? job.orderedNanos : job.stepEndNanos()) - mistake.atNanos()) / 1e9 : 0;
+        double since =
+                committedSince ? ((stopsWrites ? job.orderedNanos : job.stepEndNanos()) - mistake.atNanos()) / 1e9 : 0;
         return new RpoExposure(age + since, RpoExposure.BACKUP_AGE, policy.intervalSetting);
     }
 

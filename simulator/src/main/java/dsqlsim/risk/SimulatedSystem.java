@@ -158,17 +158,16 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
         boolean doubtful = scaled.failingLoad()
                 || (scaled.lasting() != null
                         && RecoveryPhase.SATURATION.is(scaled.lasting().phase()));
-        return doubtful && model.scalesLoad()
-                ? suffer(episode, watchedAtFirst, key, request.atFullSize())
-                : scaled;
+        return doubtful && model.scalesLoad() ? suffer(episode, watchedAtFirst, key, request.atFullSize()) : scaled;
     }
 
-    private EpisodeOutcome suffer(
-            Episode episode, double watchedAtFirst, long key, RunRequest request) {
+    private EpisodeOutcome suffer(Episode episode, double watchedAtFirst, long key, RunRequest request) {
         double begin = begin(key);
         long seed = key & Long.MAX_VALUE;
         if (Double.isInfinite(episode.length())) {
-            FailureOutcome run = new FailureRun(struck(episode, begin, 0), seed, Options.STANDARD.withoutChecks(), request).simulate();
+            FailureOutcome run = new FailureRun(
+                            struck(episode, begin, 0), seed, Options.STANDARD.withoutChecks(), request)
+                    .simulate();
             double end = run.result().run().simulated();
             return outcome(episode.until(end - begin), begin, end, run);
         }

@@ -185,8 +185,8 @@ public final class Bill {
                 "GB month",
                 prices.of(price),
                 price,
-                (data.isStated() ? "the stated data size" : "the rows of all tables") + ", billed " + footprint.copiesBilled()
-                        + (footprint.copiesBilled() == 1 ? " time" : " times"));
+                (data.isStated() ? "the stated data size" : "the rows of all tables") + ", billed "
+                        + footprint.copiesBilled() + (footprint.copiesBilled() == 1 ? " time" : " times"));
     }
 
     private void transfer() {

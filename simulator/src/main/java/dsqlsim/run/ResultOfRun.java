@@ -145,8 +145,7 @@ final class ResultOfRun {
     private List<ObjectiveTarget> objectives() {
         List<ObjectiveTarget> targets = new ArrayList<>();
         for (Fault fault : scenario.faults()) {
-            scenario.objectiveOf(fault)
-                    .ifPresent(each -> targets.add(target(each, fault.id())));
+            scenario.objectiveOf(fault).ifPresent(each -> targets.add(target(each, fault.id())));
         }
         scenario.objectives().forEach(each -> targets.add(target(each, null)));
         return targets;

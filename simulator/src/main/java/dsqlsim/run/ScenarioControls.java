@@ -56,14 +56,29 @@ final class ScenarioControls implements ControlRunner {
     public Recorder placebo(int fault, long atNanos, long untilNanos) {
         LoadScale scale = scenario.settings().scale();
         // Heavier runs hold too much memory. With one injection, a caller only reads the finished counts.
-        boolean single = main.plan.faults().size() == 1 && main.listeners.recorder.injectionTimes(fault).size() == 1;
-        if (scale.isReal() || scale.loadsServers() || !single || main.restores != null || !scenario.around().operations().isEmpty()) {
+        boolean single = main.plan.faults().size() == 1
+                && main.listeners.recorder.injectionTimes(fault).size() == 1;
+        if (scale.isReal()
+                || scale.loadsServers()
+                || !single
+                || main.restores != null
+                || !scenario.around().operations().isEmpty()) {
             return newPlacebo(fault, atNanos, untilNanos);
         }
         FaultEntry entry = main.plan.faults().get(fault);
         List<Object> inputs = List.of(
-                List.of(main.architecture, main.simulation.seed(), entry.kind(), entry.disruption(), atNanos, untilNanos),
-                scenario.toBuilder().faults(List.of()).source(null).settings(null).build(),
+                List.of(
+                        main.architecture,
+                        main.simulation.seed(),
+                        entry.kind(),
+                        entry.disruption(),
+                        atNanos,
+                        untilNanos),
+                scenario.toBuilder()
+                        .faults(List.of())
+                        .source(null)
+                        .settings(null)
+                        .build(),
                 scenario.settings().all(),
                 scale);
         synchronized (PLACEBOS) {

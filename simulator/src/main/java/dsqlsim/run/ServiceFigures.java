@@ -45,11 +45,12 @@ final class ServiceFigures {
                     .orElse(null);
             String unknown = same == null ? "no control run measured it" : same.rtoUnknown();
             ServiceRecovery figures = new ServiceRecovery(
-                    strategies,
-                    fault.rtoUnknown() == null ? longest(fault) : null,
-                    unknown == null ? longest(same) : null,
-                    unknown,
-                    fault.rtoUnknown()).reconciled();
+                            strategies,
+                            fault.rtoUnknown() == null ? longest(fault) : null,
+                            unknown == null ? longest(same) : null,
+                            unknown,
+                            fault.rtoUnknown())
+                    .reconciled();
             all.add(fault.toBuilder()
                     .detail(fault.findings().withApplication(figures))
                     .build());

@@ -8,8 +8,8 @@ import dsqlsim.fault.Partition;
 import dsqlsim.fault.RandomFaults;
 import dsqlsim.measure.Recorder;
 import dsqlsim.measure.UsersAway;
-import dsqlsim.run.internal.AbortLog;
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.run.internal.AbortLog;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
@@ -56,8 +56,29 @@ public record ShortRun(
     }
 
     /** Creates a run without abort counts. */
-    public ShortRun(Trial trial, boolean settled, double reducedFromSeconds, boolean down, boolean recovering, List<Double> interruptedAtSeconds, String loadBeforeFault, double commitsPerSecond, double writesPerSecond, Optional<BackupAge> backupAge) {
-        this(trial, settled, reducedFromSeconds, down, recovering, interruptedAtSeconds, loadBeforeFault, commitsPerSecond, writesPerSecond, backupAge, new AbortLog());
+    public ShortRun(
+            Trial trial,
+            boolean settled,
+            double reducedFromSeconds,
+            boolean down,
+            boolean recovering,
+            List<Double> interruptedAtSeconds,
+            String loadBeforeFault,
+            double commitsPerSecond,
+            double writesPerSecond,
+            Optional<BackupAge> backupAge) {
+        this(
+                trial,
+                settled,
+                reducedFromSeconds,
+                down,
+                recovering,
+                interruptedAtSeconds,
+                loadBeforeFault,
+                commitsPerSecond,
+                writesPerSecond,
+                backupAge,
+                new AbortLog());
     }
 
     /** Runs a scenario once. If the shortened run leaves an RTO open, it is repeated with a much longer quiet period. */

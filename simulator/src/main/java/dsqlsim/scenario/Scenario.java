@@ -309,7 +309,8 @@ public record Scenario(
 
     /** The same for one run, whose settings remember what was asked for. */
     public Scenario forOneRun() {
-        DataSize size = new DataSize(settings.remembering(), true, Keyspace.of(workloads).rows());
+        DataSize size = new DataSize(
+                settings.remembering(), true, Keyspace.of(workloads).rows());
         return toBuilder().settings(size.fitted().remembering()).build();
     }
 

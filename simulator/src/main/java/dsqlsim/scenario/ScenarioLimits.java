@@ -134,7 +134,7 @@ final class ScenarioLimits {
             yaml.reject("monitoring.breaching must not exceed monitoring.periods, which is "
                     + settings.text("monitoring.periods"));
         }
-        
+
         new RegionalQuorums(scenario).problems().forEach(yaml::reject);
     }
 }

@@ -51,7 +51,9 @@ class DocumentAgreesTest implements AnswerProperty {
         String json = ResultJson.text(matrix.result());
         AssessmentResult longer = ResultJson.readAssessment(json.replaceAll("(\"observed\" ?: ?)", "$177"));
         assertThat(ResultJson.text(longer)).isNotEqualTo(json);
-        assertThat(AssessmentReport.html(longer)).as("after longer runs").isEqualTo(AssessmentReport.html(matrix.result()));
+        assertThat(AssessmentReport.html(longer))
+                .as("after longer runs")
+                .isEqualTo(AssessmentReport.html(matrix.result()));
     }
 
     private static void check(AssessedRow row) {
@@ -63,16 +65,24 @@ class DocumentAgreesTest implements AnswerProperty {
         Double atRisk = extremes == null ? effect.rpo() : extremes.rpo();
         for (FailureEffect run : row.runs()) {
             if (longest != null) {
-                assertThat(run.rto() == null ? run.back() : run.rto()).as("longest of %s", name).isLessThanOrEqualTo(longest);
+                assertThat(run.rto() == null ? run.back() : run.rto())
+                        .as("longest of %s", name)
+                        .isLessThanOrEqualTo(longest);
             }
             if (atRisk != null) {
                 assertThat(run.rpo()).as("most at risk in %s", name).isLessThanOrEqualTo(atRisk);
             }
             if (run.rto() != null && !run.parts().isEmpty()) {
-                assertThat(run.parts().values().stream().mapToDouble(each -> each).sum()).as("phases of %s", name).isCloseTo(run.rto(), within(0.01));
+                assertThat(run.parts().values().stream()
+                                .mapToDouble(each -> each)
+                                .sum())
+                        .as("phases of %s", name)
+                        .isCloseTo(run.rto(), within(0.01));
             }
             if (run.rpo() != null) {
-                assertThat(run.rpo()).as("data at risk is the run's length in %s", name).isNotCloseTo(run.observed(), within(0.01));
+                assertThat(run.rpo())
+                        .as("data at risk is the run's length in %s", name)
+                        .isNotCloseTo(run.observed(), within(0.01));
             }
         }
         ServiceRecovery both = effect.detail().application();
@@ -80,12 +90,15 @@ class DocumentAgreesTest implements AnswerProperty {
             assertThat(both.database()).as("database in %s", name).isLessThanOrEqualTo(effect.rto());
         }
         if (row.worst().rpo() != null && row.worst().rpo() > 0 && row.loss().contains("p to ")) {
-            assertThat(row.loss()).as(name).contains(Figures.duration(row.worst().rpo()));
+            assertThat(row.loss())
+                    .as(name)
+                    .contains(Figures.duration(row.worst().rpo()));
         }
         assertThat(row.loss()).as("a second count in %s", name).doesNotContainPattern("\\d acknowledged");
         String line = AssessmentReport.line(cell, List.of(), false);
         assertThat(line.lines()).allMatch(each -> each.length() <= 100);
-        for (String figure : List.of(line.substring(27, 43).strip(), line.substring(43, 57).strip())) {
+        for (String figure :
+                List.of(line.substring(27, 43).strip(), line.substring(43, 57).strip())) {
             if (Character.isDigit(figure.charAt(0))) {
                 assertThat(name).as("the figure of the terminal").contains(figure);
             }
@@ -95,7 +108,8 @@ class DocumentAgreesTest implements AnswerProperty {
     @Test
     void aPassShowsItsMissesAndAProxyHasNoDnsPhase() throws Exception {
         for (int seed = 1; seed <= 20; seed++) {
-            AssessedMatrix matrix = AssessedMatrix.of(PROXIED + "objectives: {zone: {rto: 55s}}", "zone"::equals, FEW_RUNS, "seed=" + seed);
+            AssessedMatrix matrix = AssessedMatrix.of(
+                    PROXIED + "objectives: {zone: {rto: 55s}}", "zone"::equals, FEW_RUNS, "seed=" + seed);
             check(matrix);
             AssessedRow row = matrix.rows().get(0);
             assertThat(row.runs()).noneMatch(each -> each.parts().containsKey("dns"));
@@ -131,9 +145,16 @@ class DocumentAgreesTest implements AnswerProperty {
                       - {name: count, weight: 3, steps: [{update: counter(1)}]}
                 faults: [{id: peer, at: 20s, for: 60s, region-outage: us-east-2}]
                 """;
-        FailureEffect effect = AssessedMatrix.of(text, "peer"::equals).rows().get(0).cell().effect();
+        FailureEffect effect =
+                AssessedMatrix.of(text, "peer"::equals).rows().get(0).cell().effect();
         RunResult real = new LoggedRun(text).result;
-        double expected = real.phases().stream().filter(each -> each.name().equals("peer")).findFirst().orElseThrow().workloads().get(0).abortRate();
+        double expected = real.phases().stream()
+                .filter(each -> each.name().equals("peer"))
+                .findFirst()
+                .orElseThrow()
+                .workloads()
+                .get(0)
+                .abortRate();
 
         assertThat(effect.detail().scale()).isGreaterThan(1);
         assertThat(effect.detail().abortRate()).isCloseTo(expected, within(0.25 * expected));

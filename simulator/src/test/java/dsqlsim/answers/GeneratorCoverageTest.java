@@ -73,8 +73,10 @@ class GeneratorCoverageTest {
     private static void removeKeys(JsonNode node, String path, Set<String> keys) {
         keys.remove(path);
         node.properties()
-                .forEach(each ->
-                        removeKeys(each.getValue(), path + "/" + (path.matches("/tables|/objectives/failures") ? "*" : each.getKey()), keys));
+                .forEach(each -> removeKeys(
+                        each.getValue(),
+                        path + "/" + (path.matches("/tables|/objectives/failures") ? "*" : each.getKey()),
+                        keys));
         if (node.isArray()) {
             node.forEach(each -> removeKeys(each, path, keys));
         }

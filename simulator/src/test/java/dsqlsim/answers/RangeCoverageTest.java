@@ -97,7 +97,10 @@ class RangeCoverageTest implements AnswerProperty {
 
     private static MeasuredOutage outage(Scenario scenario, int replication) {
         return new FailureRun(
-                        scenario, Experiment.seedOf(scenario.seed(), replication), Options.STANDARD.withoutChecks(), RunRequest.recovery(ScaleModel.NONE))
+                        scenario,
+                        Experiment.seedOf(scenario.seed(), replication),
+                        Options.STANDARD.withoutChecks(),
+                        RunRequest.recovery(ScaleModel.NONE))
                 .simulate().result().faults().stream()
                         .flatMap(each -> each.rto().stream())
                         .map(MeasuredOutage::of)

@@ -238,7 +238,8 @@ class SettingLimitsTest {
                         List.of("faults=[{at: 5s, " + (id.contains("upgrade") ? "upgrade: major" : "blue-green: {}")
                                 + "}]"));
             case "aurora-global" -> List.of(List.of(global, regions, regionLoss, "duration=200s"));
-            case "compare", "operator" -> List.of(List.of(global, regions, "faults=[{at: 5s, region-outage: us-east-1}]"));
+            case "compare", "operator" ->
+                List.of(List.of(global, regions, "faults=[{at: 5s, region-outage: us-east-1}]"));
             case "self-managed" ->
                 List.of(
                         List.of(own, "self-managed.standby=sync", "self-managed.failover=automatic"),

@@ -124,8 +124,7 @@ class StatedFactsTest implements AnswerProperty {
                         "self-managed.decide",
                         own ? "backup.repoint" : "self-managed.repoint")
                 .forEach(settings::remove);
-        settings.put(
-                choices.any("self-managed.data-size", "backup.data-size"), gigabytes + "GB");
+        settings.put(choices.any("self-managed.data-size", "backup.data-size"), gigabytes + "GB");
         settings.put(own ? choices.any("self-managed.backup-every", "backup.every") : "backup.every", hours + "h");
         settings.put(own ? "self-managed.restore-bandwidth" : "backup.restore-bandwidth", "400MB");
         if (own && choices.between(0, 1) == 0) {

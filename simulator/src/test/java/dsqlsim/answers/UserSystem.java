@@ -83,11 +83,15 @@ public final class UserSystem {
     /** Moves DSQL's peers further apart than the witness, or gives a global database regional endpoints that do not forward. */
     private String variant(String text) {
         if (architecture.equals("dsql-multi-region")) {
-            return text.replace("\nsettings: {", "\nnetwork: {%s - %s: 35ms}\nsettings: {journal.peer-confirmation: %s, "
-                    .formatted(HOME, OTHER, seed % 4 == 0 ? "off" : "on"));
+            return text.replace(
+                    "\nsettings: {",
+                    "\nnetwork: {%s - %s: 35ms}\nsettings: {journal.peer-confirmation: %s, "
+                            .formatted(HOME, OTHER, seed % 4 == 0 ? "off" : "on"));
         }
         // Clients in the secondary region could never write.
-        boolean atHome = choices.get("users").equals("home") && choices.get("routing").equals("own") && !text.contains("jobs, region: " + OTHER);
+        boolean atHome = choices.get("users").equals("home")
+                && choices.get("routing").equals("own")
+                && !text.contains("jobs, region: " + OTHER);
         return atHome ? text.replace("forwarding: off", "forwarding: off, aurora-global.endpoint: regional") : text;
     }
 

@@ -1,23 +1,23 @@
 package dsqlsim.cli;
 
-import java.util.ArrayList;
-import dsqlsim.report.AssessmentResult;
-import dsqlsim.report.AssessmentStage;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import java.io.PrintWriter;
-import dsqlsim.report.ResultJson;
-import java.util.stream.Stream;
-import java.io.StringWriter;
-import java.util.TreeMap;
-import java.io.UncheckedIOException;
-import dsqlsim.report.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.AssessmentStage;
+import dsqlsim.report.ResultJson;
+import dsqlsim.report.Verdict;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,8 +52,12 @@ class AssessmentStagesTest {
                 }
             }
         };
-        String[] arguments = Stream.concat(Stream.of("assess", file.toString()), Stream.of(options.split(" ", -1)).map(each -> each.replace("@", root + "/"))).toArray(String[]::new);
-        int status = Main.commandLine(new PrintWriter(new StringWriter()), new PrintWriter(err)).execute(arguments);
+        String[] arguments = Stream.concat(
+                        Stream.of("assess", file.toString()),
+                        Stream.of(options.split(" ", -1)).map(each -> each.replace("@", root + "/")))
+                .toArray(String[]::new);
+        int status = Main.commandLine(new PrintWriter(new StringWriter()), new PrintWriter(err))
+                .execute(arguments);
         errors = err.toString();
         return status;
     }
@@ -69,7 +73,9 @@ class AssessmentStagesTest {
     private Map<String, String> files(String folder) throws IOException {
         Map<String, String> files = new TreeMap<>();
         try (Stream<Path> all = Files.walk(root.resolve(folder))) {
-            all.filter(Files::isRegularFile).forEach(each -> files.put(root.resolve(folder).relativize(each).toString(), text(each.toString())));
+            all.filter(Files::isRegularFile)
+                    .forEach(each ->
+                            files.put(root.resolve(folder).relativize(each).toString(), text(each.toString())));
         }
         return files;
     }
@@ -84,14 +90,17 @@ class AssessmentStagesTest {
 
         List<String> stopped = new ArrayList<>();
         for (AssessmentStage stage : AssessmentStage.values()) {
-            assertThat(assess("--only zone --out @steps --until " + stage.label())).isEqualTo(1);
+            assertThat(assess("--only zone --out @steps --until " + stage.label()))
+                    .isEqualTo(1);
             stopped.add(text("steps/assessment.json"));
             AssessmentResult result = ResultJson.readAssessment(text("steps/assessment.json"));
             assertThat(result.stage()).isEqualTo(stage);
             assertThat(result.cells()).extracting(MatrixCell::failure).containsExactly("zone");
             assertThat(result.partial().omitted()).contains("instance", "mistake");
             assertThat(result.cells().get(0).range() != null).isEqualTo(stage == AssessmentStage.END);
-            assertThat(result.recommendation() != null && result.recommendation().verdict() == Verdict.MET).isEqualTo(stage == AssessmentStage.END);
+            assertThat(result.recommendation() != null
+                            && result.recommendation().verdict() == Verdict.MET)
+                    .isEqualTo(stage == AssessmentStage.END);
         }
 
         assertThat(stopped).isEqualTo(saved);
@@ -125,11 +134,13 @@ class AssessmentStagesTest {
     @Test
     void moreRowsContinueAFolderAndFewerRowsReplaceNothing() throws IOException {
         assertThat(assess("--until matrix --only surge --out @out")).isZero();
-        assertThat(assess("--until matrix --only zone,surge --out @out --json @last.json")).isEqualTo(1);
+        assertThat(assess("--until matrix --only zone,surge --out @out --json @last.json"))
+                .isEqualTo(1);
         Map<String, String> before = files(".");
 
         assertThat(assess("--only surge --out @out")).isEqualTo(2);
-        assertThat(assess("--only surge --baseline @last.json --json @last.json")).isEqualTo(2);
+        assertThat(assess("--only surge --baseline @last.json --json @last.json"))
+                .isEqualTo(2);
         assertThat(assess("--only ,")).isEqualTo(2);
         assertThat(assess("--until soon")).isEqualTo(2);
         assertThat(assess("--only zones")).isEqualTo(2);

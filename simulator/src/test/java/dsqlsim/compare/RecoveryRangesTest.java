@@ -56,7 +56,8 @@ class RecoveryRangesTest {
                 operations: [{at: 10s, switchover: {to: us-east-2}}]
                 """, List.of());
 
-        assertThat(RecoveryRanges.longest(RecoveryRanges.follow(scenario, 1, RunRequest.recovery(ScaleModel.NONE))).seconds())
+        assertThat(RecoveryRanges.longest(RecoveryRanges.follow(scenario, 1, RunRequest.recovery(ScaleModel.NONE)))
+                        .seconds())
                 .isBetween(4.0, 40.0);
     }
 
@@ -173,7 +174,8 @@ class RecoveryRangesTest {
     }
 
     private static MeasuredOutage run(Scenario scenario, int replication) {
-        return RecoveryRanges.longest(RecoveryRanges.follow(scenario, Experiment.seedOf(1, replication), RunRequest.recovery(ScaleModel.NONE)));
+        return RecoveryRanges.longest(RecoveryRanges.follow(
+                scenario, Experiment.seedOf(1, replication), RunRequest.recovery(ScaleModel.NONE)));
     }
 
     private static Scenario scenario(SampleFailure failure, String... overrides) throws InvalidScenario {

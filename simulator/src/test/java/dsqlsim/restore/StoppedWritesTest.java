@@ -1,20 +1,21 @@
 package dsqlsim.restore;
 
-import dsqlsim.architecture.Architecture;
-import dsqlsim.architecture.Architectures;
-import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.report.Judge;
-import dsqlsim.report.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architectures;
+import dsqlsim.report.Judge;
+import dsqlsim.report.Verdict;
+import dsqlsim.scenario.InvalidScenario;
 import org.junit.jupiter.api.Test;
 
 class StoppedWritesTest {
     @Test
     void aRestoreDiscardsOnlyTheCommitsBeforeItsOrder() throws InvalidScenario {
         for (Architecture each : Architectures.all()) {
-            RestoreRuns run = new RestoreRuns(each.name(), "{at: 20s, bad-write: {}}, {at: 25s, restore: {}}", "backup.stop-writes=on");
+            RestoreRuns run = new RestoreRuns(
+                    each.name(), "{at: 20s, bad-write: {}}, {at: 25s, restore: {}}", "backup.stop-writes=on");
 
             assertThat(run.commits(25.01, 39)).as(each.name()).isZero();
             assertThat(run.commits(60, 75)).as(each.name()).isGreaterThan(200);

@@ -55,7 +55,7 @@ record MeasuredCommand(Path jar, List<String> jvmOptions, List<String> arguments
                     firstTable = (System.nanoTime() - started) / 1e9;
                 }
                 if (line.startsWith("saved the ")) {
- stages.add(process.info()
+                    stages.add(process.info()
                             .totalCpuDuration()
                             .map(each -> each.toMillis() / 1e3)
                             .orElse(Double.NaN));

@@ -64,13 +64,13 @@ public final class SpeedTargets implements Callable<Integer> {
             description = "Simulated time of plain, speed and steps. Default: 5m.")
     private String duration = "5m";
 
-    @Option(
-            names = "--large",
-            paramLabel = "FILE",
-            description = "A system for the row large. Repeatable.")
+    @Option(names = "--large", paramLabel = "FILE", description = "A system for the row large. Repeatable.")
     private List<Path> large = new ArrayList<>();
 
-    @Option(names = "--passing", paramLabel = "FILE", description = "A system without findings, for the row passing. Repeatable.")
+    @Option(
+            names = "--passing",
+            paramLabel = "FILE",
+            description = "A system without findings, for the row passing. Repeatable.")
     private List<Path> passing = new ArrayList<>();
 
     @Option(names = "--help", usageHelp = true, description = "Print this help.")
@@ -242,12 +242,18 @@ public final class SpeedTargets implements Callable<Integer> {
     private void assessPassingSystems() throws IOException, InterruptedException {
         for (Path file : passing) {
             String path = file.toAbsolutePath().toString();
-            printRatio("`assess " + file.getFileName() + "`", assessment(baseline, path).cpuSeconds(), assessment(null, path).cpuSeconds(), "s", 0.6);
+            printRatio(
+                    "`assess " + file.getFileName() + "`",
+                    assessment(baseline, path).cpuSeconds(),
+                    assessment(null, path).cpuSeconds(),
+                    "s",
+                    0.6);
         }
     }
 
     /** Each target is a ratio to the whole assessment of the baseline. */
-    private void printStages(String scenario, double whole, double matrix, double advice, double end) throws IOException, InterruptedException {
+    private void printStages(String scenario, double whole, double matrix, double advice, double end)
+            throws IOException, InterruptedException {
         CommandCost cost = assessment(null, scenario);
         String label = "`assess " + Path.of(scenario).getFileName() + "`";
         printRatio(label + ": the matrix", whole, cost.stageCpuSeconds().get(0), "s", matrix);

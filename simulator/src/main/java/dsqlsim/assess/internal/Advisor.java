@@ -28,11 +28,15 @@ final class Advisor {
         symptoms = findings.stream().flatMap(each -> each.symptoms().stream()).toList();
         remedies = new RemedySearch(trials, system, symptoms);
         singles = remedies.singles(findings);
-        options = new OptionSearch(trials, system, symptoms, singles.stream()
-                .flatMap(List::stream)
-                .filter(RemedyTrial::isPromising)
-                .map(RemedyTrial::changes)
-                .toList());
+        options = new OptionSearch(
+                trials,
+                system,
+                symptoms,
+                singles.stream()
+                        .flatMap(List::stream)
+                        .filter(RemedyTrial::isPromising)
+                        .map(RemedyTrial::changes)
+                        .toList());
     }
 
     /** Adds the findings and options to a draft. With {@code verdict}, the recommended option gets the runs of a verdict. */
@@ -56,12 +60,16 @@ final class Advisor {
             single.addAll(remedies.wholeCatalogue(finding));
         }
         // The runs of a verdict can refute a screening.
-        single.replaceAll(each -> options.wasRefuted(each.system()) ? remedies.test(finding, each.changes(), true).orElseThrow() : each);
+        single.replaceAll(each -> options.wasRefuted(each.system())
+                ? remedies.test(finding, each.changes(), true).orElseThrow()
+                : each);
         single.sort(RemedyTrial.BEST_FIRST);
 
         List<RemedyTrial> all = new ArrayList<>();
         for (OptionCandidate option : choice.options().keySet()) {
-            remedies.test(finding, option.set().changes(), option.isProved()).filter(RemedyTrial::fixes).ifPresent(all::add);
+            remedies.test(finding, option.set().changes(), option.isProved())
+                    .filter(RemedyTrial::fixes)
+                    .ifPresent(all::add);
         }
         for (RemedyTrial each : single) {
             if (all.stream().noneMatch(known -> known.text().equals(each.text()))) {
@@ -76,19 +84,33 @@ final class Advisor {
         SystemFile changed = option.set().system();
         Trials judging = option.settled() ? trials : trials.screening(symptoms);
         boolean recommended = option.isProved() && draft.options().isEmpty();
-        List<RowTrial> after = trials.each(changed.failures(), row -> recommended && row.isJudged()
-                ? RowTrial.of(trials, changed, row)
-                : RowTrial.plain(row.isJudged() ? judging : trials, changed, row));
-        List<String> passedBefore = column.stream().filter(RowTrial::passes).map(each -> each.worst().row().name()).toList();
-        draft.addOption(system, option.set(), merits, after, recommended ? margins(trials, after, passedBefore) : List.of(), !recommended);
+        List<RowTrial> after = trials.each(
+                changed.failures(),
+                row -> recommended && row.isJudged()
+                        ? RowTrial.of(trials, changed, row)
+                        : RowTrial.plain(row.isJudged() ? judging : trials, changed, row));
+        List<String> passedBefore = column.stream()
+                .filter(RowTrial::passes)
+                .map(each -> each.worst().row().name())
+                .toList();
+        draft.addOption(
+                system,
+                option.set(),
+                merits,
+                after,
+                recommended ? margins(trials, after, passedBefore) : List.of(),
+                !recommended);
     }
 
     /** Returns the margins of the assumed facts, and those of the timers in the passing rows that are not skipped. */
     static List<FoundMargin> margins(Trials trials, List<RowTrial> column, List<String> skipped) {
-        List<FoundMargin> all = new ArrayList<>(TimerMargins.of(trials, column.stream()
-                .filter(row -> row.passes() && !skipped.contains(row.worst().row().name()))
-                .flatMap(row -> row.targets().stream())
-                .toList()));
+        List<FoundMargin> all = new ArrayList<>(TimerMargins.of(
+                trials,
+                column.stream()
+                        .filter(row -> row.passes()
+                                && !skipped.contains(row.worst().row().name()))
+                        .flatMap(row -> row.targets().stream())
+                        .toList()));
         column.forEach(row -> all.addAll(row.margins()));
         return all;
     }

@@ -4,9 +4,9 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Architectures;
 import dsqlsim.assess.internal.SystemChange.ChangeEffort;
+import dsqlsim.fault.Disruption;
 import dsqlsim.report.internal.ArchitectureNames;
 import java.util.LinkedHashMap;
-import dsqlsim.fault.Disruption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +23,8 @@ final class ArchitectureMoves {
     static Map<String, SystemChange> of(SystemFile system) {
         Map<String, SystemChange> moves = new LinkedHashMap<>();
         boolean regional = system.servingRegions().size() > 1;
-        boolean judged = system.judgedFailures().stream().anyMatch(row -> regional ? row.name().equals("region") : row.disruption() == Disruption.REGION);
+        boolean judged = system.judgedFailures().stream()
+                .anyMatch(row -> regional ? row.name().equals("region") : row.disruption() == Disruption.REGION);
         for (Architecture each : Architectures.all()) {
             boolean several = each.span().several();
             if (!each.equals(system.architecture())

@@ -1,11 +1,9 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.report.AssessmentStage;
-import dsqlsim.compare.Fit;
-import dsqlsim.assess.internal.CellMeasurement.FailedWork;
 import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
 import dsqlsim.assess.internal.MarginSearch.FoundMargin;
 import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
+import dsqlsim.compare.Fit;
 import dsqlsim.report.AssessmentAdvice;
 import dsqlsim.report.AssessmentAdvice.OptionMerit;
 import dsqlsim.report.AssessmentAdvice.RemedyOption;
@@ -17,6 +15,7 @@ import dsqlsim.report.AssessmentResult.ParameterMargin;
 import dsqlsim.report.AssessmentResult.PartialAssessment;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
 import dsqlsim.report.AssessmentResult.TestedRemedy;
+import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.RunResult.ScenarioSource;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.ModelId;
@@ -74,18 +73,24 @@ final class AssessmentDraft {
     }
 
     private MatrixCell cell(RowTrial row, String prefix) {
-        return new ColumnRecords(trials).cell(row, store("cells", prefix + "-" + row.worst().row().name(), row.worst()));
+        return new ColumnRecords(trials)
+                .cell(row, store("cells", prefix + "-" + row.worst().row().name(), row.worst()));
     }
 
     /** Adds an architecture whose cells are complete. */
     void addArchitecture(SystemFile own, SystemFile system, List<RowTrial> rows) {
-        List<String> changes = system == own ? List.of() : Fit.of(own.scenario(), system.architecture()).changes();
+        List<String> changes = system == own
+                ? List.of()
+                : Fit.of(own.scenario(), system.architecture()).changes();
         String name = system.architecture().name();
-        architectures.add(new ColumnRecords(trials).architecture(
-                system,
-                rows,
-                changes,
-                cells.stream().filter(each -> each.architecture().equals(name)).toList()));
+        architectures.add(new ColumnRecords(trials)
+                .architecture(
+                        system,
+                        rows,
+                        changes,
+                        cells.stream()
+                                .filter(each -> each.architecture().equals(name))
+                                .toList()));
     }
 
     /** Adds findings with their tested remedies. The options must have been added. */
@@ -98,7 +103,15 @@ final class AssessmentDraft {
             for (RemedyTrial each : tried.get(i)) {
                 String path =
                         store("remedies", "finding-" + number + "-remedy-" + (remedies.size() + 1), each.deciding());
-                remedies.add(remedy(system, each, path, each.fixes() && each.system().text().equals(recommendedText) && system.architecture().name().equals(architectures.get(0).name())));
+                remedies.add(remedy(
+                        system,
+                        each,
+                        path,
+                        each.fixes()
+                                && each.system().text().equals(recommendedText)
+                                && system.architecture()
+                                        .name()
+                                        .equals(architectures.get(0).name())));
             }
             findings.add(new AssessmentFinding(
                     number,
@@ -127,14 +140,15 @@ final class AssessmentDraft {
                 trial.shown().measured().effect(),
                 difference(is.cost(), was.cost()),
                 difference(is.commitP50(), was.commitP50()),
-                caveats(before, trial.changes(), trial.system()), trial.breaks());
+                caveats(before, trial.changes(), trial.system()),
+                trial.breaks());
     }
 
     private static List<String> caveats(SystemFile before, List<SystemChange> changes, SystemFile after) {
         Set<String> caveats = new LinkedHashSet<>();
         changes.stream().map(SystemChange::caveat).filter(Objects::nonNull).forEach(caveats::add);
         Refit.omissions(before, after).ifPresent(caveats::add);
-        
+
         List<String> added = new ArrayList<>(after.regions());
         if (after.witness() != null) {
             added.add(after.witness());
@@ -168,16 +182,27 @@ final class AssessmentDraft {
 
     /** Adds an option with every row of its system. The first one is the recommendation, unless it still fails. */
     void addOption(
-            SystemFile own, ChangeSet set, List<OptionMerit> merits, List<RowTrial> column, List<FoundMargin> found, boolean screened) {
+            SystemFile own,
+            ChangeSet set,
+            List<OptionMerit> merits,
+            List<RowTrial> column,
+            List<FoundMargin> found,
+            boolean screened) {
         boolean first = options.isEmpty();
         boolean fails = !Symptom.ofColumn(column).isEmpty();
         String name = first ? "remedied" : "option-" + (options.size() + 1);
-        List<MatrixCell> after = column.stream().map(row -> cell(row, name)).map(each -> screened ? withoutPass(each) : each).toList();
+        List<MatrixCell> after = column.stream()
+                .map(row -> cell(row, name))
+                .map(each -> screened ? withoutPass(each) : each)
+                .toList();
         YamlMap file = set.system().file().footer("Changed by dsqlsim assess:");
         set.changes().forEach(each -> file.footer("- " + each.text() + "."));
         Refit.omissions(own, set.system()).ifPresent(file::footer);
         if (fails || screened) {
-            file.footer(fails ? "This system still misses an objective." : "These changes were only screened. Assess this file for a verdict.");
+            file.footer(
+                    fails
+                            ? "This system still misses an objective."
+                            : "These changes were only screened. Assess this file for a verdict.");
         }
         file.quoteLostComments(Document.editable(request.scenario().source().text()));
         String path = first ? AssessmentFiles.REMEDIED : "remedies/" + name + ".yaml";
@@ -194,7 +219,8 @@ final class AssessmentDraft {
                 set.changes().stream().map(SystemChange::words).toList(),
                 FileEdits.between(own.file(), set.system().file()),
                 caveats(own, set.changes(), set.system()),
-                changes, screened));
+                changes,
+                screened));
         if (first && !fails) {
             recommendation = changes;
             recommendedText = set.system().text();
@@ -202,7 +228,19 @@ final class AssessmentDraft {
     }
 
     private static MatrixCell withoutPass(MatrixCell cell) {
-        return cell.verdict() != Verdict.MET ? cell : new MatrixCell(cell.failure(), cell.architecture(), cell.disruption(), Verdict.UNKNOWN, cell.scenario(), cell.target(), cell.targets(), cell.effect(), cell.runs(), cell.runsMet());
+        return cell.verdict() != Verdict.MET
+                ? cell
+                : new MatrixCell(
+                        cell.failure(),
+                        cell.architecture(),
+                        cell.disruption(),
+                        Verdict.UNKNOWN,
+                        cell.scenario(),
+                        cell.target(),
+                        cell.targets(),
+                        cell.effect(),
+                        cell.runs(),
+                        cell.runsMet());
     }
 
     List<RemedyOption> options() {
@@ -235,7 +273,9 @@ final class AssessmentDraft {
                 ImportedFacts.qualifications(systems),
                 List.of(),
                 advice,
-                null, null, stage == AssessmentStage.END && omitted.isEmpty() ? null : new PartialAssessment(stage, omitted));
+                null,
+                null,
+                stage == AssessmentStage.END && omitted.isEmpty() ? null : new PartialAssessment(stage, omitted));
         return new AssessmentFiles(result, scenarios);
     }
 }

@@ -1,9 +1,9 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.report.AssessmentStage;
 import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.CellDrill;
 import dsqlsim.report.CellDrill.DrillOutcome;
 import dsqlsim.report.DrillFacts;
@@ -119,7 +119,12 @@ public final class AssessmentDrills {
                 // The document of another model gets no prediction of this one.
                 boolean current = ModelId.current().equals(result.model());
                 if (current) {
-                    predicted = ofDrilledTarget(row(cell.failure()).orElseThrow(), predicted, result.stage() == AssessmentStage.END, drilled, notes);
+                    predicted = ofDrilledTarget(
+                            row(cell.failure()).orElseThrow(),
+                            predicted,
+                            result.stage() == AssessmentStage.END,
+                            drilled,
+                            notes);
                 }
                 boolean comparable = current || !longest(drilled.result).applicationFails();
                 outcome = outcome(result, cell, predicted, comparable, drilled.result, notes);
@@ -206,7 +211,8 @@ public final class AssessmentDrills {
             RunResult drilled,
             List<String> notes)
             throws InvalidScenario {
-        Optional<StatedObjective> objective = StatedObjective.covering(result.objectives(), cell.disruption(), cell.failure());
+        Optional<StatedObjective> objective =
+                StatedObjective.covering(result.objectives(), cell.disruption(), cell.failure());
         Verdict verdict = null;
         String unverified = null;
         double rpo = 0;

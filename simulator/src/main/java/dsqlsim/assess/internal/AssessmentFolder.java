@@ -1,9 +1,8 @@
 package dsqlsim.assess.internal;
 
-import java.util.Arrays;
-import dsqlsim.report.AssessmentStage;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.failure.internal.RunFolder;
+import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.ResultJson;
 import dsqlsim.run.ModelId;
@@ -16,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,7 +86,9 @@ public final class AssessmentFolder implements StudyStore {
         parts.put("its --rto differs", AssessmentPlan::rto);
         parts.put("its --rpo differs", AssessmentPlan::rpo);
         List<String> differences = new ArrayList<>();
-        if (stored.lastStage().filter(each -> !omitted(each).containsAll(request.omitted())).isPresent()) {
+        if (stored.lastStage()
+                .filter(each -> !omitted(each).containsAll(request.omitted()))
+                .isPresent()) {
             differences.add("it has rows that --only leaves out");
         }
         for (Map.Entry<String, Function<AssessmentPlan, Object>> part : parts.entrySet()) {
@@ -148,11 +150,15 @@ public final class AssessmentFolder implements StudyStore {
     }
 
     private Optional<AssessmentFiles> reached(AssessmentStage stage, List<String> omitted) {
-        return lastStage().filter(each -> each.result().stage().compareTo(stage) >= 0 && omitted(each).equals(omitted));
+        return lastStage()
+                .filter(each -> each.result().stage().compareTo(stage) >= 0
+                        && omitted(each).equals(omitted));
     }
 
     private static List<String> omitted(AssessmentFiles files) {
-        return files.result().partial() == null ? List.of() : files.result().partial().omitted();
+        return files.result().partial() == null
+                ? List.of()
+                : files.result().partial().omitted();
     }
 
     private Optional<AssessmentFiles> lastStage() {
@@ -200,7 +206,8 @@ public final class AssessmentFolder implements StudyStore {
 
     private boolean holds(Map.Entry<String, String> scenario) throws IOException {
         Path file = folder.path().resolve(scenario.getKey());
-        return Files.isRegularFile(file) && Arrays.equals(Files.readAllBytes(file), scenario.getValue().getBytes(StandardCharsets.UTF_8));
+        return Files.isRegularFile(file)
+                && Arrays.equals(Files.readAllBytes(file), scenario.getValue().getBytes(StandardCharsets.UTF_8));
     }
 
     private void write(String path, String text) throws IOException {

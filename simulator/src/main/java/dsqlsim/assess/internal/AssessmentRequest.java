@@ -1,10 +1,10 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.report.StatedObjective;
-import dsqlsim.report.AssessmentStage;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.compare.Fit;
 import dsqlsim.kernel.Durations;
+import dsqlsim.report.AssessmentStage;
+import dsqlsim.report.StatedObjective;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
@@ -25,25 +25,35 @@ import java.util.stream.Stream;
  * @param only the rows to assess; empty for all
  */
 public record AssessmentRequest(
-        Scenario scenario, long seed, List<Architecture> alternatives, long rtoNanos, long rpoNanos, AssessmentStage until, List<String> only) {
+        Scenario scenario,
+        long seed,
+        List<Architecture> alternatives,
+        long rtoNanos,
+        long rpoNanos,
+        AssessmentStage until,
+        List<String> only) {
     /** The value of an objective that the request does not replace. */
     public static final long AS_WRITTEN = -1;
 
     public AssessmentRequest {
         alternatives = alternatives.stream()
                 .filter(each -> !each.equals(scenario.topology().design()))
-                .distinct().toList();
+                .distinct()
+                .toList();
         only = only.stream().distinct().sorted().toList();
     }
 
     /** Creates the request for all rows and stages. */
-    public AssessmentRequest(Scenario scenario, long seed, List<Architecture> alternatives, long rtoNanos, long rpoNanos) {
+    public AssessmentRequest(
+            Scenario scenario, long seed, List<Architecture> alternatives, long rtoNanos, long rpoNanos) {
         this(scenario, seed, alternatives, rtoNanos, rpoNanos, AssessmentStage.END, List.of());
     }
 
     /** Returns the stage of a label. */
     public static Optional<AssessmentStage> stage(String label) {
-        return Stream.of(AssessmentStage.values()).filter(each -> each.label().equals(label)).findFirst();
+        return Stream.of(AssessmentStage.values())
+                .filter(each -> each.label().equals(label))
+                .findFirst();
     }
 
     /** Returns the request for a scenario as it is written. */
@@ -72,23 +82,30 @@ public record AssessmentRequest(
                 .flatMap(system -> invalidRun(system).map(problem -> blame(system) + problem).stream())
                 .findFirst()
                 .or(() -> StandardFailures.unusedObjective(own))
-.or(() -> unknownRow(systems));
+                .or(() -> unknownRow(systems));
     }
 
     private Optional<String> unknownRow(List<SystemFile> systems) {
-        List<String> known = systems.get(0).allFailures().stream().map(FailureRow::name).toList();
+        List<String> known =
+                systems.get(0).allFailures().stream().map(FailureRow::name).toList();
         return only.stream()
                 .filter(each -> !known.contains(each))
                 .findFirst()
                 .flatMap(each -> AssessmentDrills.unknown("row", each, known))
-                .or(() -> systems.stream().filter(each -> each.failures().isEmpty()).findFirst().map(each -> each.architecture().name() + " has none of these rows"))
+                .or(() -> systems.stream()
+                        .filter(each -> each.failures().isEmpty())
+                        .findFirst()
+                        .map(each -> each.architecture().name() + " has none of these rows"))
                 .map(reason -> "--only: " + reason);
     }
 
     /** Returns the file's own system, and then the alternatives. */
     List<SystemFile> systems() {
         SystemFile own = SystemFile.of(this);
-        return Stream.concat(Stream.of(own), alternatives.stream().map(each -> Refit.to(own, each).orElseThrow())).toList();
+        return Stream.concat(
+                        Stream.of(own),
+                        alternatives.stream().map(each -> Refit.to(own, each).orElseThrow()))
+                .toList();
     }
 
     /** Returns the objectives as the result states them. */
@@ -98,7 +115,12 @@ public record AssessmentRequest(
 
     /** Returns the rows of the file's own system that are not assessed. */
     public List<String> omitted() {
-        return only.isEmpty() ? List.of() : SystemFile.of(this).allFailures().stream().map(FailureRow::name).filter(each -> !only.contains(each)).toList();
+        return only.isEmpty()
+                ? List.of()
+                : SystemFile.of(this).allFailures().stream()
+                        .map(FailureRow::name)
+                        .filter(each -> !only.contains(each))
+                        .toList();
     }
 
     /** The standard failures take their times and sizes from settings. A fault has stricter rules than a setting. */
@@ -141,7 +163,7 @@ public record AssessmentRequest(
                 + (names.isEmpty() ? "" : " --architectures " + names)
                 + (rtoNanos == AS_WRITTEN ? "" : " --rto " + Durations.format((double) rtoNanos))
                 + (rpoNanos == AS_WRITTEN ? "" : " --rpo " + Durations.format((double) rpoNanos))
- + (only.isEmpty() ? "" : Reproduction.repeated("--only", List.of(String.join(",", only))))
- + (stage == AssessmentStage.END ? "" : " --until " + stage.label());
+                + (only.isEmpty() ? "" : Reproduction.repeated("--only", List.of(String.join(",", only))))
+                + (stage == AssessmentStage.END ? "" : " --until " + stage.label());
     }
 }

@@ -116,7 +116,8 @@ final class AssessmentScope {
         sentences.add("The application's own code and capacity, and the other services that it uses.");
         sentences.add("Overlapping failures. The command 'risk' covers them.");
         sentences.add("Corruption that is noticed late, and deleted backups.");
-        sentences.add("Degraded, flapping and one-way links, and a failure during a surge or a recovery. The command 'explore --objectives' searches them.");
+        sentences.add(
+                "Degraded, flapping and one-way links, and a failure during a surge or a recovery. The command 'explore --objectives' searches them.");
         sentences.add("Clock faults, unless the file lists them.");
         if (FileFault.of(own.scenario()).stream()
                 .anyMatch(each -> each.needsSplit(own.scenario().topology()))) {

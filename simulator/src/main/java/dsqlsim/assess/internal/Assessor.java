@@ -1,24 +1,15 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.report.AssessmentStage;
-import java.util.Collections;
-import dsqlsim.assess.internal.MarginSearch.FoundMargin;
-import dsqlsim.assess.internal.OptionSearch.OptionCandidate;
-import dsqlsim.assess.internal.OptionSearch.OptionChoice;
-import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
-import dsqlsim.compare.Fit;
 import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.failure.internal.WorkEstimate;
 import dsqlsim.report.AssessmentAdvice;
-import dsqlsim.report.AssessmentAdvice.OptionMerit;
 import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.AssessmentStage;
 import dsqlsim.run.Tasks;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -61,12 +52,18 @@ public final class Assessor {
         AssessmentFiles files = matrix();
         if (request.until() != AssessmentStage.MATRIX) {
             progress.stageEnded(files);
-            progress.begin("remedies for " + own.architecture().name(), share(AssessmentStage.ADVICE), RUNS_PER_TARGET * targets(own));
+            progress.begin(
+                    "remedies for " + own.architecture().name(),
+                    share(AssessmentStage.ADVICE),
+                    RUNS_PER_TARGET * targets(own));
             Advisor advisor = new Advisor(trials, own, columns.get(0));
             files = advice(advisor, AssessmentStage.ADVICE);
             if (request.until() == AssessmentStage.END) {
                 progress.stageEnded(files);
-                progress.begin("ranges, margins and the recommended option", 1, RUNS_PER_TARGET * (targets(own) + systems.size()));
+                progress.begin(
+                        "ranges, margins and the recommended option",
+                        1,
+                        RUNS_PER_TARGET * (targets(own) + systems.size()));
                 columns.replaceAll(column -> trials.each(column, row -> row.ranged(trials)));
                 files = advice(advisor, AssessmentStage.END);
             }
@@ -78,14 +75,23 @@ public final class Assessor {
     private AssessmentFiles matrix() {
         AssessmentDraft draft = new AssessmentDraft(request, trials);
         for (SystemFile system : systems) {
-            progress.begin("failures of " + system.architecture().name(), share(AssessmentStage.MATRIX) * (columns.size() + 1) / systems.size(), RUNS_PER_TARGET * targets(system));
+            progress.begin(
+                    "failures of " + system.architecture().name(),
+                    share(AssessmentStage.MATRIX) * (columns.size() + 1) / systems.size(),
+                    RUNS_PER_TARGET * targets(system));
             List<RowTrial> column = column(system, draft);
             columns.add(column);
             draft.addArchitecture(systems.get(0), system, column);
             List<SymptomGroup> findings = SymptomGroup.suspected(Symptom.ofColumn(column));
             draft.addFindings(findings, Collections.nCopies(findings.size(), List.of()));
         }
-        AssessmentAdvice advice = new AssessmentAdvice(AssessmentScope.rule(systems.get(0)), List.of(), "", List.of(), List.of(), UnjudgedRisks.suspected(columns.get(0)));
+        AssessmentAdvice advice = new AssessmentAdvice(
+                AssessmentScope.rule(systems.get(0)),
+                List.of(),
+                "",
+                List.of(),
+                List.of(),
+                UnjudgedRisks.suspected(columns.get(0)));
         return draft.finish(systems, advice, AssessmentStage.MATRIX);
     }
 
@@ -100,7 +106,8 @@ public final class Assessor {
         for (int i = 1; i < systems.size(); i++) {
             List<Symptom> symptoms = Symptom.ofColumn(columns.get(i));
             List<SymptomGroup> findings = CauseExperiment.findings(trials, symptoms);
-            draft.addFindings(findings, trials.each(findings, new RemedySearch(trials, systems.get(i), symptoms)::brief));
+            draft.addFindings(
+                    findings, trials.each(findings, new RemedySearch(trials, systems.get(i), symptoms)::brief));
         }
         if (stage == AssessmentStage.END) {
             columns.forEach(column -> draft.addMargins(Advisor.margins(trials, column, List.of())));
@@ -117,7 +124,8 @@ public final class Assessor {
                 seconds += row.targets().size() * (row.isJudged() ? work.verdict() : work.run(RunFidelity.SCALED));
             }
             if (request.until() == AssessmentStage.END) {
-                seconds += system.failures().size() * work.range() + system.scenario().objectives().size() * work.verdict();
+                seconds += system.failures().size() * work.range()
+                        + system.scenario().objectives().size() * work.verdict();
             }
         }
         return seconds;
@@ -155,6 +163,4 @@ public final class Assessor {
         });
         return column;
     }
-
-    
 }

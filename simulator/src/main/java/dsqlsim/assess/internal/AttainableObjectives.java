@@ -33,8 +33,10 @@ final class AttainableObjectives {
                         .computeIfAbsent(each.trial().row().disruption(), key -> new ArrayList<>())
                         .add(each));
         // A looser objective for the type would not help a row that has its own.
-        byObjective.values().removeIf(missed -> missed.stream()
-                .anyMatch(each -> each.trial().row().hasOwnObjective(each.system())));
+        byObjective
+                .values()
+                .removeIf(missed ->
+                        missed.stream().anyMatch(each -> each.trial().row().hasOwnObjective(each.system())));
         List<AttainableObjective> all = new ArrayList<>();
         trials.each(List.copyOf(byObjective.values()), each -> search(trials, each))
                 .forEach(each -> each.ifPresent(all::add));

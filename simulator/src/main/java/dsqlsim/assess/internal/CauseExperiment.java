@@ -10,7 +10,8 @@ record CauseExperiment(Trials screening, Symptom symptom) {
     /** Groups symptoms by their confirmed causes. */
     static List<SymptomGroup> findings(Trials trials, List<Symptom> symptoms) {
         Trials screening = trials.screening(symptoms);
-        return SymptomGroup.byCause(symptoms, trials.each(symptoms, each -> new CauseExperiment(screening, each).cause()));
+        return SymptomGroup.byCause(
+                symptoms, trials.each(symptoms, each -> new CauseExperiment(screening, each).cause()));
     }
 
     /** Returns the first suspect that its experiment confirms. A cause without a remedy rests on the measurement alone. */
@@ -18,7 +19,8 @@ record CauseExperiment(Trials screening, Symptom symptom) {
         for (FindingCause suspect : FindingCause.suspects(symptom)) {
             List<SystemChange> changes = suspect.remedies().stream()
                     .flatMap(each -> each.propose(symptom.undiagnosed()).stream())
-                    .filter(each -> SystemChange.changed(symptom.system(), List.of(each)).isPresent())
+                    .filter(each -> SystemChange.changed(symptom.system(), List.of(each))
+                            .isPresent())
                     .toList();
             if (changes.isEmpty() || anyMatters(List.of(), changes) || anyMatters(otherChanges(changes), changes)) {
                 return suspect;
@@ -38,17 +40,23 @@ record CauseExperiment(Trials screening, Symptom symptom) {
     }
 
     private boolean anyMatters(List<SystemChange> base, List<SystemChange> changes) {
-        Optional<CellMeasurement> before = base.isEmpty() ? Optional.of(symptom.trial().measured()) : measure(base).filter(each -> !symptom.isReducedIn(each));
-        return before.isPresent() && changes.stream().anyMatch(change -> {
-            List<SystemChange> all = new ArrayList<>(base);
-            all.add(change);
-            return measure(all).filter(after -> symptom.isReducedIn(after) || hasAnotherCause(before.get(), after)).isPresent();
-        });
+        Optional<CellMeasurement> before = base.isEmpty()
+                ? Optional.of(symptom.trial().measured())
+                : measure(base).filter(each -> !symptom.isReducedIn(each));
+        return before.isPresent()
+                && changes.stream().anyMatch(change -> {
+                    List<SystemChange> all = new ArrayList<>(base);
+                    all.add(change);
+                    return measure(all)
+                            .filter(after -> symptom.isReducedIn(after) || hasAnotherCause(before.get(), after))
+                            .isPresent();
+                });
     }
 
     /** A remedy can end one phase of an outage, and expose a longer one. */
     private boolean hasAnotherCause(CellMeasurement before, CellMeasurement after) {
-        return !symptom.losesData() && !Objects.equals(before.evidence().cause(), after.evidence().cause())
+        return !symptom.losesData()
+                && !Objects.equals(before.evidence().cause(), after.evidence().cause())
                 && after.harm(symptom.part()) > 2 * before.harm(symptom.part());
     }
 

@@ -71,7 +71,22 @@ public record CellMeasurement(
         /** Returns this evidence with the data at risk of all runs in place of that of one run. */
         private RunEvidence withSpan(Double own, Double most) {
             String text = loss.replace(" " + Figures.duration(own) + " of ", " " + Figures.duration(most) + " of ");
-            return new RunEvidence(cause, subject, outage, text, unserved, timers, errors, hotTables, failingByConflicts, partlyFailed, leaderChanged, alarmed, usualP99, attempts, failed);
+            return new RunEvidence(
+                    cause,
+                    subject,
+                    outage,
+                    text,
+                    unserved,
+                    timers,
+                    errors,
+                    hotTables,
+                    failingByConflicts,
+                    partlyFailed,
+                    leaderChanged,
+                    alarmed,
+                    usualP99,
+                    attempts,
+                    failed);
         }
     }
 

@@ -73,7 +73,8 @@ record ColumnRecords(Trials trials) {
     /** Returns the mean abort rate of the runs that have the same form of the model as the shown one. */
     private static Double abortRate(TargetTrial trial) {
         OptionalDouble mean = trial.runs().stream()
-                .filter(each -> each.run().request().fidelity() == trial.shown().run().request().fidelity())
+                .filter(each -> each.run().request().fidelity()
+                        == trial.shown().run().request().fidelity())
                 .map(each -> each.measured().effect())
                 .filter(each -> each != null && each.detail().abortRate() != null)
                 .mapToDouble(each -> each.detail().abortRate())

@@ -11,7 +11,8 @@ final class DeepProbe implements Remedy {
                 ? List.of(SystemChange.ofWorkloads(
                         "Let the application's health check test the database (application.probe: deep)",
                         ChangeEffort.CONFIGURATION,
-                        workload -> FasterTrafficSwitch.hasStandby(workload) && !workload.application().deepProbe(),
+                        workload -> FasterTrafficSwitch.hasStandby(workload)
+                                && !workload.application().deepProbe(),
                         workload -> workload.map("application").put("probe", "deep")))
                 : List.of();
     }

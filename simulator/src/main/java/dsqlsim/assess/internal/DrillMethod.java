@@ -55,8 +55,10 @@ record DrillMethod(String advice, List<FisStep> steps) {
         Family family = scenario.topology().design().family();
         String home = scenario.topology().places().regionName(0);
         if (family == Family.DSQL) {
-            boolean hosted = scenario.workloads().stream().filter(WorkloadSpec::hosted)
-                    .anyMatch(load -> fault.action().targets().stream().anyMatch(each -> load.region().equals(each.region())));
+            boolean hosted = scenario.workloads().stream()
+                    .filter(WorkloadSpec::hosted)
+                    .anyMatch(load -> fault.action().targets().stream()
+                            .anyMatch(each -> load.region().equals(each.region())));
             return hosted && fault.kind().equals("zone-outage")
                     ? new DrillMethod(
                             "Time a probe of the application's public address. This tests only your side, because only AWS can fail DSQL's.",

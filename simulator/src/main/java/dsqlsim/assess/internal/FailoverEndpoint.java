@@ -19,7 +19,8 @@ final class FailoverEndpoint implements Remedy {
                 && !symptom.system().is(Family.AURORA)
                 && symptom.system().servingRegions().size() > 1
                 && symptom.system().scenario().workloads().stream()
-                        .anyMatch(each -> each.routing().failover().isEmpty() && !(symptom.diagnosed() && symptom.displaced().contains(each)));
+                        .anyMatch(each -> each.routing().failover().isEmpty()
+                                && !(symptom.diagnosed() && symptom.displaced().contains(each)));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.workload.ApplicationSpec;
-import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.assess.internal.SystemChange.ChangeEffort;
 import dsqlsim.report.internal.RecoveryPhase;
+import dsqlsim.workload.ApplicationSpec;
+import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,10 +23,11 @@ final class FasterTrafficSwitch implements Remedy {
                 ChangeEffort.CONFIGURATION,
                 FasterTrafficSwitch::speedUpChecks);
         SystemChange dns = SystemChange.ofWorkloads(
-                "Switch users automatically, by DNS failover (application.switch: dns)",
-                ChangeEffort.CONFIGURATION,
-                FasterTrafficSwitch::isManual,
-                workload -> workload.map("application").put("switch", "dns").remove("decision-time"))
+                        "Switch users automatically, by DNS failover (application.switch: dns)",
+                        ChangeEffort.CONFIGURATION,
+                        FasterTrafficSwitch::isManual,
+                        workload ->
+                                workload.map("application").put("switch", "dns").remove("decision-time"))
                 .withCaveat("A short disturbance can then move all users.");
         boolean manual = symptom.system().scenario().workloads().stream().anyMatch(FasterTrafficSwitch::isManual);
         List<SystemChange> steps = new ArrayList<>(List.of(manual ? dns : checks, accelerator(false)));
@@ -61,7 +62,9 @@ final class FasterTrafficSwitch implements Remedy {
 
     /** Returns true if the failure is regional, and users have a standby application to move to. */
     static boolean hasStandby(Symptom symptom) {
-        return symptom.isRegional() && !ApplicationStandby.isMissing(symptom) && symptom.system().scenario().workloads().stream().anyMatch(FasterTrafficSwitch::hasStandby);
+        return symptom.isRegional()
+                && !ApplicationStandby.isMissing(symptom)
+                && symptom.system().scenario().workloads().stream().anyMatch(FasterTrafficSwitch::hasStandby);
     }
 
     static boolean hasStandby(WorkloadSpec workload) {

@@ -2,7 +2,6 @@ package dsqlsim.assess.internal;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
-import dsqlsim.assess.internal.CellMeasurement.RunEvidence;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Slow;
 import dsqlsim.report.AssessmentResult.FailureEffect;
@@ -46,15 +45,19 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
     /** Returns the causes that fit a symptom, the most likely first. There is at least one. */
     static List<FindingCause> suspects(Symptom symptom) {
         if (symptom.part() == ObjectivePart.PLACEMENT) {
-            return List.of(new FindingCause("application-not-stated", "The file does not say where the application runs"));
+            return List.of(
+                    new FindingCause("application-not-stated", "The file does not say where the application runs"));
         }
-        boolean unbounded = symptom.losesData() ? symptom.effect().rpo() == null : symptom.effect().back() == null;
+        boolean unbounded = symptom.losesData()
+                ? symptom.effect().rpo() == null
+                : symptom.effect().back() == null;
         List<FindingCause> all = new ArrayList<>();
         if (symptom.lostOnlyRegion() && unbounded) {
             all.add(new FindingCause("single-region", "The database has no second region"));
         }
         if (symptom.lacksBackup()) {
-            all.add(new FindingCause("no-backup", "There are no backups to restore", new PointInTimeRecovery(), new BackupInterval()));
+            all.add(new FindingCause(
+                    "no-backup", "There are no backups to restore", new PointInTimeRecovery(), new BackupInterval()));
         }
         if (symptom.losesData()) {
             all.add(ofLoss(symptom));
@@ -69,19 +72,27 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
 
     /** Returns the finding of a symptom whose suspects were all rejected. */
     static FindingCause unconfirmed(Symptom symptom) {
-        return new FindingCause("unconfirmed", "No test confirmed a cause of the " + (symptom.losesData() ? "data loss" : "downtime"));
+        return new FindingCause(
+                "unconfirmed", "No test confirmed a cause of the " + (symptom.losesData() ? "data loss" : "downtime"));
     }
 
     private static FindingCause ofLoss(Symptom symptom) {
         if (symptom.followsMistake()) {
             // Writes continue until the restore ends, so the downtime is part of the loss.
-            boolean duringRestore = StopWrites.isMissing(symptom) && symptom.effect().rto() != null && 2 * symptom.effect().rto() > symptom.harm();
-            return new FindingCause("restore-point", duringRestore ? "Writes continue after a mistake, and the restore discards them" : "A restore after a mistake loses too much data");
+            boolean duringRestore = StopWrites.isMissing(symptom)
+                    && symptom.effect().rto() != null
+                    && 2 * symptom.effect().rto() > symptom.harm();
+            return new FindingCause(
+                    "restore-point",
+                    duringRestore
+                            ? "Writes continue after a mistake, and the restore discards them"
+                            : "A restore after a mistake loses too much data");
         }
         if (symptom.lostOnlyRegion() || lacksStandby(symptom.system())) {
             return new FindingCause("backup-age", "The data is only as recent as the last backup");
         }
-        if (symptom.evidence().alarmed() && symptom.trial().target().faults().get(0).has("partition")) {
+        if (symptom.evidence().alarmed()
+                && symptom.trial().target().faults().get(0).has("partition")) {
             return new FindingCause("false-alarm", "An alarm fails over to a region that a partition has left behind");
         }
         return new FindingCause("asynchronous-replication", "Asynchronous replication can lose acknowledged commits");
@@ -89,22 +100,29 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
 
     /** Adds the conditions that keep requests from being served, even if every step of the recovery works. */
     private static void addConditions(Symptom symptom, RecoveryPhase phase, List<FindingCause> all) {
-        if (symptom.isContention() && (phase == RecoveryPhase.CONTENTION || symptom.evidence().failingByConflicts())) {
+        if (symptom.isContention()
+                && (phase == RecoveryPhase.CONTENTION || symptom.evidence().failingByConflicts())) {
             all.add(ofPhase(RecoveryPhase.CONTENTION, null));
         }
-        if (symptom.trial().measured().verdict() == Verdict.UNKNOWN && symptom.effect().unknown() != null && !symptom.trial().share().marginal()) {
+        if (symptom.trial().measured().verdict() == Verdict.UNKNOWN
+                && symptom.effect().unknown() != null
+                && !symptom.trial().share().marginal()) {
             all.add(new FindingCause("not-verified", "The run cannot verify the objective"));
         }
         if (ApplicationStandby.isMissing(symptom)) {
-            all.add(new FindingCause("no-standby", "The application runs in only one region", new ApplicationStandby()));
+            all.add(new FindingCause(
+                    "no-standby", "The application runs in only one region", new ApplicationStandby()));
         }
-        if (symptom.trial().target().fault().action() instanceof Slow && symptom.spentOn(RecoveryPhase.SATURATION, RecoveryPhase.SLOW)) {
+        if (symptom.trial().target().fault().action() instanceof Slow
+                && symptom.spentOn(RecoveryPhase.SATURATION, RecoveryPhase.SLOW)) {
             all.add(new FindingCause("slow-server", "A slow server cannot carry the load, and nothing replaces it"));
         }
         if (symptom.isRetryStorm()) {
             all.add(new FindingCause("retry-storm", "Retries keep the database overloaded", new RetryLimit()));
         }
-        if (symptom.trial().row().disruption() == Disruption.ZONE && symptom.effect().rto() == null && symptom.system().scenario().workloads().stream().anyMatch(FasterLoadBalancer::isInOneZone)) {
+        if (symptom.trial().row().disruption() == Disruption.ZONE
+                && symptom.effect().rto() == null
+                && symptom.system().scenario().workloads().stream().anyMatch(FasterLoadBalancer::isInOneZone)) {
             all.add(new FindingCause("single-zone", "The application runs in only one zone", new FasterLoadBalancer()));
         }
         if (symptom.followsMistake()) {
@@ -118,22 +136,37 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
     /** Adds the steps of the recovery that are missing or slow. */
     private static void addMissingSteps(Symptom symptom, RecoveryPhase phase, List<FindingCause> all) {
         if (phase == RecoveryPhase.TRAFFIC_SWITCH && !symptom.isRegional()) {
-            all.add(new FindingCause("load-balancer", "The load balancer keeps sending users to the lost zone", new FasterLoadBalancer()));
+            all.add(new FindingCause(
+                    "load-balancer",
+                    "The load balancer keeps sending users to the lost zone",
+                    new FasterLoadBalancer()));
         }
         if (phase == RecoveryPhase.DNS && symptom.system().is(Family.SELF_MANAGED)) {
-            all.add(new FindingCause("repoint", "Clients are pointed to the new server too late", new FasterRepointing()));
+            all.add(new FindingCause(
+                    "repoint", "Clients are pointed to the new server too late", new FasterRepointing()));
         }
         if (FailoverEndpoint.isMissing(symptom) && symptom.effect().rto() == null) {
-            all.add(new FindingCause("no-failover-endpoint", "Clients have no failover endpoint", new FailoverEndpoint()));
+            all.add(new FindingCause(
+                    "no-failover-endpoint", "Clients have no failover endpoint", new FailoverEndpoint()));
         }
         if (symptom.isUnexplained() && WorkingAlarm.isMissing(symptom)) {
-            all.add(new FindingCause("monitoring", WorkingAlarm.failsWithItsRegion(symptom) ? "The alarm fails with the region that it watches" : "No alarm starts the recovery", new WorkingAlarm()));
+            all.add(new FindingCause(
+                    "monitoring",
+                    WorkingAlarm.failsWithItsRegion(symptom)
+                            ? "The alarm fails with the region that it watches"
+                            : "No alarm starts the recovery",
+                    new WorkingAlarm()));
         }
         if (symptom.isUnexplained() && FasterTrafficSwitch.hasStandby(symptom)) {
-            all.add(new FindingCause("no-traffic-switch", "Nothing moves the users to the standby application", new FasterTrafficSwitch(), new DeepProbe()));
+            all.add(new FindingCause(
+                    "no-traffic-switch",
+                    "Nothing moves the users to the standby application",
+                    new FasterTrafficSwitch(),
+                    new DeepProbe()));
         }
         if (!new ShorterKeepAlive().propose(symptom).isEmpty() && symptom.isUnexplained()) {
-            all.add(new FindingCause("keep-alive", "Open connections keep users on the failed application", new ShorterKeepAlive()));
+            all.add(new FindingCause(
+                    "keep-alive", "Open connections keep users on the failed application", new ShorterKeepAlive()));
         }
         if (AuroraReader.isMissing(symptom)) {
             all.add(new FindingCause("no-reader", "Aurora has no reader to promote", new AuroraReader()));
@@ -146,10 +179,18 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
     private static FindingCause ofManualRecovery(Symptom symptom) {
         Map<String, Double> parts = symptom.effect().parts();
         if (3 * (RecoveryPhase.DECIDE.secondsIn(parts) + RecoveryPhase.DETECT.secondsIn(parts)) >= symptom.harm()) {
-            return new FindingCause("manual-recovery", "The recovery waits for an operator", new FasterOperator(), new AutomaticPromotion(), new WorkingAlarm(), new FasterHealthCheck(), new FasterTrafficSwitch());
+            return new FindingCause(
+                    "manual-recovery",
+                    "The recovery waits for an operator",
+                    new FasterOperator(),
+                    new AutomaticPromotion(),
+                    new WorkingAlarm(),
+                    new FasterHealthCheck(),
+                    new FasterTrafficSwitch());
         }
         if (SecondaryInstance.isMissing(symptom)) {
-            return new FindingCause("headless-secondary", "The secondary region has no instance", new SecondaryInstance());
+            return new FindingCause(
+                    "headless-secondary", "The secondary region has no instance", new SecondaryInstance());
         }
         return symptom.lostOnlyRegion() || lacksStandby(symptom.system())
                 ? new FindingCause("rebuild", "The database must be rebuilt from a backup")
@@ -165,13 +206,33 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
         return switch (phase) {
             case CONTENTION -> new FindingCause(CONTENTION, "Transactions conflict on hot rows", new SpreadHotRow());
             case TRAFFIC_SWITCH ->
-                new FindingCause(phase.id(), "Moving the users to the standby application takes too long", new FasterTrafficSwitch(), new ShorterKeepAlive(), new WorkingAlarm(), new FasterOperator());
+                new FindingCause(
+                        phase.id(),
+                        "Moving the users to the standby application takes too long",
+                        new FasterTrafficSwitch(),
+                        new ShorterKeepAlive(),
+                        new WorkingAlarm(),
+                        new FasterOperator());
             case SCALE_UP ->
-                new FindingCause(phase.id(), "The standby application is too small until it has scaled up", new LargerStandby());
+                new FindingCause(
+                        phase.id(), "The standby application is too small until it has scaled up", new LargerStandby());
             case TABLE_LOCK ->
-                new FindingCause(phase.id(), "Requests queue behind a schema change that waits for its table lock", new MigrationLockTimeout());
-            case DEAD_CONNECTION -> new FindingCause(phase.id(), OutageCause.of(phase, subject).title(), new AttemptTimeout(), new DeadConnectionLimit());
-            case READ_ONLY_CONNECTION -> new FindingCause(phase.id(), OutageCause.of(phase, subject).title(), new ReadOnlyReconnect(), new TopologyAwareDriver());
+                new FindingCause(
+                        phase.id(),
+                        "Requests queue behind a schema change that waits for its table lock",
+                        new MigrationLockTimeout());
+            case DEAD_CONNECTION ->
+                new FindingCause(
+                        phase.id(),
+                        OutageCause.of(phase, subject).title(),
+                        new AttemptTimeout(),
+                        new DeadConnectionLimit());
+            case READ_ONLY_CONNECTION ->
+                new FindingCause(
+                        phase.id(),
+                        OutageCause.of(phase, subject).title(),
+                        new ReadOnlyReconnect(),
+                        new TopologyAwareDriver());
             case RETRY, REROUTE ->
                 new FindingCause("client-delay", OutageCause.of(phase, subject).title());
             case FAULT, READMIT, UNEXPLAINED, IDLE ->

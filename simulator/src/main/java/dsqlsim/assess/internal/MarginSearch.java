@@ -107,7 +107,8 @@ final class MarginSearch {
                 break;
             }
             RunRequest request = changed.get().request(trial.shown().number()).in(trial.lowestFidelity());
-            CellMeasurement measured = trials.run(changed.get(), request.unwatched()).measured();
+            CellMeasurement measured =
+                    trials.run(changed.get(), request.unwatched()).measured();
             if (!measured.passes()) {
                 failed = new MarginProbe(value, harm(measured));
                 continue;
@@ -159,7 +160,10 @@ final class MarginSearch {
         if (passed.value < BEYOND_PLAUSIBLE * input.plausible) {
             return confirmed();
         }
-        List<Double> harms = trial.runs().stream().map(each -> harm(each.measured())).sorted().toList();
+        List<Double> harms = trial.runs().stream()
+                .map(each -> harm(each.measured()))
+                .sorted()
+                .toList();
         double spread = harms.get(harms.size() - 1) - harms.get(0);
         return trial.place()
                 .with(input.settings.apply(passed.value))

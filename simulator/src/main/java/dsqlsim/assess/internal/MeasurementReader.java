@@ -173,7 +173,9 @@ final class MeasurementReader {
         if (longest != null && longest.from() != null) {
             recovered = longest.seconds() == null ? Double.POSITIVE_INFINITY : longest.from() + longest.seconds();
         }
-        double repaired = fault.healed() == null ? 0 : Math.min(fault.healed(), outcome.last().reducedFromSeconds());
+        double repaired = fault.healed() == null
+                ? 0
+                : Math.min(fault.healed(), outcome.last().reducedFromSeconds());
         double until = Math.max(recovered + ABORT_WATCH_SECONDS, repaired);
         return style == RunStyle.RESTORE ? null : outcome.last().aborts().rate(fault.at(), until);
     }
@@ -308,7 +310,9 @@ final class MeasurementReader {
     private static String loss(FaultResult fault) {
         Double span = dataAtRisk(fault);
         if (span == null) {
-            return fault.leavesDamage() ? "The data is still damaged." : "All data is unavailable until the failed component recovers.";
+            return fault.leavesDamage()
+                    ? "The data is still damaged."
+                    : "All data is unavailable until the failed component recovers.";
         }
         if (losesLaterWrites(fault)) {
             return "The restore discards up to " + Figures.duration(span) + " of writes that followed the mistake,"

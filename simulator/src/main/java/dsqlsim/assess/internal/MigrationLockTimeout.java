@@ -12,7 +12,8 @@ final class MigrationLockTimeout implements Remedy {
 
     @Override
     public List<SystemChange> propose(Symptom symptom) {
-        return symptom.spentOn(RecoveryPhase.TABLE_LOCK) && symptom.trial().target().faults().get(0).has("schema-change")
+        return symptom.spentOn(RecoveryPhase.TABLE_LOCK)
+                        && symptom.trial().target().faults().get(0).has("schema-change")
                 ? TIMEOUTS.stream().map(MigrationLockTimeout::limitedTo).toList()
                 : List.of();
     }

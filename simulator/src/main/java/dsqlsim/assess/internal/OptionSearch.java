@@ -7,7 +7,6 @@ import dsqlsim.fault.Disruption;
 import dsqlsim.report.AssessmentAdvice.OptionMerit;
 import dsqlsim.report.Figures;
 import dsqlsim.report.internal.ArchitectureNames;
-import dsqlsim.report.internal.FailureNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /**
  * Finds up to three options for a system that misses: the least change, the lowest cost and the best recovery. Candidates start from the
@@ -67,7 +65,8 @@ final class OptionSearch {
      */
     record OptionChoice(Map<OptionCandidate, List<OptionMerit>> options, String reason, List<String> considered) {
         boolean hasPassingOption() {
-            return options.keySet().stream().anyMatch(each -> each.set.remaining().isEmpty());
+            return options.keySet().stream()
+                    .anyMatch(each -> each.set.remaining().isEmpty());
         }
     }
 
@@ -103,7 +102,10 @@ final class OptionSearch {
         symptoms.forEach(each -> missed.add(each.rowKey()));
         ChangeSet own = new RemedyCombination(screening, system, symptoms, List.of()).search(key -> true);
         // An application that gets a place can have new misses, because its verdict was unknown before.
-        own.remaining().stream().filter(key -> missed.contains(key) || (system.hasUnplacedClients() && !own.system().hasUnplacedClients())).forEach(tolerated::add);
+        own.remaining().stream()
+                .filter(key -> missed.contains(key)
+                        || (system.hasUnplacedClients() && !own.system().hasUnplacedClients()))
+                .forEach(tolerated::add);
         add(own, false);
 
         starts.addAll(singles);
@@ -114,7 +116,11 @@ final class OptionSearch {
             });
         }
         for (Remedy remedy : List.of(new NearerWitness(), new ThirdPeer())) {
-            symptoms.stream().map(remedy::propose).filter(each -> !each.isEmpty()).limit(1).forEach(starts::add);
+            symptoms.stream()
+                    .map(remedy::propose)
+                    .filter(each -> !each.isEmpty())
+                    .limit(1)
+                    .forEach(starts::add);
         }
         starts.removeIf(each -> SystemChange.apply(system, each).isEmpty());
     }
@@ -122,9 +128,14 @@ final class OptionSearch {
     /** Searches from every start that can still lead, the smallest change first. */
     OptionChoice screened() {
         for (ChangeEffort effort : ChangeEffort.values()) {
-            List<List<SystemChange>> wanted = starts.stream().filter(each -> SystemChange.effort(each) == effort && !isDominated(each)).toList();
+            List<List<SystemChange>> wanted = starts.stream()
+                    .filter(each -> SystemChange.effort(each) == effort && !isDominated(each))
+                    .toList();
             starts.removeAll(wanted);
-            trials.each(wanted, each -> new RemedyCombination(screening, system, symptoms, each).search(tolerated::contains))
+            trials.each(
+                            wanted,
+                            each -> new RemedyCombination(screening, system, symptoms, each)
+                                    .search(tolerated::contains))
                     .forEach(each -> add(each, false));
         }
         return choice(winners());
@@ -134,17 +145,20 @@ final class OptionSearch {
     OptionChoice settled() {
         while (true) {
             OptionChoice choice = screened();
-            OptionCandidate leader = choice.options.keySet().stream().findFirst().orElse(null);
+            OptionCandidate leader =
+                    choice.options.keySet().stream().findFirst().orElse(null);
             if (!choice.hasPassingOption() || leader.settled) {
                 return choice;
             }
             candidates.remove(leader);
-            ChangeSet tested = new RemedyCombination(trials, system, symptoms, leader.set.changes()).search(missed::contains);
+            ChangeSet tested =
+                    new RemedyCombination(trials, system, symptoms, leader.set.changes()).search(missed::contains);
             tested.remaining().stream().filter(missed::contains).forEach(tolerated::add);
             if (!tested.remaining().isEmpty() || !tested.changes().equals(leader.set.changes())) {
                 refuted.add(leader.set.system().text());
             }
-            candidates.removeIf(each -> each.set.system().text().equals(tested.system().text()));
+            candidates.removeIf(
+                    each -> each.set.system().text().equals(tested.system().text()));
             add(tested, true);
         }
     }
@@ -156,9 +170,12 @@ final class OptionSearch {
     /** Returns true if a candidate without a miss is a smaller change than a move, and costs no more. */
     private boolean isDominated(List<SystemChange> start) {
         ChangeEffort effort = SystemChange.effort(start);
-        return !effort.isLight() && candidates.stream()
-                .filter(each -> each.set.remaining().isEmpty() && SystemChange.effort(each.set.changes()).compareTo(effort) < 0)
-                .anyMatch(each -> costsAtMost(each, cost(SystemChange.apply(system, start).orElseThrow())));
+        return !effort.isLight()
+                && candidates.stream()
+                        .filter(each -> each.set.remaining().isEmpty()
+                                && SystemChange.effort(each.set.changes()).compareTo(effort) < 0)
+                        .anyMatch(each -> costsAtMost(
+                                each, cost(SystemChange.apply(system, start).orElseThrow())));
     }
 
     private double cost(SystemFile changed) {
@@ -177,7 +194,10 @@ final class OptionSearch {
                         key -> obstacles.putIfAbsent(set.system().architecture().name(), key));
         boolean known = candidates.stream()
                 .anyMatch(each -> each.set.system().text().equals(set.system().text()));
-        if (set.changes().isEmpty() || known || !tolerated.containsAll(set.remaining()) || set.system().judgedFailures().isEmpty()) {
+        if (set.changes().isEmpty()
+                || known
+                || !tolerated.containsAll(set.remaining())
+                || set.system().judgedFailures().isEmpty()) {
             return;
         }
         // The same single runs rank settled and screened candidates, because the worst of many runs is longer.
@@ -232,9 +252,7 @@ final class OptionSearch {
 
     private static List<OptionCandidate> cheapest(List<OptionCandidate> some) {
         double lowest = some.stream().mapToDouble(OptionCandidate::cost).min().orElseThrow();
-        return some.stream()
-                .filter(each -> costsAtMost(each, lowest))
-                .toList();
+        return some.stream().filter(each -> costsAtMost(each, lowest)).toList();
     }
 
     private static List<OptionCandidate> quickest(List<OptionCandidate> some) {
@@ -252,10 +270,16 @@ final class OptionSearch {
         for (List<SystemChange> start : starts) {
             SystemFile moved = SystemChange.apply(system, start).orElseThrow();
             String name = moved.architecture().name();
-            String reason = " was not searched: it is a larger change than an option, and is no cheaper at " + Figures.value(cost(moved), "USD") + " a month.";
-            considered.add(searched.remove(name)
-                    ? ArchitectureNames.capitalized(name) + reason + (system.regions().equals(moved.regions()) ? " To assess it, add" : " To assess it, list its regions and add") + " --architectures " + name + "."
-                    : "The change '" + start.get(0).words() + "'" + reason);
+            String reason = " was not searched: it is a larger change than an option, and is no cheaper at "
+                    + Figures.value(cost(moved), "USD") + " a month.";
+            considered.add(
+                    searched.remove(name)
+                            ? ArchitectureNames.capitalized(name) + reason
+                                    + (system.regions().equals(moved.regions())
+                                            ? " To assess it, add"
+                                            : " To assess it, list its regions and add")
+                                    + " --architectures " + name + "."
+                            : "The change '" + start.get(0).words() + "'" + reason);
         }
         for (String name : searched) {
             if (winners.keySet().stream()

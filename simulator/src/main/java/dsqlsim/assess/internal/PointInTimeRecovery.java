@@ -13,7 +13,8 @@ final class PointInTimeRecovery implements Remedy {
     @Override
     public List<SystemChange> propose(Symptom symptom) {
         SystemFile system = symptom.system();
-        if (!(symptom.losesData() || symptom.lacksBackup()) || symptom.lostOnlyRegion() && symptom.effect().rpo() == null) {
+        if (!(symptom.losesData() || symptom.lacksBackup())
+                || symptom.lostOnlyRegion() && symptom.effect().rpo() == null) {
             return List.of();
         }
         if (system.is(Family.SELF_MANAGED)) {

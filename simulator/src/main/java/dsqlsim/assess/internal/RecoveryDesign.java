@@ -52,7 +52,8 @@ final class RecoveryDesign {
         } else if (system.is(Family.AURORA)) {
             label = settings.on("aurora-global.headless") ? "headless secondary" : "secondary";
             text = "The " + label + " in " + region + " is an asynchronous copy, which an operator must promote.";
-        } else if (system.is(Family.SELF_MANAGED) && settings.text("self-managed.standby").equals("none")) {
+        } else if (system.is(Family.SELF_MANAGED)
+                && settings.text("self-managed.standby").equals("none")) {
             label = "one server";
             text = "The server has no standby, so an operator must rebuild it from a backup.";
         } else if (system.is(Family.SELF_MANAGED)) {
@@ -80,32 +81,48 @@ final class RecoveryDesign {
         }
         add("standby", application.standby(), capacity + " capacity", text);
         SwitchKind kind = application.switchKind();
-        String means = kind == SwitchKind.OPERATOR ? "an operator" : kind == SwitchKind.DNS ? "DNS failover" : "Global Accelerator";
+        String means = kind == SwitchKind.OPERATOR
+                ? "an operator"
+                : kind == SwitchKind.DNS ? "DNS failover" : "Global Accelerator";
         add("switch", workload.region(), "by " + means, "The users of " + name + " are moved by " + means + ".");
     }
 
     private void operator() {
         List<MonitorSpec> monitors = system.scenario().around().monitors();
         for (MonitorSpec each : monitors) {
-            String action = each.order() == null ? "It starts no action." : "An operator then orders '" + each.order() + "'.";
-            add("operator", each.region(), "alarm on " + each.watches(), "An alarm in " + each.region() + " watches " + each.watches() + ". " + action);
+            String action =
+                    each.order() == null ? "It starts no action." : "An operator then orders '" + each.order() + "'.";
+            add(
+                    "operator",
+                    each.region(),
+                    "alarm on " + each.watches(),
+                    "An alarm in " + each.region() + " watches " + each.watches() + ". " + action);
         }
         if (monitors.isEmpty()) {
-            add("operator", home, "no alarm stated", "The file states no alarm. An operator is assumed to order each manual step.");
+            add(
+                    "operator",
+                    home,
+                    "no alarm stated",
+                    "The file states no alarm. An operator is assumed to order each manual step.");
         }
     }
 
     private void backups() {
         boolean own = system.architecture().selfOperated();
-        String id = own && (settings.overridden("self-managed.backup-every") || !settings.overridden("backup.every")) ? "self-managed.backup-every" : "backup.every";
+        String id = own && (settings.overridden("self-managed.backup-every") || !settings.overridden("backup.every"))
+                ? "self-managed.backup-every"
+                : "backup.every";
         boolean none = settings.text(id).equals("never");
         boolean continuous = own
                 ? !none && !settings.text("self-managed.log-every").equals("never")
                 : system.is(Family.AURORA) || settings.on("backup.point-in-time");
         String every = none ? "none" : "every " + Figures.duration(TimerMargins.seconds(settings, id));
         String text = (none ? "No backups are scheduled" : "A backup is taken " + every)
-                + (settings.overridden(id) ? "" : " (assumed)") + ". Point-in-time recovery is " + (continuous ? "on." : "off.");
-        boolean remote = own && system.regions().size() > 1 && settings.text("self-managed.backup-place").equals("other-region");
+                + (settings.overridden(id) ? "" : " (assumed)") + ". Point-in-time recovery is "
+                + (continuous ? "on." : "off.");
+        boolean remote = own
+                && system.regions().size() > 1
+                && settings.text("self-managed.backup-place").equals("other-region");
         String place = remote ? system.regions().get(1) : home;
         add("backups", place, continuous ? "point-in-time recovery" : every, text);
         String copy = own ? place : settings.text("backup.copy-to");

@@ -19,8 +19,6 @@ import java.util.function.Predicate;
 final class RemedyCombination {
     private static final int MAX_STEPS = 16;
 
-    
-
     private final Trials trials;
     private final SystemFile original;
     private final List<SystemChange> start;
@@ -87,7 +85,8 @@ final class RemedyCombination {
                 .forEach(each -> each.ifPresent(probes::add));
         Optional<ChangeProbe> passing = probes.stream()
                 .filter(each -> symptom.isGoneIn(each.measured))
-                .min(Comparator.comparing((ChangeProbe each) -> symptom.isWorseIn(each.measured)).thenComparing(each -> each.changes.get(0).effort()));
+                .min(Comparator.comparing((ChangeProbe each) -> symptom.isWorseIn(each.measured))
+                        .thenComparing(each -> each.changes.get(0).effort()));
         if (passing.isPresent()) {
             return passing.get().changes;
         }
@@ -121,7 +120,8 @@ final class RemedyCombination {
     }
 
     private Optional<ChangeProbe> probe(Symptom symptom, List<SystemChange> changes) {
-        return SystemChange.changed(symptom.system(), changes).flatMap(changed -> new Retest(trials, changed).of(symptom))
+        return SystemChange.changed(symptom.system(), changes)
+                .flatMap(changed -> new Retest(trials, changed).of(symptom))
                 .map(trial -> new ChangeProbe(changes, trial.measured()));
     }
 

@@ -1,12 +1,12 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.report.RunShare;
-import java.util.TreeSet;
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
+import dsqlsim.report.RunShare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Tests each light change alone on the findings of one system. A change runs on the finding's worst target, and then on its others. */
@@ -62,7 +62,11 @@ final class RemedySearch {
 
     /** Does the same with the changes that the diagnosis did not select. */
     List<RemedyTrial> wholeCatalogue(SymptomGroup finding) {
-        return singles(new SymptomGroup(finding.cause(), finding.symptoms().stream().map(Symptom::undiagnosed).toList()), List.of());
+        return singles(
+                new SymptomGroup(
+                        finding.cause(),
+                        finding.symptoms().stream().map(Symptom::undiagnosed).toList()),
+                List.of());
     }
 
     /** Does the same for an alternative architecture. It adds all changes together if none is enough. */
@@ -73,7 +77,7 @@ final class RemedySearch {
                     .ifPresent(tried::add);
             tried.sort(RemedyTrial.BEST_FIRST);
         }
-        
+
         return tried;
     }
 
@@ -93,7 +97,11 @@ final class RemedySearch {
                 break;
             }
         }
-        return tried.stream().filter(each -> all || each.breaks() != null || each.text().equals(tried.get(tried.size() - 1).text())).toList();
+        return tried.stream()
+                .filter(each -> all
+                        || each.breaks() != null
+                        || each.text().equals(tried.get(tried.size() - 1).text()))
+                .toList();
     }
 
     /**
@@ -106,14 +114,25 @@ final class RemedySearch {
             return retest.of(finding.worst()).map(worst -> {
                 // One run cannot show the end of a miss that only some runs have.
                 RunShare share = finding.worst().trial().share();
- List<Symptom> occasional = share.met() > 0 && share.met() < share.runs() ? List.of(finding.worst()) : List.of();
-                Optional<TargetTrial> remaining = retest.firstRemaining(finding.symptoms()).or(() -> new Retest(trials, changed).firstRemaining(occasional));
+                List<Symptom> occasional =
+                        share.met() > 0 && share.met() < share.runs() ? List.of(finding.worst()) : List.of();
+                Optional<TargetTrial> remaining = retest.firstRemaining(finding.symptoms())
+                        .or(() -> new Retest(trials, changed).firstRemaining(occasional));
                 if (remaining.isPresent()) {
                     return new RemedyTrial(changes, changed, remaining.get(), false, remaining.get(), true, null);
                 }
                 Optional<Symptom> broken = broken(retest);
-                TargetTrial deciding = broken.or(() -> retest.firstSymptom(symptoms, Set.of())).map(Symptom::trial).orElse(worst);
-                return new RemedyTrial(changes, changed, worst, broken.isEmpty(), deciding, inFull, broken.map(each -> Symptom.objectiveOf(each.rowKey())).orElse(null));
+                TargetTrial deciding = broken.or(() -> retest.firstSymptom(symptoms, Set.of()))
+                        .map(Symptom::trial)
+                        .orElse(worst);
+                return new RemedyTrial(
+                        changes,
+                        changed,
+                        worst,
+                        broken.isEmpty(),
+                        deciding,
+                        inFull,
+                        broken.map(each -> Symptom.objectiveOf(each.rowKey())).orElse(null));
             });
         });
     }
@@ -135,7 +154,11 @@ final class RemedySearch {
                 return Optional.empty();
             }
             boolean comparable = found.losesData() || (found.part() == ObjectivePart.RTO && !placed);
-            if (comparable && new Retest(changed.trials(), system).of(found).filter(each -> each.measured().passes(found.part())).isPresent()) {
+            if (comparable
+                    && new Retest(changed.trials(), system)
+                            .of(found)
+                            .filter(each -> each.measured().passes(found.part()))
+                            .isPresent()) {
                 return Optional.of(found);
             }
             ignored.add(found.rowKey());

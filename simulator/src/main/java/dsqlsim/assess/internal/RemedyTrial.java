@@ -21,11 +21,12 @@ record RemedyTrial(
         TargetTrial shown,
         boolean fixes,
         TargetTrial deciding,
-        boolean settled, String breaks) {
+        boolean settled,
+        String breaks) {
     /** Changes that pass every failure come first, then those that fix the finding. The least effort wins among them. */
     static final Comparator<RemedyTrial> BEST_FIRST = Comparator.comparing((RemedyTrial each) -> !each.isPromising())
             .thenComparing(each -> !each.fixes)
-.thenComparing(each -> each.breaks == null)
+            .thenComparing(each -> each.breaks == null)
             .thenComparing(RemedyTrial::effort)
             .thenComparingInt(each -> each.changes.size());
 

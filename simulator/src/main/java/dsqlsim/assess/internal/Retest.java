@@ -61,7 +61,9 @@ record Retest(Trials trials, SystemFile system) {
     private Optional<Symptom> firstOfColumn(Set<String> ignoredKeys) {
         List<SystemTarget> others = new ArrayList<>();
         for (FailureRow row : system.judgedFailures()) {
-            if (ignoredKeys.contains(row.name() + "/" + ObjectivePart.RTO) && Double.isInfinite(row.rpoSeconds()) && !system.hasUnplacedClients()) {
+            if (ignoredKeys.contains(row.name() + "/" + ObjectivePart.RTO)
+                    && Double.isInfinite(row.rpoSeconds())
+                    && !system.hasUnplacedClients()) {
                 continue; // The row has no other limit.
             }
             for (TargetTrial first :

@@ -56,10 +56,7 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
                                     : new TestedFact(fact, null, null)));
         }
         return new RowTrial(
-                targets,
-                application(trials, worst),
-                null,
-                trials.each(List.copyOf(tests.values()), Supplier::get));
+                targets, application(trials, worst), null, trials.each(List.copyOf(tests.values()), Supplier::get));
     }
 
     /** Returns this row with the range of its RTO. */
@@ -86,11 +83,19 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
         }
         CellRun shown = worst.shown().run();
         RunRequest made = shown.request();
-        RunRequest cheap = made.isFullSize() && made.model().scalesLoad() ? made.loaded().unwatched() : made;
-        ServiceRecovery both =
-                trials.measure(shown.as(cheap.withDatabaseFigure())).effect().detail().application();
+        RunRequest cheap =
+                made.isFullSize() && made.model().scalesLoad() ? made.loaded().unwatched() : made;
+        ServiceRecovery both = trials.measure(shown.as(cheap.withDatabaseFigure()))
+                .effect()
+                .detail()
+                .application();
         return new ServiceRecovery(
-                known.strategies(), known.service(), both.database(), both.databaseUnknown(), known.serviceUnknown()).reconciled();
+                        known.strategies(),
+                        known.service(),
+                        both.database(),
+                        both.databaseUnknown(),
+                        known.serviceUnknown())
+                .reconciled();
     }
 
     private static TestedFact tested(Trials trials, TargetTrial trial, UserFact fact) {

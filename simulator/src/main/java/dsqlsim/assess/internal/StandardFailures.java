@@ -86,7 +86,8 @@ final class StandardFailures {
     /** Returns the objectives of the types, and then those of the rows that differ from them. */
     static List<StatedObjective> objectives(SystemFile system) {
         List<StatedObjective> all = new ArrayList<>(Objectives.stated(system.scenario()));
-        system.allFailures().stream().filter(row -> row.hasOwnObjective(system))
+        system.allFailures().stream()
+                .filter(row -> row.hasOwnObjective(system))
                 .forEach(row -> all.add(Objectives.stated(row.objective(), row.name())));
         return all;
     }

@@ -8,14 +8,17 @@ final class StopWrites implements Remedy {
     private static final String ID = "backup.stop-writes";
 
     static boolean isMissing(Symptom symptom) {
-        return symptom.losesData() && symptom.followsMistake() && !symptom.system().settings().on(ID);
+        return symptom.losesData()
+                && symptom.followsMistake()
+                && !symptom.system().settings().on(ID);
     }
 
     @Override
     public List<SystemChange> propose(Symptom symptom) {
         return isMissing(symptom)
-                ? List.of(SystemChange.ofSetting("Stop all writes when a restore begins", ChangeEffort.PROCESS, ID, "on")
-                        .withCaveat("Tables without damage are then read-only too."))
+                ? List.of(
+                        SystemChange.ofSetting("Stop all writes when a restore begins", ChangeEffort.PROCESS, ID, "on")
+                                .withCaveat("Tables without damage are then read-only too."))
                 : List.of();
     }
 }

@@ -1,15 +1,15 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.report.internal.FailureNames;
+import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.assess.internal.CellMeasurement.RunEvidence;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.fault.Disruption;
 import dsqlsim.report.AssessmentResult.FailureEffect;
+import dsqlsim.report.internal.FailureNames;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.workload.WorkloadSpec;
-import dsqlsim.architecture.Architecture.Family;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -43,7 +43,10 @@ record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) {
     }
 
     static List<Symptom> ofColumn(List<RowTrial> column) {
-        return column.stream().flatMap(row -> row.targets().stream()).flatMap(each -> of(each).stream()).toList();
+        return column.stream()
+                .flatMap(row -> row.targets().stream())
+                .flatMap(each -> of(each).stream())
+                .toList();
     }
 
     /** Returns the symptoms of a trial; none if it passes. */
@@ -91,8 +94,8 @@ record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) {
     /** Returns true if the outage is too long, and one of these phases is its cause or a relevant part of it. */
     boolean spentOn(RecoveryPhase... phases) {
         if (losesData() || !diagnosed) {
- return !losesData();
- }
+            return !losesData();
+        }
         double total =
                 effect().parts().values().stream().mapToDouble(each -> each).sum();
         double excess = Math.max(1, total - trial.row().rtoSeconds());
@@ -144,7 +147,8 @@ record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) {
 
     /** Returns the objective of a {@link #rowKey} in words. */
     static String objectiveOf(String rowKey) {
-        return "the " + (rowKey.endsWith(ObjectivePart.RPO.name()) ? "data loss" : "downtime") + " objective for '" + FailureNames.of(rowKey.substring(0, rowKey.lastIndexOf('/'))) + "'";
+        return "the " + (rowKey.endsWith(ObjectivePart.RPO.name()) ? "data loss" : "downtime") + " objective for '"
+                + FailureNames.of(rowKey.substring(0, rowKey.lastIndexOf('/'))) + "'";
     }
 
     /** Returns the hosted workloads whose region is lost or isolated. */
@@ -161,12 +165,15 @@ record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) {
 
     /** Returns true if the same target now meets the limit that it missed, or suffers clearly less. */
     boolean isReducedIn(CellMeasurement after) {
-        return after.effect() == null || (!trial.measured().passes(part) && after.passes(part)) || (harm() > 0 && after.harm(part) <= IMPROVEMENT * harm());
+        return after.effect() == null
+                || (!trial.measured().passes(part) && after.passes(part))
+                || (harm() > 0 && after.harm(part) <= IMPROVEMENT * harm());
     }
 
     /** Returns true if the same target now misses a limit that it met. */
     boolean isWorseIn(CellMeasurement after) {
-        return Stream.of(ObjectivePart.RTO, ObjectivePart.RPO).anyMatch(each -> trial.measured().passes(each) && !after.passes(each));
+        return Stream.of(ObjectivePart.RTO, ObjectivePart.RPO)
+                .anyMatch(each -> trial.measured().passes(each) && !after.passes(each));
     }
 
     /** Returns true if the same target no longer has this symptom. An application that has been placed must also be back in time. */

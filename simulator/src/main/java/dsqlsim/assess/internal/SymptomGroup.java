@@ -1,6 +1,5 @@
 package dsqlsim.assess.internal;
 
-import java.util.stream.IntStream;
 import dsqlsim.report.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * The symptoms of one system that have one cause.
@@ -25,15 +25,23 @@ record SymptomGroup(FindingCause cause, List<Symptom> symptoms) {
 
     /** Groups symptoms by their most likely causes, without an experiment. */
     static List<SymptomGroup> suspected(List<Symptom> symptoms) {
-        return byCause(symptoms, symptoms.stream().map(each -> FindingCause.suspects(each).get(0)).toList());
+        return byCause(
+                symptoms,
+                symptoms.stream()
+                        .map(each -> FindingCause.suspects(each).get(0))
+                        .toList());
     }
 
     /** Groups symptoms by the kind of their cause, so that ten hot rows give one group. The most harmful group comes first. */
     static List<SymptomGroup> byCause(List<Symptom> symptoms, List<FindingCause> causes) {
         Map<String, SymptomGroup> byKind = new LinkedHashMap<>();
-        IntStream.range(0, symptoms.size()).boxed()
+        IntStream.range(0, symptoms.size())
+                .boxed()
                 .sorted(Comparator.comparing(symptoms::get, WORST_FIRST))
-                .forEach(i -> byKind.computeIfAbsent(causes.get(i).kind(), kind -> new SymptomGroup(causes.get(i), new ArrayList<>())).symptoms.add(symptoms.get(i)));
+                .forEach(i -> byKind.computeIfAbsent(
+                                causes.get(i).kind(), kind -> new SymptomGroup(causes.get(i), new ArrayList<>()))
+                        .symptoms
+                        .add(symptoms.get(i)));
         return List.copyOf(byKind.values());
     }
 

@@ -9,7 +9,6 @@ import dsqlsim.kernel.Durations;
 import dsqlsim.ledger.Settings;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.Scenario.Objective;
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.yaml.Document;
 import dsqlsim.yaml.internal.YamlList;
@@ -41,7 +40,8 @@ final class SystemFile {
     /** The rows to assess; empty for all. */
     private final List<String> only;
 
-    private SystemFile(YamlMap file, String path, Map<String, ScaleModel> models, List<String> only) throws InvalidScenario {
+    private SystemFile(YamlMap file, String path, Map<String, ScaleModel> models, List<String> only)
+            throws InvalidScenario {
         this.only = only;
         this.models = models;
         this.file = file;
@@ -152,11 +152,11 @@ final class SystemFile {
         return architecture().span().witness() ? scenario.topology().places().witnessName() : null;
     }
 
-    
-
     /** Returns the rows of the matrix. */
     List<FailureRow> failures() {
-        return allFailures().stream().filter(each -> only.isEmpty() || only.contains(each.name())).toList();
+        return allFailures().stream()
+                .filter(each -> only.isEmpty() || only.contains(each.name()))
+                .toList();
     }
 
     /** Also returns the rows that the request leaves out. */

@@ -135,7 +135,8 @@ final class Trials {
             return screened(place);
         }
         RunRequest first = place.request(0);
-        SystemTarget leader = new SystemTarget(place.system(), place.row(), place.row().targets().get(0));
+        SystemTarget leader = new SystemTarget(
+                place.system(), place.row(), place.row().targets().get(0));
         if (isFurtherLeader(place) && isUnnoticed(firstLook(place, first))) {
             // The seeds of the first leader stand for a leader whose crash is equally unnoticed.
             TargetTrial own = firstLook(place, first.loaded().unwatched());
@@ -151,15 +152,18 @@ final class Trials {
                 && place.target().fault().action().targets().get(0).shard() > 0
                 && place.row().rtoSeconds() >= AMPLE_RTO_SECONDS
                 && place.system().settings().all().stream()
-                        .noneMatch(each -> each.overridden() && each.assumption().id().startsWith("adjudicator."));
+                        .noneMatch(each ->
+                                each.overridden() && each.assumption().id().startsWith("adjudicator."));
     }
 
     /** Returns true if no run had an outage or an unsuccessful attempt. A conflict could mean that one shard has a hot row. */
     private static boolean isUnnoticed(TargetTrial trial) {
-        return trial.runs().stream().map(TargetRun::measured).allMatch(each -> each.verdict() == Verdict.MET
-                && each.sample().used() == 0
-                && !each.sample().needsFullSize()
-                && each.evidence().errors().isEmpty());
+        return trial.runs().stream()
+                .map(TargetRun::measured)
+                .allMatch(each -> each.verdict() == Verdict.MET
+                        && each.sample().used() == 0
+                        && !each.sample().needsFullSize()
+                        && each.evidence().errors().isEmpty());
     }
 
     /** Makes one run of a target, or a few near the limit of a row that missed. Its pass is no verdict. */
@@ -176,7 +180,8 @@ final class Trials {
                 .toList();
         // On another architecture, the targets of a row have other names.
         boolean renamed = ofRow.stream()
-                .allMatch(each -> each.trial().row().targets().stream().noneMatch(old -> old.label().equals(place.target().label())));
+                .allMatch(each -> each.trial().row().targets().stream()
+                        .noneMatch(old -> old.label().equals(place.target().label())));
         List<Symptom> known = renamed ? ofRow : own;
         if (known.isEmpty()) {
             // A search expects a new miss of a single type only after a regional failure.
@@ -226,7 +231,10 @@ final class Trials {
 
     /** Runs a target with seeds that its cell did not have, until it passes or one run misses. */
     TargetTrial withNewSeeds(SystemTarget target, RunFidelity fidelity) {
-        return ask(target, RunPurpose.MARGIN, target.request(NEW_SEEDS).in(fidelity).unwatched());
+        return ask(
+                target,
+                RunPurpose.MARGIN,
+                target.request(NEW_SEEDS).in(fidelity).unwatched());
     }
 
     TargetTrial firstLook(SystemTarget place, RunRequest request) {
@@ -234,8 +242,12 @@ final class Trials {
     }
 
     private TargetTrial ask(SystemTarget place, RunPurpose purpose, RunRequest first) {
-        FidelityLadder ladder = new FidelityLadder(purpose, first, ShareTest.required(place.system().settings()), 1);
-        return TargetTrial.of(place, ladder.run(tasks, each -> run(place, each), each -> each.measured().sample()));
+        FidelityLadder ladder = new FidelityLadder(
+                purpose, first, ShareTest.required(place.system().settings()), 1);
+        return TargetTrial.of(
+                place,
+                ladder.run(
+                        tasks, each -> run(place, each), each -> each.measured().sample()));
     }
 
     TargetRun run(SystemTarget target, RunRequest request) {
@@ -268,7 +280,11 @@ final class Trials {
                 trial.target().style() == RunStyle.RESTORE ? values.remove(OperatorPolicy.DECISION_TIME) : null;
         MeasuredOutage outage = trial.place()
                 .with(values)
-                .map(each -> run(each, each.request(replication).unwatched().forRangeOf(trial.measured().outage())))
+                .map(each -> run(
+                        each,
+                        each.request(replication)
+                                .unwatched()
+                                .forRangeOf(trial.measured().outage())))
                 .map(TargetRun::measured)
                 .orElse(trial.measured())
                 .outage();

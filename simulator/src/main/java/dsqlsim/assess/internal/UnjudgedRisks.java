@@ -17,12 +17,15 @@ final class UnjudgedRisks {
 
     /** Returns the risks without further runs. */
     static List<UnjudgedRisk> suspected(List<RowTrial> column) {
-        return SymptomGroup.suspected(large(column)).stream().map(group -> risk(group, null, null)).toList();
+        return SymptomGroup.suspected(large(column)).stream()
+                .map(group -> risk(group, null, null))
+                .toList();
     }
 
     static List<UnjudgedRisk> withRemedies(Trials trials, List<RowTrial> column, RemedySearch judged) {
         List<Symptom> large = large(column);
-        return trials.each(CauseExperiment.findings(trials, large), group -> withRemedy(trials.screening(large), group, judged));
+        return trials.each(
+                CauseExperiment.findings(trials, large), group -> withRemedy(trials.screening(large), group, judged));
     }
 
     private static List<Symptom> large(List<RowTrial> column) {
@@ -62,7 +65,10 @@ final class UnjudgedRisks {
                     .filter(each -> each.measured().effect() != null
                             && each.measured().harm(worst.part()) < Math.min(worst.harm() / 2, 2 * LARGE_SECONDS));
             // The remedies for a mistake change only backups and restores, so no other row needs a run.
-            if (after.isPresent() && (worst.followsMistake() ? !worst.isWorseIn(after.get().measured()) : judged.isHarmless(after.get().system()))) {
+            if (after.isPresent()
+                    && (worst.followsMistake()
+                            ? !worst.isWorseIn(after.get().measured())
+                            : judged.isHarmless(after.get().system()))) {
                 return risk(group, change.text(), after.get().measured().effect());
             }
         }

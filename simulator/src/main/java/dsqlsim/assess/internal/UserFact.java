@@ -250,7 +250,9 @@ record UserFact(
         boolean selfManaged = trial.system().architecture().selfOperated();
         String bandwidth = selfManaged ? "self-managed.restore-bandwidth" : "backup.restore-bandwidth";
         DataSize data = new DataSize(
-                settings, selfManaged, Keyspace.of(trial.system().scenario().workloads()).rows());
+                settings,
+                selfManaged,
+                Keyspace.of(trial.system().scenario().workloads()).rows());
         String id = data.setting();
         double bytes =
                 selfManaged && trial.target().style() != RunStyle.RESTORE ? data.serverBytes() : data.restoredBytes();

@@ -17,7 +17,8 @@ final class WorkingAlarm implements Remedy {
     }
 
     static boolean failsWithItsRegion(Symptom symptom) {
-        return symptom.system().scenario().around().monitors().stream().anyMatch(each -> each.order() != null && each.region().equals(each.watches()));
+        return symptom.system().scenario().around().monitors().stream()
+                .anyMatch(each -> each.order() != null && each.region().equals(each.watches()));
     }
 
     @Override

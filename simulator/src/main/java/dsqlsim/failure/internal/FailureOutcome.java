@@ -57,7 +57,9 @@ public record FailureOutcome(
         for (FaultResult fault : result.faults()) {
             ObjectiveResult objective = fault.objective();
             if (objective != null) {
-                Invariant.check(objective.rtoVerdict() != Verdict.MET || !RunExtension.isOpen(fault), "a pass has an open outage");
+                Invariant.check(
+                        objective.rtoVerdict() != Verdict.MET || !RunExtension.isOpen(fault),
+                        "a pass has an open outage");
                 used = Math.max(used, usedOfRto(fault, objective.rto()));
                 used = Math.max(used, ShareTest.used(dataAtRiskSeconds(fault), objective.rpo()));
                 CauseKind own = fault.findings().failingLoad() != null
@@ -85,7 +87,10 @@ public record FailureOutcome(
         if (limit == null || downtime >= limit) {
             return ShareTest.used(downtime, limit);
         }
-        double waited = fault.rto().stream().mapToDouble(each -> RecoveryPhase.DECIDE.secondsIn(each.parts())).max().orElse(0);
+        double waited = fault.rto().stream()
+                .mapToDouble(each -> RecoveryPhase.DECIDE.secondsIn(each.parts()))
+                .max()
+                .orElse(0);
         double fixed = Math.min(Math.min(waited, decisionSeconds), downtime);
         return ShareTest.used(downtime - fixed, limit - fixed);
     }

@@ -65,10 +65,13 @@ public final class FailureRun {
         LoadScale scale = form.settings().scale();
         double factor = model.factor(request.fidelity());
         boolean screens = request.proof() == RunProof.SUSPECT_TYPES;
-        boolean apart = model.watch().factor() >= WATCH_GAIN * factor || factor > model.watch().factor();
+        boolean apart = model.watch().factor() >= WATCH_GAIN * factor
+                || factor > model.watch().factor();
         this.scenario = request.databaseFigure()
                 ? form
-                : form.toBuilder().settings(form.settings().scaled(scale.asBrief())).build();
+                : form.toBuilder()
+                        .settings(form.settings().scaled(scale.asBrief()))
+                        .build();
         this.seed = seed;
         this.options = options;
         this.request = request;
@@ -185,11 +188,15 @@ public final class FailureRun {
         FailureRun apart = new FailureRun(this);
         // The rates give the length of the watch, so no shorter try is needed to find it.
         long recovered = tries.recoveredNanos(last);
-        double seconds = apart.evidence().flatMap(each -> each.shortfall(0, 1)).map(Shortfall::seconds).orElse(0.0);
+        double seconds = apart.evidence()
+                .flatMap(each -> each.shortfall(0, 1))
+                .map(Shortfall::seconds)
+                .orElse(0.0);
         double end = recovered + Math.ceil(1.25 * seconds) * 1e9;
-        FailureOutcome watched = end > last.endNanos() && end <= Math.min((double) MAX_NANOS, apart.tries.affordableNanos(last))
-                ? apart.outcomeAfter((long) end, Shortening.WHILE_DOWN)
-                : apart.outcomeAfter(limit, shortening);
+        FailureOutcome watched =
+                end > last.endNanos() && end <= Math.min((double) MAX_NANOS, apart.tries.affordableNanos(last))
+                        ? apart.outcomeAfter((long) end, Shortening.WHILE_DOWN)
+                        : apart.outcomeAfter(limit, shortening);
         boolean light = !judged.isReal() && !judged.loadsServers();
         if (watched.verdict() == Verdict.MET
                 && (light || last.types().orElseThrow().hasNoFailures(recovered))) {
@@ -241,8 +248,8 @@ public final class FailureRun {
             return unverified(only, only, "the run ended before db-rpo could block commits" + remedy);
         }
         return only.types()
-                .filter(each -> watches()
-                        && !TypeEvidence.lastingFailures(scenario).isEmpty())
+                .filter(each ->
+                        watches() && !TypeEvidence.lastingFailures(scenario).isEmpty())
                 .flatMap(each -> each.shortfall(tries.recoveredNanos(only), Math.max(SECOND, watched) / 1e9))
                 .map(each -> unverified(only, only, each.reason() + remedy))
                 .orElse(outcome(only, only));
@@ -281,7 +288,14 @@ public final class FailureRun {
 
     private FailureOutcome outcome(Try first, Try last) {
         return new FailureOutcome(
-                first.run(), last.run(), last.result(), null, last.seconds(), false, needsFullSize(last), decisionSeconds());
+                first.run(),
+                last.run(),
+                last.result(),
+                null,
+                last.seconds(),
+                false,
+                needsFullSize(last),
+                decisionSeconds());
     }
 
     /**
@@ -312,7 +326,8 @@ public final class FailureRun {
 
     /** Repeats a passing try until every transaction type has enough requests after the recovery. */
     private FailureOutcome withTypeEvidence(Try first, Try passed, Shortening shortening) {
-        boolean keepsLoad = shortening == Shortening.WHILE_DOWN && scenario.settings().scale().isReal();
+        boolean keepsLoad = shortening == Shortening.WHILE_DOWN
+                && scenario.settings().scale().isReal();
         Try tried = passed;
         boolean lengthened = shortening == Shortening.WHILE_DOWN;
         while (tried.types().isPresent() && tried.meetsObjectives()) {

@@ -101,7 +101,9 @@ public record FidelityLadder(RunPurpose purpose, RunRequest first, double requir
 
     /** Checks the evidence for a pass, independently of the rules that gathered it. */
     void assertEvidence(List<LadderRun> runs) {
-        List<LadderRun> met = latest(current(runs)).stream().filter(each -> each.sample.passes()).toList();
+        List<LadderRun> met = latest(current(runs)).stream()
+                .filter(each -> each.sample.passes())
+                .toList();
         Invariant.check(met.size() >= ShareTest.runsOfClearPass(required), "a pass has too few runs");
         if (purpose == RunPurpose.MARGIN) {
             return; // The verdict on the unchanged system has the other evidence.
@@ -121,7 +123,9 @@ public record FidelityLadder(RunPurpose purpose, RunRequest first, double requir
         }
         RunFidelity form = last(runs).step.form;
         List<LadderRun> seeds = current(runs);
-        int repeated = repeats(runs).isEmpty() ? seeds.size() : seeds.indexOf(repeats(runs).get(0));
+        int repeated = repeats(runs).isEmpty()
+                ? seeds.size()
+                : seeds.indexOf(repeats(runs).get(0));
         ShareTest test = count(seeds.subList(0, repeated));
         if (!test.isDecided() || form == FULL) {
             return seeds(test, runs);
@@ -178,7 +182,9 @@ public record FidelityLadder(RunPurpose purpose, RunRequest first, double requir
             return saturated ? repeat(StepReason.NEAR_SATURATION, worst, FULL, runs) : moveUp(runs);
         }
         if (last.step.reason == StepReason.NEAR_SATURATION) {
-            List<LadderRun> others = latest(current(runs)).stream().filter(each -> !each.request.isFullSize()).toList();
+            List<LadderRun> others = latest(current(runs)).stream()
+                    .filter(each -> !each.request.isFullSize())
+                    .toList();
             boolean enough = repeats.get(1).sample.used() <= UNTROUBLED || repeats.size() > NEAR_SATURATION_RUNS;
             if (sample.close()) {
                 return moveUp(runs);
@@ -250,7 +256,9 @@ public record FidelityLadder(RunPurpose purpose, RunRequest first, double requir
                 && runs.stream().noneMatch(each -> !each.sample.passes() && each.sample.cause() == CauseKind.CONFLICTS);
         RunRequest request = (verified ? first.unwatched() : first).in(last(runs).step.form);
         int from = first.number() + test.runs();
-        List<RunRequest> batch = IntStream.range(from, from + test.nextBatch()).mapToObj(request::numbered).toList();
+        List<RunRequest> batch = IntStream.range(from, from + test.nextBatch())
+                .mapToObj(request::numbered)
+                .toList();
         return new LadderStep(StepReason.SEEDS, request.fidelity(), batch);
     }
 
@@ -293,23 +301,32 @@ public record FidelityLadder(RunPurpose purpose, RunRequest first, double requir
 
     /** Returns true if the real load confirmed stray failures. Chance decides whether they form an outage, so one run is too few. */
     private static boolean failsAtFullSize(List<LadderRun> runs) {
-        return watched(repeats(runs).stream().filter(each -> !each.sample.passes() || each.sample.needsFullSize()).toList(), FULL);
+        return watched(
+                repeats(runs).stream()
+                        .filter(each -> !each.sample.passes() || each.sample.needsFullSize())
+                        .toList(),
+                FULL);
     }
 
     private static boolean watched(List<LadderRun> runs, RunFidelity lowest) {
         return runs.stream()
                 .map(LadderRun::request)
-                .anyMatch(each -> each.proof() == RunProof.ALL_TYPES && each.fidelity().compareTo(lowest) >= 0);
+                .anyMatch(each ->
+                        each.proof() == RunProof.ALL_TYPES && each.fidelity().compareTo(lowest) >= 0);
     }
 
     /** Returns the runs since the test last moved up. */
     private static List<LadderRun> current(List<LadderRun> runs) {
-        return runs.stream().filter(each -> each.step.form == last(runs).step.form).toList();
+        return runs.stream()
+                .filter(each -> each.step.form == last(runs).step.form)
+                .toList();
     }
 
     /** Returns those of them that repeat a seed in a higher form. */
     private static List<LadderRun> repeats(List<LadderRun> runs) {
-        return current(runs).stream().filter(each -> each.step.reason != StepReason.SEEDS).toList();
+        return current(runs).stream()
+                .filter(each -> each.step.reason != StepReason.SEEDS)
+                .toList();
     }
 
     /** Returns the last run of each seed. */

@@ -292,8 +292,9 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
             return new OperatorPolicy(scenario, List.of());
         }
         if (orders(scenario).isEmpty()) {
-            List<String> times =
-                    scenario.settings().overridden(DECISION_TIME) ? List.of(settingName(scenario.settings())) : SELF_MANAGED_TIMES;
+            List<String> times = scenario.settings().overridden(DECISION_TIME)
+                    ? List.of(settingName(scenario.settings()))
+                    : SELF_MANAGED_TIMES;
             String note = "needs an operator for a manual failover or a restore ("
                     + times.stream()
                             .map(each -> each + " = " + scenario.settings().text(each))

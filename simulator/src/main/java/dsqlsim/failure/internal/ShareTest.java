@@ -219,7 +219,8 @@ public final class ShareTest {
 
     <T> ShareVerdict<T> result(List<T> made, Function<T, RunSample> sampleOf) {
         List<T> examined = made.subList(0, runs);
-        List<T> met = examined.stream().filter(each -> sampleOf.apply(each).passes()).toList();
+        List<T> met =
+                examined.stream().filter(each -> sampleOf.apply(each).passes()).toList();
         return new ShareVerdict<>(verdict, examined, verdict == Verdict.MET ? met : examined, share());
     }
 
@@ -228,7 +229,8 @@ public final class ShareTest {
         return verdict != null || (runs > 0 && !judged);
     }
 
-    @Nullable Verdict verdict() {
+    @Nullable
+    Verdict verdict() {
         return verdict;
     }
 

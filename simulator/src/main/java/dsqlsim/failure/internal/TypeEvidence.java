@@ -218,9 +218,7 @@ final class TypeEvidence implements Observer {
 
     /** Returns the RTO objective of a fault; negative without one. */
     static long rtoNanos(Scenario scenario, Fault fault) {
-        return scenario.objectiveOf(fault)
-                .map(Scenario.Objective::rtoNanos)
-                .orElse(-1L);
+        return scenario.objectiveOf(fault).map(Scenario.Objective::rtoNanos).orElse(-1L);
     }
 
     private List<TypeHistory> watched() {

@@ -1,6 +1,5 @@
 package dsqlsim.lab.internal;
 
-import dsqlsim.report.AssessmentStage;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.assess.internal.AssessmentFiles;
 import dsqlsim.assess.internal.AssessmentListener;
@@ -15,6 +14,7 @@ import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
+import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.ComposedReport.Phrase;
 import dsqlsim.report.Gist;
 import dsqlsim.report.PassStatus;
@@ -50,7 +50,9 @@ public final class LabAssessment implements AssessmentListener {
             String path,
             String text,
             List<String> overrides,
-            String alternative, String until, DoubleConsumer progress,
+            String alternative,
+            String until,
+            DoubleConsumer progress,
             Consumer<String> events)
             throws InvalidScenario {
         Scenario scenario = ScenarioReader.read(path, text, overrides);
@@ -59,9 +61,17 @@ public final class LabAssessment implements AssessmentListener {
         if (!alternative.isEmpty() && alternatives.isEmpty()) {
             throw refusal(path, alternative + " is not an alternative for this scenario");
         }
-        AssessmentStage last = until.isEmpty() ? AssessmentStage.END : AssessmentRequest.stage(until).orElseThrow(() -> refusal(path, "unknown stage '" + until + "'"));
+        AssessmentStage last = until.isEmpty()
+                ? AssessmentStage.END
+                : AssessmentRequest.stage(until).orElseThrow(() -> refusal(path, "unknown stage '" + until + "'"));
         this.request = new AssessmentRequest(
-                scenario, scenario.seed(), alternatives, AssessmentRequest.AS_WRITTEN, AssessmentRequest.AS_WRITTEN, last, List.of());
+                scenario,
+                scenario.seed(),
+                alternatives,
+                AssessmentRequest.AS_WRITTEN,
+                AssessmentRequest.AS_WRITTEN,
+                last,
+                List.of());
         Optional<String> reason = request.refusal().or(request::errorWithoutFault);
         if (reason.isPresent()) {
             throw refusal(path, reason.get());
@@ -123,7 +133,7 @@ public final class LabAssessment implements AssessmentListener {
         JsonObject answer = new JsonObject()
                 .with("name", result.scenario().name())
                 .with("answer", Gist.of(result))
-.with("stage", result.stage().label())
+                .with("stage", result.stage().label())
                 .with("cells", cells(result.cells(), files));
         answer.object("status")
                 .with("label", status.label())

@@ -29,14 +29,31 @@ public record AssessedMatrix(AssessmentResult result, List<AssessedRow> rows) {
                         .filter(Objects::nonNull)
                         .toList();
                 CellMeasurement worst = row.worst().measured();
-                rows.add(new AssessedRow(records.cell(row, "cell.yaml"), runs, worst.effect(), worst.evidence().loss()));
+                rows.add(new AssessedRow(
+                        records.cell(row, "cell.yaml"),
+                        runs,
+                        worst.effect(),
+                        worst.evidence().loss()));
             }
         }
         List<MatrixCell> cells = rows.stream().map(AssessedRow::cell).toList();
         AssessmentResult result = new AssessmentResult(
-                AssessmentResult.FORMAT, new ScenarioSource("system", null, "0", "system.yaml"), 1, "0", "model",
-                Verdict.MISSED, List.of(), List.of(records.architecture(system, List.of(), List.of(), cells)), cells,
-                List.of(), null, List.of(), List.of(), List.of(), trials.runs(), "");
+                AssessmentResult.FORMAT,
+                new ScenarioSource("system", null, "0", "system.yaml"),
+                1,
+                "0",
+                "model",
+                Verdict.MISSED,
+                List.of(),
+                List.of(records.architecture(system, List.of(), List.of(), cells)),
+                cells,
+                List.of(),
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                trials.runs(),
+                "");
         return new AssessedMatrix(result, rows);
     }
 }

@@ -85,7 +85,7 @@ public final class Assessments {
     static List<SymptomGroup> findings(Trials trials, SystemFile system) {
         return SymptomGroup.suspected(system.judgedFailures().stream()
                 .flatMap(row -> trials.row(system, row).stream())
-.flatMap(each -> Symptom.of(each).stream())
+                .flatMap(each -> Symptom.of(each).stream())
                 .toList());
     }
 

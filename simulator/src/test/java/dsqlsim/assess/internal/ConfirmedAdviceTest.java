@@ -1,15 +1,15 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.report.AssessmentResult;
-import dsqlsim.report.AssessmentStage;
-import java.util.List;
-import dsqlsim.scenario.Scenario;
-import dsqlsim.run.Tasks;
-import dsqlsim.report.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.internal.SystemChange.ChangeEffort;
+import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.TestedRemedy;
+import dsqlsim.report.AssessmentStage;
+import dsqlsim.report.Verdict;
+import dsqlsim.run.Tasks;
+import dsqlsim.scenario.Scenario;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -46,8 +46,11 @@ class ConfirmedAdviceTest {
 
     private static AssessmentResult assess(String text, String row, String... overrides) {
         Scenario scenario = Assessments.read(text, overrides);
-        AssessmentRequest request = new AssessmentRequest(scenario, 1, List.of(), -1, -1, AssessmentStage.END, List.of(row));
-        return new Assessor(request, CellRun::simulate, Tasks.IN_TURN, new AssessmentListener() {}).run().result();
+        AssessmentRequest request =
+                new AssessmentRequest(scenario, 1, List.of(), -1, -1, AssessmentStage.END, List.of(row));
+        return new Assessor(request, CellRun::simulate, Tasks.IN_TURN, new AssessmentListener() {})
+                .run()
+                .result();
     }
 
     @Test
@@ -56,19 +59,29 @@ class ConfirmedAdviceTest {
         List<Symptom> lostRegion = symptoms(system, "region");
         List<Symptom> lostApplication = symptoms(system, "app-outage");
 
-        assertThat(CauseExperiment.findings(trials, lostRegion)).extracting(SymptomGroup::title).containsExactly("The alarm fails with the region that it watches");
+        assertThat(CauseExperiment.findings(trials, lostRegion))
+                .extracting(SymptomGroup::title)
+                .containsExactly("The alarm fails with the region that it watches");
         // The alarm probes the database, so it cannot see a failure of the application from any region.
-        assertThat(SymptomGroup.suspected(lostApplication).get(0).cause().kind()).isEqualTo("monitoring");
-        assertThat(CauseExperiment.findings(trials, lostApplication).get(0).cause().kind()).isEqualTo("no-traffic-switch");
+        assertThat(SymptomGroup.suspected(lostApplication).get(0).cause().kind())
+                .isEqualTo("monitoring");
+        assertThat(CauseExperiment.findings(trials, lostApplication)
+                        .get(0)
+                        .cause()
+                        .kind())
+                .isEqualTo("no-traffic-switch");
     }
 
     @Test
     void aChangeThatBreaksAnObjectiveFixesNothing() {
         SystemFile system = Assessments.system(STRICT_STANDBY, Assessments.FEW_RUNS);
         List<Symptom> symptoms = symptoms(system, "zone");
-        SystemChange async = SystemChange.ofSetting("Relax", ChangeEffort.CONFIGURATION, "self-managed.standby", "async");
+        SystemChange async =
+                SystemChange.ofSetting("Relax", ChangeEffort.CONFIGURATION, "self-managed.standby", "async");
 
-        RemedyTrial trial = new RemedySearch(trials, system, symptoms).test(SymptomGroup.suspected(symptoms).get(0), List.of(async), false).orElseThrow();
+        RemedyTrial trial = new RemedySearch(trials, system, symptoms)
+                .test(SymptomGroup.suspected(symptoms).get(0), List.of(async), false)
+                .orElseThrow();
 
         assertThat(trial.fixes()).isFalse();
         assertThat(trial.breaks()).isEqualTo("the data loss objective for 'Zone lost'");
@@ -76,9 +89,16 @@ class ConfirmedAdviceTest {
 
     @Test
     void anOptionThatStillFailsIsNotRecommendedAndTheWholeCatalogueIsScreened() {
-        AssessmentResult result = assess(STRICT_STANDBY.replace("application: external", "application: {standby: none}"), "zone", Assessments.FEW_RUNS, "self-managed.standby=async", "objectives.zone.rto=1s");
+        AssessmentResult result = assess(
+                STRICT_STANDBY.replace("application: external", "application: {standby: none}"),
+                "zone",
+                Assessments.FEW_RUNS,
+                "self-managed.standby=async",
+                "objectives.zone.rto=1s");
 
-        assertThat(result.advice().options()).isNotEmpty().allMatch(each -> each.changed().verdict() == Verdict.MISSED);
+        assertThat(result.advice().options())
+                .isNotEmpty()
+                .allMatch(each -> each.changed().verdict() == Verdict.MISSED);
         assertThat(result.recommendation()).isNull();
         assertThat(result.findings().stream().flatMap(each -> each.remedies().stream()))
                 .noneMatch(TestedRemedy::recommended)
@@ -90,9 +110,11 @@ class ConfirmedAdviceTest {
         AssessmentResult result = assess(STRICT_STANDBY, "zone", Assessments.FEW_RUNS, "cost.aurora-instance-price=5");
 
         assertThat(result.recommendation().verdict()).isEqualTo(Verdict.MET);
-        assertThat(result.advice().considered()).anyMatch(each -> each.contains("not searched") && each.contains("--architectures aurora-multi-az"));
+        assertThat(result.advice().considered())
+                .anyMatch(each -> each.contains("not searched") && each.contains("--architectures aurora-multi-az"));
         assertThat(result.advice().options().stream().skip(1))
                 .isNotEmpty()
-                .allMatch(each -> each.screened() && each.changed().cells().stream().noneMatch(cell -> cell.verdict() == Verdict.MET));
+                .allMatch(each -> each.screened()
+                        && each.changed().cells().stream().noneMatch(cell -> cell.verdict() == Verdict.MET));
     }
 }

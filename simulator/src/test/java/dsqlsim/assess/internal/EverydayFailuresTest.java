@@ -97,7 +97,8 @@ class EverydayFailuresTest {
         List<TargetTrial> restarts = trials.row(system, Assessments.row(system, "restart"));
         assertThat(TargetTrial.worst(restarts).measured().verdict()).isEqualTo(Verdict.MISSED);
 
-        SymptomGroup finding = SymptomGroup.suspected(Symptom.of(TargetTrial.worst(restarts))).get(0);
+        SymptomGroup finding =
+                SymptomGroup.suspected(Symptom.of(TargetTrial.worst(restarts))).get(0);
         assertThat(finding.cause().kind()).isEqualTo("read-only-connection");
         RemedyTrial remedy = new RemedySearch(trials, system, finding.symptoms())
                 .test(

@@ -73,7 +73,12 @@ class HiddenMissesTest {
                 faults: [{at: 20s, region-outage: us-west-2}]
                 objectives: {region: {rto: 60s}}
                 """.formatted(limit));
-        FailureOutcome outcome = new FailureRun(scenario, 1, Options.STANDARD, RunRequest.report(ScaleModel.NONE).whole()).simulate();
+        FailureOutcome outcome = new FailureRun(
+                        scenario,
+                        1,
+                        Options.STANDARD,
+                        RunRequest.report(ScaleModel.NONE).whole())
+                .simulate();
 
         assertThat(outcome.verdict()).isEqualTo(expected);
     }

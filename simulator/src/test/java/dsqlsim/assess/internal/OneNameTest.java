@@ -1,7 +1,6 @@
 package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.architecture.Architecture;
@@ -32,12 +31,18 @@ class OneNameTest {
 
     /** The list price of a GB, times the billed copies. */
     private static final Map<String, Double> PRICES = Map.of(
-            "dsql-single-region", 0.33,
-            "dsql-multi-region", 2 * 0.33,
-            "aurora-multi-az", 0.10,
-            "aurora-global", 2 * 0.10,
-            "self-managed", 0.08,
-            "active-active-lww", 6 * 0.08);
+            "dsql-single-region",
+            0.33,
+            "dsql-multi-region",
+            2 * 0.33,
+            "aurora-multi-az",
+            0.10,
+            "aurora-global",
+            2 * 0.10,
+            "self-managed",
+            0.08,
+            "active-active-lww",
+            6 * 0.08);
 
     @ParameterizedTest
     @ValueSource(strings = {"dsql-multi-region", "aurora-global", "self-managed"})
@@ -81,7 +86,8 @@ class OneNameTest {
                 TWO_REGIONS,
                 "operator.decision-time=7s");
 
-        assertThat(scenario.workloads().get(0).application().decision().median()).isEqualTo(7_000_000_000L);
+        assertThat(scenario.workloads().get(0).application().decision().median())
+                .isEqualTo(7_000_000_000L);
     }
 
     @Test
@@ -106,15 +112,19 @@ class OneNameTest {
 
         assertThat(serverBytes()).isEqualTo(500e9);
         assertThat(serverBytes(large, "cost.row-size=2MB")).isGreaterThanOrEqualTo(2e12);
-        assertThat(serverBytes(large, "cost.row-size=2MB", "backup.data-size=3GB")).isEqualTo(3e9);
+        assertThat(serverBytes(large, "cost.row-size=2MB", "backup.data-size=3GB"))
+                .isEqualTo(3e9);
         assertThat(serverBytes("backup.assumed-size=0B")).isLessThan(2e9);
     }
 
     @Test
     void anOptionNeitherStatesNorBillsWhatTheOriginalAssumed() {
         SystemFile own = Assessments.system(SYSTEM, "self-managed.detect=10s");
-        SystemFile option =
-                ArchitectureMoves.of(own).get("aurora-multi-az").edit().apply(own).orElseThrow();
+        SystemFile option = ArchitectureMoves.of(own)
+                .get("aurora-multi-az")
+                .edit()
+                .apply(own)
+                .orElseThrow();
 
         for (SystemFile each : List.of(own, option)) {
             assertThat(UserFact.behind(Assessments.firstTarget(each, "mistake")))
@@ -127,15 +137,15 @@ class OneNameTest {
                 .isEqualTo(assessedCost(own.scenario(), option.architecture()));
     }
 
-    
-
     private static double serverBytes(String... overrides) {
         return Assessments.read(SYSTEM, overrides).forOneRun().settings().number(DataSize.SELF_MANAGED);
     }
 
     private static double assessedCost(Scenario scenario, Architecture architecture) {
         SystemFile own = SystemFile.of(AssessmentRequest.of(scenario));
-        return Assessments.trials().normal(Refit.to(own, architecture).orElseThrow()).cost();
+        return Assessments.trials()
+                .normal(Refit.to(own, architecture).orElseThrow())
+                .cost();
     }
 
     private static RunResult run(Scenario scenario) {

@@ -173,7 +173,8 @@ class PassEvidenceTest {
     @Test
     void aPassNamesTheAssumedFactsThatItNeeds() {
         SystemFile system = aurora(1, 90, Assessments.FEW_RUNS);
-        RowTrial zone = RowTrial.of(Assessments.trials(), system, Assessments.row(system, "zone")).ranged(Assessments.trials());
+        RowTrial zone = RowTrial.of(Assessments.trials(), system, Assessments.row(system, "zone"))
+                .ranged(Assessments.trials());
         RowTrial mistake = RowTrial.of(Assessments.trials(), system, Assessments.row(system, "mistake"));
 
         assertThat(zone.needs()).anyMatch(each -> each.contains("missed in a run with no reader"));

@@ -21,9 +21,11 @@ class RecoveryDesignTest {
     void theZoneOfAnApplicationOnDsqlHasADrill() {
         String shop = Library.bundled("shop") + "faults: [{at: 10s, zone-outage: %s}]\n";
 
-        assertThat(DrillMethod.of(Assessments.read(shop.replace("%s", "us-east-1a"))).text("zone"))
+        assertThat(DrillMethod.of(Assessments.read(shop.replace("%s", "us-east-1a")))
+                        .text("zone"))
                 .contains("the application's subnets in us-east-1a");
-        assertThat(DrillMethod.of(Assessments.read(shop.replace("%s", "us-east-2a"))).text("zone"))
+        assertThat(DrillMethod.of(Assessments.read(shop.replace("%s", "us-east-2a")))
+                        .text("zone"))
                 .startsWith("No drill exists");
     }
 }

@@ -31,10 +31,14 @@ class RowObjectivesTest {
             String text = generated.withFault() + UserSystem.objectives("rto: 1h, rpo: 5s, within: 2s");
             SystemFile strict = Assessments.system(text.replace("rto: 1h", "rto: 7s"));
             for (FailureRow expected : strict.failures()) {
-                SystemFile system = Assessments.system(text, "objectives.failures={" + expected.name() + ": {rto: 7s}}");
+                SystemFile system =
+                        Assessments.system(text, "objectives.failures={" + expected.name() + ": {rto: 7s}}");
                 FailureRow row = Assessments.row(system, expected.name());
-                Scenario cell = CellScenario.of(system, row, row.targets().get(0), 0).read();
-                Scenario same = CellScenario.of(strict, expected, expected.targets().get(0), 0).read();
+                Scenario cell =
+                        CellScenario.of(system, row, row.targets().get(0), 0).read();
+                Scenario same = CellScenario.of(
+                                strict, expected, expected.targets().get(0), 0)
+                        .read();
 
                 assertThat(cell.objectiveOf(cell.faults().get(0)))
                         .isEqualTo(same.objectiveOf(cell.faults().get(0)));
@@ -42,7 +46,11 @@ class RowObjectivesTest {
                 assertThat(StandardFailures.objectives(system))
                         .contains(new StatedObjective(row.disruption().label(), 7.0, 5.0, row.name()));
                 assertThat(system.failures())
-                        .filteredOn(each -> !each.targets().get(0).fault().id().equals(row.targets().get(0).fault().id()))
+                        .filteredOn(each -> !each.targets()
+                                .get(0)
+                                .fault()
+                                .id()
+                                .equals(row.targets().get(0).fault().id()))
                         .allMatch(each -> each.rtoSeconds() == 3_600);
             }
         }
@@ -66,7 +74,8 @@ class RowObjectivesTest {
                 objectives: {application: {rto: 4h}, failures: {maintenance: {rto: 1s}}}
                 """;
 
-        assertThat(Assessments.row(Assessments.system(text), "mine").rtoSeconds()).isEqualTo(1);
+        assertThat(Assessments.row(Assessments.system(text), "mine").rtoSeconds())
+                .isEqualTo(1);
         assertThat(Assessments.verdictOfRun(text)).isEqualTo(Verdict.MISSED);
     }
 
@@ -75,7 +84,8 @@ class RowObjectivesTest {
         Scenario scenario = Assessments.read(SYSTEM + "objectives: {failures: {failback: {rto: 1s}}}");
 
         assertThat(AssessmentRequest.of(scenario).refusal().orElseThrow()).contains("failback", "no such row");
-        assertThat(Experiment.run(scenario, scenario.topology().design(), 1, Options.STANDARD).warnings())
+        assertThat(Experiment.run(scenario, scenario.topology().design(), 1, Options.STANDARD)
+                        .warnings())
                 .anyMatch(each -> each.contains("'failback' was not checked"));
         assertThatThrownBy(() -> Assessments.read(SYSTEM + "objectives: {failures: {upgrade: {rto: 1s}}}"))
                 .hasMessageContainingAll("system.yaml:5:25", "unknown failure 'upgrade'", "maintenance");
@@ -91,7 +101,11 @@ class RowObjectivesTest {
                 faults: [{at: 20s, crash: {role: writer}}, {at: 30s, crash: {zone: us-east-1a}}]
                 objectives: {failures: {crash-1: {rto: 1s}, crash-2: {rto: 2s}, surge: {rto: 3s}}}
                 """);
-        SystemFile moved = ArchitectureMoves.of(own).get("dsql-single-region").edit().apply(own).orElseThrow();
+        SystemFile moved = ArchitectureMoves.of(own)
+                .get("dsql-single-region")
+                .edit()
+                .apply(own)
+                .orElseThrow();
 
         assertThat(Assessments.row(moved, "crash-2").rtoSeconds()).isEqualTo(2);
         assertThat(Assessments.row(moved, "surge").rtoSeconds()).isEqualTo(3);

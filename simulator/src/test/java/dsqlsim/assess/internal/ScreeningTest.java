@@ -36,7 +36,8 @@ class ScreeningTest {
                 """.formatted(rows, rows, rto));
         FailureRow row = Assessments.row(system, "instance");
 
-        TargetTrial second = Assessments.trials().target(system, row, row.targets().get(1));
+        TargetTrial second =
+                Assessments.trials().target(system, row, row.targets().get(1));
 
         assertThat(second.passes()).isTrue();
         assertThat(second.runs().size() == 1).isEqualTo(shared);
@@ -48,8 +49,9 @@ class ScreeningTest {
         SystemFile system = Assessments.system(
                 BUSY.replace("100/s", "3/s") + "objectives: {zone: {rto: " + rto + "}}", Assessments.FEW_RUNS);
 
-        MarginSearch.FoundMargin margin =
-                TimerMargins.of(Assessments.trials(), List.of(Assessments.firstTarget(system, "zone"))).get(0);
+        MarginSearch.FoundMargin margin = TimerMargins.of(
+                        Assessments.trials(), List.of(Assessments.firstTarget(system, "zone")))
+                .get(0);
 
         assertThat(margin.written("").estimated()).isEqualTo(estimated);
         assertThat(margin.limit() >= 2 * margin.input().plausible()).isEqualTo(estimated);
@@ -62,7 +64,8 @@ class ScreeningTest {
                 Assessments.resource("slow-operator"), "compare.decision-time=9m", "objectives.region.rto=" + rto);
         FailureRow row = Assessments.row(system, "region");
 
-        TargetTrial trial = Assessments.trials().screened(new SystemTarget(system, row, row.targets().get(0)));
+        TargetTrial trial = Assessments.trials()
+                .screened(new SystemTarget(system, row, row.targets().get(0)));
 
         assertThat(trial.passes()).isTrue();
         assertThat(trial.measured().outage().seconds()).isGreaterThan(540);

@@ -56,7 +56,12 @@ class ServiceRowsTest {
         TargetTrial worst = TargetTrial.worst(trials().row(system, row(system, "zone")));
 
         assertThat(worst.target().label()).isEqualTo("us-east-1c lost");
-        assertThat(CauseExperiment.findings(Assessments.trials(), List.of(Symptom.of(worst).get(0))).get(0).cause().kind()).isEqualTo("single-zone");
+        assertThat(CauseExperiment.findings(
+                                Assessments.trials(), List.of(Symptom.of(worst).get(0)))
+                        .get(0)
+                        .cause()
+                        .kind())
+                .isEqualTo("single-zone");
     }
 
     @Test
@@ -102,7 +107,11 @@ class ServiceRowsTest {
     void anIsolatedApplicationNeedsAStandby() {
         Symptom symptom = symptom(system(GLOBAL, "application: {standby: none}", "region: {rto: 5m}", ""), "partition");
 
-        assertThat(CauseExperiment.findings(Assessments.trials(), List.of(symptom)).get(0).cause().kind()).isEqualTo("no-standby");
+        assertThat(CauseExperiment.findings(Assessments.trials(), List.of(symptom))
+                        .get(0)
+                        .cause()
+                        .kind())
+                .isEqualTo("no-standby");
         assertThat(verdictWith(new ApplicationStandby(), symptom)).isEqualTo(Verdict.MET);
     }
 
@@ -168,7 +177,11 @@ class ServiceRowsTest {
         Symptom symptom = symptom(Assessments.system(text), "rewrite");
 
         assertThat(symptom.effect().rto()).isBetween(89.0, 93.0);
-        assertThat(CauseExperiment.findings(Assessments.trials(), List.of(symptom)).get(0).cause().kind()).isEqualTo("table-lock");
+        assertThat(CauseExperiment.findings(Assessments.trials(), List.of(symptom))
+                        .get(0)
+                        .cause()
+                        .kind())
+                .isEqualTo("table-lock");
     }
 
     @Test

@@ -70,12 +70,14 @@ class FidelityLadderTest {
             """)
     void choosesTheRuns(RunPurpose purpose, String light, String scaled, String full, Verdict verdict, String steps) {
         Function<RunRequest, RunSample> execute = request -> {
-            String[] seeds = List.of(light, scaled, full).get(request.fidelity().ordinal()).split(" ", -1);
+            String[] seeds = List.of(light, scaled, full)
+                    .get(request.fidelity().ordinal())
+                    .split(" ", -1);
             return sample(seeds[Math.min(request.number(), seeds.length - 1)]);
         };
         List<String> names = runs(ladder(purpose), execute).stream()
-                .map(each -> each.request().fidelity().name().charAt(0) + " " + each.step().reason()
-                        + (each.request().proof() == RunRequest.RunProof.ALL_TYPES ? "*" : ""))
+                .map(each -> each.request().fidelity().name().charAt(0) + " "
+                        + each.step().reason() + (each.request().proof() == RunRequest.RunProof.ALL_TYPES ? "*" : ""))
                 .toList();
         List<String> groups = new ArrayList<>();
         int from = 0;
@@ -87,7 +89,8 @@ class FidelityLadderTest {
         }
 
         assertThat(String.join(", ", groups)).isEqualTo(steps);
-        assertThat(ladder(purpose).run(Tasks.IN_TURN, execute, each -> each).verdict()).isEqualTo(verdict);
+        assertThat(ladder(purpose).run(Tasks.IN_TURN, execute, each -> each).verdict())
+                .isEqualTo(verdict);
     }
 
     @Test
@@ -99,7 +102,8 @@ class FidelityLadderTest {
         assertThatThrownBy(() -> ladder.assertEvidence(runs.subList(0, 19))).hasMessageContaining("too few runs");
         assertThatThrownBy(() -> ladder.assertEvidence(runs.subList(0, 20))).hasMessageContaining("light pass");
         assertThatThrownBy(() -> ladder.assertEvidence(runs.subList(0, 21))).hasMessageContaining("stray failures");
-        assertThatThrownBy(() -> new FidelityLadder(RunPurpose.VERDICT, ladder.first().unwatched(), 0.95, 1)
+        assertThatThrownBy(() -> new FidelityLadder(
+                                RunPurpose.VERDICT, ladder.first().unwatched(), 0.95, 1)
                         .run(Tasks.IN_TURN, each -> sample("0"), each -> each))
                 .hasMessageContaining("no watch");
     }
@@ -111,13 +115,17 @@ class FidelityLadderTest {
         for (int i = 0; i < 500; i++) {
             double[] chance = {0.1 * random.nextDouble(), random.nextDouble(), random.nextDouble()};
             Function<RunRequest, RunSample> execute = each -> sample(
-                    random.nextDouble() < chance[each.fidelity().ordinal()] ? odd.get(random.nextInt(odd.size())) : ".2");
+                    random.nextDouble() < chance[each.fidelity().ordinal()]
+                            ? odd.get(random.nextInt(odd.size()))
+                            : ".2");
             RunPurpose purpose = RunPurpose.values()[i % RunPurpose.values().length];
 
             ShareVerdict<RunSample> tested = ladder(purpose).run(Tasks.IN_TURN, execute, each -> each);
 
             assertThat(tested.verdict()).isNotNull();
-            assertThat(tested.runs()).filteredOn(RunSample::passes).hasSize(tested.share().met());
+            assertThat(tested.runs())
+                    .filteredOn(RunSample::passes)
+                    .hasSize(tested.share().met());
         }
     }
 
@@ -137,7 +145,15 @@ class FidelityLadderTest {
 
     private static RunSample sample(String text) {
         double used = Double.parseDouble(text.replaceAll("[a-z]", ""));
-        CauseKind cause = text.contains("c") ? CauseKind.CONFLICTS : text.contains("q") ? CauseKind.QUEUE : CauseKind.OTHER;
-        return new RunSample(used > 1 ? Verdict.MISSED : Verdict.MET, used, cause, false, text.contains("v"), null, text.contains("s"));
+        CauseKind cause =
+                text.contains("c") ? CauseKind.CONFLICTS : text.contains("q") ? CauseKind.QUEUE : CauseKind.OTHER;
+        return new RunSample(
+                used > 1 ? Verdict.MISSED : Verdict.MET,
+                used,
+                cause,
+                false,
+                text.contains("v"),
+                null,
+                text.contains("s"));
     }
 }

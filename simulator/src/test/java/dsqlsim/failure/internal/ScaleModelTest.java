@@ -132,7 +132,8 @@ class ScaleModelTest {
     }
 
     private static Verdict lightVerdict(Scenario scenario) {
-        return new FailureRun(scenario, 1, Options.STANDARD.withoutChecks(), RunRequest.verdict(ScaleModel.of(scenario)))
+        return new FailureRun(
+                        scenario, 1, Options.STANDARD.withoutChecks(), RunRequest.verdict(ScaleModel.of(scenario)))
                 .simulate()
                 .verdict();
     }

@@ -25,11 +25,7 @@ class ShareTestTest {
     }
 
     private static ShareVerdict<RunSample> tested(int minRuns, IntFunction<RunSample> runs) {
-        return ShareTest.of(
-                0.95,
-                minRuns,
-                Tasks.IN_TURN, runs,
-                each -> each);
+        return ShareTest.of(0.95, minRuns, Tasks.IN_TURN, runs, each -> each);
     }
 
     /** Returns the share of seeds with which a failure passes. No passing run hints at the misses unless {@code close}. */
@@ -66,10 +62,13 @@ class ShareTestTest {
         String rule = new RunShare(20, 20, required, null).rule();
         double claimed = Integer.parseInt(rule.replaceFirst(".*?at least (\\d+) %.*", "$1")) / 100.0;
         Random random = new Random(1);
-        IntFunction<RunSample> source = number -> run(random.nextDouble() < claimed ? Verdict.MET : Verdict.MISSED, false);
+        IntFunction<RunSample> source =
+                number -> run(random.nextDouble() < claimed ? Verdict.MET : Verdict.MISSED, false);
 
         long passed = IntStream.range(0, 10_000)
-                .filter(seed -> ShareTest.of(required, 1, Tasks.IN_TURN, source, each -> each).verdict() == Verdict.MET)
+                .filter(seed -> ShareTest.of(required, 1, Tasks.IN_TURN, source, each -> each)
+                                .verdict()
+                        == Verdict.MET)
                 .count();
 
         assertThat(passed).isLessThan(500);

@@ -66,7 +66,8 @@ public final class WorkerCalls {
             JSArrayReader<JSString> overrides,
             String alternative,
             ProgressCallback progress,
-            EventCallback events, String until)
+            EventCallback events,
+            String until)
             throws InvalidScenario {
         return new LabAssessment(path, text, list(overrides), alternative, until, progress::tell, events::send).run();
     }
