@@ -15,19 +15,25 @@ import dsqlsim.explore.ViolationFile;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
+import dsqlsim.report.ReportPage;
+import dsqlsim.report.SearchResult;
+import dsqlsim.run.ProgramVersion;
 import dsqlsim.run.Reproduction;
 import dsqlsim.run.Workers;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.yaml.Shape;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -40,25 +46,28 @@ import picocli.CommandLine.Spec;
         name = "explore",
         mixinStandardHelpOptions = true,
         description = "Generate random scenarios, check each run for safety and liveness violations, and"
-                + " shrink each violation to a small scenario file.",
+                + " shrink each violation to a small scenario file. With --objectives, search for failures in which"
+                + " SCENARIO misses its objectives.",
         footer = {
             "",
             "Examples:",
             "  dsqlsim explore --runs 1000                     generate 1000 scenarios",
             "  dsqlsim explore --time 10m --out found          run it again to resume",
             "  dsqlsim explore mine.yaml --runs 200            add faults to your scenario",
+            "  dsqlsim explore mine.yaml --objectives          find a missed RTO or RPO",
             "  dsqlsim explore mine.yaml --set topology.shards=8",
             "  dsqlsim explore --architecture aurora-multi-az  test another architecture",
             "  dsqlsim explore --budget any                    allow unsurvivable faults",
             "  dsqlsim explore --bug no-conflict-check         look for a planted bug",
             "",
-            "Exit status: 0 no violation; 2 usage error or invalid scenario; 3 violation found (also with"
+            "Exit status: 0 no violation; 1 objective missed or not verified; 2 usage error or invalid scenario; 3 violation found (also with"
                     + " --bug); 4 not deterministic (--verify); 70 internal error.",
         })
 public final class ExploreCommand implements Callable<Integer>, DistributedWork {
     private static final int FOUND = 3;
     private static final int NOT_DETERMINISTIC = 4;
     private static final int RUNS = 1_000;
+    private static final int OBJECTIVE_RUNS = 100;
     private static final int KILL_SEEDS = 3;
     private static final int SAVE_EVERY = 500;
     private static final long SHORTEST_NANOS = 5_000_000_000L;
@@ -89,7 +98,7 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
     @Option(
             names = "--runs",
             paramLabel = "N",
-            description = "Maximum number of scenarios. Default: 1000, or no limit with --time.")
+            description = "Maximum number of scenarios. Default: 1000, 100 with --objectives, or no limit with --time.")
     private Integer runs;
 
     @Option(names = "--time", paramLabel = "DURATION", description = "Wall-clock time limit, such as 60s.")
@@ -139,6 +148,21 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
     @Option(names = "--quiet", description = "Print only the summary line and the violations.")
     private boolean quiet;
 
+    @Option(names = "--objectives", description = "Generate failures that the objectives of SCENARIO cover, and judge them.")
+    private boolean objectives;
+
+    @Option(names = "--kinds", paramLabel = "KIND", split = ",", description = "With --objectives: only these kinds.")
+    private List<String> kinds = List.of();
+
+    @Option(names = "--exclude", paramLabel = "KIND", split = ",", description = "With --objectives: omit these kinds.")
+    private List<String> excluded = List.of();
+
+    @Option(names = "--html", paramLabel = "F", description = "With --objectives: write the report as an HTML page.")
+    private Path html;
+
+    @Option(names = "--junit", paramLabel = "F", description = "With --objectives: write JUnit XML.")
+    private Path junit;
+
     /** Null for the threads of this process. */
     private Workers workers;
 
@@ -169,12 +193,15 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
                     .write(each -> spec.commandLine().getErr().println("testing planted bug " + each));
             return 0;
         }
-        if (json != null) {
-            FileOutput.requireWritable(json);
-        }
         Path folder = out == null ? Path.of("") : folder();
+        for (Path each : Stream.of(json, html, junit).filter(Objects::nonNull).toList()) {
+            FileOutput.requireWritable(each);
+        }
         StateFile state = out == null ? null : new StateFile(folder.resolve("exploration.json"), request);
         Totals totals = explore(request, state);
+        if (objectives) {
+            return reportObjectives(folder, request, totals);
+        }
         List<FoundViolation> found = write(folder, totals, request);
         Output output = new Output(spec);
         ExploreReport report = new ExploreReport(request, totals);
@@ -191,7 +218,63 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
                 : FOUND;
     }
 
+    private int reportObjectives(Path folder, Request request, Totals totals) throws UnwritableOutputException {
+        String command = Reproduction.of("explore", request.base(), seed) + " --objectives --runs " + totals.runs()
+                + Reproduction.repeated("--kinds", kinds) + Reproduction.repeated("--exclude", excluded);
+        SearchResult result =
+                new Exploration(request, totals, each -> {}).explained(!unshrunk, text -> store(folder, text), command);
+        Output output = new Output(spec);
+        if (quiet) {
+            output.line(result.report().head().answer());
+            result.findings().forEach(each -> output.line(each.cause() + ", again: " + each.reproduce()));
+        } else {
+            output.report(result.report(), request.base());
+        }
+        JsonFile.write(json, result);
+        if (html != null) {
+            ReportFiles.write(html, ReportPage.render(result.report(), ProgramVersion.NUMBER), output);
+        }
+        if (junit != null) {
+            ReportFiles.write(junit, result.junit(), output);
+        }
+        return result.exitStatus();
+    }
+
+    /** Writes the scenario of a finding, and returns the command that runs it. */
+    private String store(Path folder, String text) {
+        try {
+            Path file = ViolationFile.writeNumbered(folder, "miss", each -> text.getBytes(StandardCharsets.UTF_8));
+            return Reproduction.quoted(Terminal.command()) + " run " + Reproduction.quoted(file.toString());
+        } catch (UnwritableOutputException e) {
+            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+        }
+    }
+
     // ---- what is asked for
+
+    /** Returns {@link Request#failureKinds}, and refuses the options of the other mode. */
+    private List<String> failureKinds(Scenario base) {
+        for (String each : objectives
+                ? List.of("--budget", "--bug", "--verify", "--kill-table")
+                : List.of("--kinds", "--exclude", "--html", "--junit")) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(each)) {
+                throw refusal(each, "a command " + (objectives ? "without" : "with") + " --objectives");
+            }
+        }
+        if (!objectives) {
+            return null;
+        } else if (base == null) {
+            throw refusal("--objectives", "a SCENARIO argument");
+        }
+        List<String> all = new ArrayList<>(kinds);
+        excluded.forEach(each -> all.add("-" + each));
+        try {
+            Exploration.failures(base, all);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), argument + ": " + e.getMessage(), e);
+        }
+        return all;
+    }
 
     private Request request() throws InvalidScenario {
         requireKnown(architecture);
@@ -199,10 +282,10 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
         if (base == null && !overrides.isEmpty()) {
             throw refusal("--set", "a SCENARIO argument to override");
         }
-        if (base != null && (base.durationNanos() < SHORTEST_NANOS || base.durationNanos() >= Scenario.UNBOUNDED)) {
+        if (base != null && !objectives && (base.durationNanos() < SHORTEST_NANOS || base.durationNanos() >= Scenario.UNBOUNDED)) {
             throw refusal("SCENARIO", "a duration of at least 5s, so that there is time for faults");
         }
-        int most = runs != null ? runs : time != null ? Integer.MAX_VALUE : RUNS;
+        int most = runs != null ? runs : time != null ? Integer.MAX_VALUE : objectives ? OBJECTIVE_RUNS : RUNS;
         if (most < 1 || threads < 1 || seed < 0) {
             throw refusal("--runs, --threads and --seed", "positive numbers");
         }
@@ -213,7 +296,7 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
             throw refusal("--bug", "an architecture that supports this bug, not " + design);
         }
         return new Request(
-                seed, most, nanos, budget(), planted, base, design, planted != PlantedBug.NONE, verify, threads);
+                seed, most, nanos, budget(), planted, base, design, planted != PlantedBug.NONE, verify, threads, failureKinds(base));
     }
 
     private void requireKnown(String design) {
@@ -273,7 +356,7 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
                     if (watched) {
                         progress.accept(share(request, now, System.nanoTime() - started));
                     }
-                    if (state != null && now.runs() % SAVE_EVERY == 0) {
+                    if (state != null && (objectives || now.runs() % SAVE_EVERY == 0)) {
                         save(state, now, unsaved);
                     }
                 })

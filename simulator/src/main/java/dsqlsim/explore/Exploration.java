@@ -1,15 +1,20 @@
 package dsqlsim.explore;
 
 import dsqlsim.explore.Totals.ExploredRun;
+import dsqlsim.explore.internal.GeneratedFailure;
 import dsqlsim.ledger.PlantedBug;
+import dsqlsim.report.SearchResult;
 import dsqlsim.run.Workers;
 import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Draws scenarios, runs them on all cores and puts the outcomes together in the order of their numbers, so that the same seed
@@ -26,6 +31,9 @@ public final class Exploration {
     private final AtomicInteger next;
     private final Map<Integer, ExploredRun> early = new TreeMap<>();
     private final long endNanos;
+
+    /** Null if the protocol is tested. */
+    private final ObjectiveSearch search;
     /** Null for the threads of this process. */
     private Workers workers;
 
@@ -38,6 +46,7 @@ public final class Exploration {
         this.totals = totals;
         this.progress = progress;
         dice = new ScenarioDice(request);
+        search = request.failureKinds() == null ? null : new ObjectiveSearch(request);
         next = new AtomicInteger(totals.runs());
         last = request.runs();
         endNanos = request.nanos() == 0 ? Long.MAX_VALUE : System.nanoTime() + request.nanos();
@@ -53,6 +62,20 @@ public final class Exploration {
     public static String drawn(long seed, int number, Budget budget) {
         Request request = new Request(seed, number + 1, 0, budget, PlantedBug.NONE, null, null, false, false, 1);
         return new ScenarioDice(request).draw(number).text();
+    }
+
+    /**
+     * Returns the failures of a system by seed and number. It takes the kinds as {@link Request#failureKinds}, and throws an {@link
+     * IllegalArgumentException} if they or the system allow no search.
+     */
+    public static BiFunction<Long, Integer, GeneratedFailure> failures(Scenario system, List<String> kinds) {
+        FailureGenerator.requireSearchable(system);
+        return new FailureGenerator(system, kinds)::generate;
+    }
+
+    /** Explains the misses of a search of objectives. {@code store} saves a scenario's text, and returns the command that runs it. */
+    public SearchResult explained(boolean shrinks, UnaryOperator<String> store, String command) {
+        return search.result(totals, shrinks, store, command);
     }
 
     /** Explores until the budget of runs or time is used up, or something is found if that is enough. */
@@ -107,6 +130,9 @@ public final class Exploration {
     }
 
     ExploredRun explore(int number) throws InvalidScenario {
+        if (search != null) {
+            return search.explore(number);
+        }
         String text = dice.draw(number).text();
         boolean whole = request.base() != null || !request.dsql() || request.verify();
         Checked.Result result =

@@ -8,6 +8,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Source;
 import dsqlsim.scenario.ScenarioReader;
 import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Some runs of an exploration, as they travel to another machine.
@@ -17,7 +18,7 @@ import java.util.ArrayList;
  * @param to the number after that of the last
  */
 record ExploredPart(
-        long seed, Budget budget, PlantedBug bug, Source base, String architecture, boolean verify, int from, int to)
+        long seed, Budget budget, PlantedBug bug, Source base, String architecture, boolean verify, List<String> kinds, int from, int to)
         implements RemoteTask<ArrayList<ExploredRun>> {
     static ExploredPart of(Request request, int from, int to) {
         return new ExploredPart(
@@ -27,6 +28,7 @@ record ExploredPart(
                 request.base() == null ? null : request.base().source(),
                 request.architecture(),
                 request.verify(),
+                request.failureKinds(),
                 from,
                 to);
     }
@@ -35,7 +37,7 @@ record ExploredPart(
     public ArrayList<ExploredRun> answer() {
         try {
             Scenario scenario = base == null ? null : ScenarioReader.read(base.path(), base.text(), base.overrides());
-            Request request = new Request(seed, to, 0, budget, bug, scenario, architecture, false, verify, 1);
+            Request request = new Request(seed, to, 0, budget, bug, scenario, architecture, false, verify, 1, kinds);
             Exploration exploration = new Exploration(request, new Totals(), each -> {});
             ArrayList<ExploredRun> runs = new ArrayList<>();
             for (int number = from; number < to; number++) {

@@ -12,6 +12,13 @@ final class FaultReductions {
     private static final long[] ROUND = {10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000};
     private static final List<String> FRAME = List.of("id", "at", "for", "every", "count", "disruption");
 
+    /** The severities of a fault's fields, the mildest first. */
+    static final Map<String, List<String>> LEVELS = Map.of(
+            "delay", List.of("10ms", "20ms", "50ms", "100ms", "200ms", "300ms"),
+            "loss", List.of("1%", "2%", "5%", "10%", "15%", "20%"),
+            "slow", List.of("x2", "x5", "x10", "x20"),
+            "factor", List.of("x1.25", "x1.5", "x2", "x5", "x10"));
+
     private FaultReductions() {}
 
     /** Milliseconds of a duration of the language. */
@@ -120,10 +127,46 @@ final class FaultReductions {
         }
     }
 
-    private static Map<String, Object> plus(Map<String, Object> fields, String key, Object value) {
+    static Map<String, Object> plus(Map<String, Object> fields, String key, Object value) {
         Map<String, Object> more = new LinkedHashMap<>(fields);
         more.put(key, value);
         return more;
+    }
+
+    /** Returns the same faults with fewer repetitions or a lower severity. */
+    static List<Draft> milder(Draft draft) {
+        List<Draft> smaller = new ArrayList<>();
+        for (int i = 0; i < draft.list("faults").size(); i++) {
+            fewerTimes(smaller, draft, i);
+            Map<String, Object> fault = draft.list("faults").get(i);
+            Map<String, Object> what = fault.get(kind(fault)) instanceof Map<?, ?> map ? Draft.map(map) : Map.of();
+            for (Map.Entry<String, Object> field : what.entrySet()) {
+                for (String level : LEVELS.getOrDefault(field.getKey(), List.of())) {
+                    if (severity(level) < severity(field.getValue().toString())) {
+                        smaller.add(replaced(draft, i, kind(fault), plus(what, field.getKey(), level)));
+                    }
+                }
+            }
+        }
+        return smaller;
+    }
+
+    /** Returns 0 for a value in another notation than that of {@link #LEVELS}. */
+    private static double severity(String value) {
+        return value.matches("x[\\d.]+|[\\d.]+(ms|%)") ? Double.parseDouble(value.replaceAll("[^\\d.]", "")) : 0;
+    }
+
+    /** Writes each occurrence of the first fault as a fault of its own. */
+    static Draft unrolled(Draft draft) {
+        Draft copy = draft.copy();
+        Map<String, Object> first = copy.list("faults").get(0);
+        long every = millis((String) first.remove("every"));
+        int count = Integer.parseInt((String) first.remove("count"));
+        for (int k = 1; k < count; k++) {
+            String at = text(millis((String) first.get("at")) + k * every);
+            copy.list("faults").add(plus(plus(first, "at", at), "id", first.get("id") + "-" + (k + 1)));
+        }
+        return copy;
     }
 
     /** A part of a place for the place; one shard for all. */

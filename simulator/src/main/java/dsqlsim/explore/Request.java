@@ -4,7 +4,10 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Architectures;
 import dsqlsim.ledger.PlantedBug;
+import dsqlsim.run.ModelId;
+import dsqlsim.run.ProgramVersion;
 import dsqlsim.scenario.Scenario;
+import java.util.List;
 
 /**
  * The parameters of an exploration.
@@ -18,6 +21,8 @@ import dsqlsim.scenario.Scenario;
  * @param untilFound whether to stop at the first finding
  * @param verify whether to run everything twice
  * @param threads how many at once; without influence on what is found
+ * @param failureKinds null to test the protocol. Otherwise the base's objectives are tested with these kinds, or with all if none is
+ *     chosen. A leading minus sign excludes a kind.
  */
 public record Request(
         long seed,
@@ -29,7 +34,23 @@ public record Request(
         String architecture,
         boolean untilFound,
         boolean verify,
-        int threads) {
+        int threads,
+        List<String> failureKinds) {
+    /** Creates a request to test the protocol. */
+    public Request(
+            long seed,
+            int runs,
+            long nanos,
+            Budget budget,
+            PlantedBug bug,
+            Scenario base,
+            String architecture,
+            boolean untilFound,
+            boolean verify,
+            int threads) {
+        this(seed, runs, nanos, budget, bug, base, architecture, untilFound, verify, threads, null);
+    }
+
     /** True if it is DSQL that is explored. */
     boolean dsql() {
         return design().family() == Family.DSQL;
@@ -45,6 +66,9 @@ public record Request(
     /** A text that is equal for two explorations that differ in their length alone. */
     String identity() {
         String design = architecture == null || base != null ? "" : " architecture=" + architecture;
+        if (failureKinds != null) {
+            design = " objectives=" + failureKinds + " version=" + ProgramVersion.NUMBER + "/" + ModelId.current();
+        }
         return "seed=" + seed + " budget=" + budget.label() + " bug=" + bug.label() + design + " base="
                 + (base == null
                         ? "none"

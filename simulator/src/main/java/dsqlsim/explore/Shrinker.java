@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.stream.IntStream;
 
@@ -42,6 +43,7 @@ final class Shrinker {
     /** How many other seeds a text has been tried with. */
     private final Map<String, Integer> tried = new TreeMap<>();
 
+    private Predicate<Draft> fails = this::violates;
     private Draft best;
     private List<String> evidence;
     private int runs;
@@ -74,6 +76,14 @@ final class Shrinker {
         Shrinker shrinker = new Shrinker(Draft.of(text), target, budget, eventsMax);
         shrinker.shrink();
         return new Shrunk(shrinker.best, shrinker.runs);
+    }
+
+    /** Applies one reduction for as long as a candidate fails a test of the caller's. */
+    static void shrink(Draft draft, Reduction reduction, Predicate<Draft> fails) {
+        Shrinker shrinker = new Shrinker(draft, new Violation("", "", List.of()), Budget.SURVIVABLE, EVENTS_MAX);
+        shrinker.fails = fails;
+        shrinker.seeds = 0;
+        shrinker.exhaust(reduction);
     }
 
     /** The smallest scenario so far. */
@@ -169,7 +179,7 @@ final class Shrinker {
         for (int seed = tried.getOrDefault(text, -1) + 1; seed <= last && !spent(); seed++) {
             tried.put(text, seed);
             Draft seeded = seed == 0 ? candidate : candidate.copy().put("seed", String.valueOf(seed));
-            if (violates(seeded)) {
+            if (fails.test(seeded)) {
                 best = seeded;
                 return true;
             }

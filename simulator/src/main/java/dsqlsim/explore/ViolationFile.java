@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.Function;
 
 /** A finding as a file: the shrunken scenario in the ordinary language, its story on top as a comment. */
 public final class ViolationFile {
@@ -24,9 +25,15 @@ public final class ViolationFile {
     public static Path writeNumbered(Path folder, Finding finding, Request request, boolean shrunk)
             throws UnwritableOutputException {
         String body = body(finding, request, shrunk);
+        return writeNumbered(folder, "violation", file -> content(file, finding, request, body));
+    }
+
+    /** Does the same for any name and content. */
+    public static Path writeNumbered(Path folder, String name, Function<Path, byte[]> contents)
+            throws UnwritableOutputException {
         for (int number = 1; ; number++) {
-            Path file = folder.resolve("violation-" + number + ".yaml");
-            byte[] content = content(file, finding, request, body);
+            Path file = folder.resolve(name + "-" + number + ".yaml");
+            byte[] content = contents.apply(file);
             if (!Files.exists(file) || hasContent(file, content)) {
                 FileOutput.write(file, content);
                 return file;

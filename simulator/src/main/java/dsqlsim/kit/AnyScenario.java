@@ -1,6 +1,8 @@
 package dsqlsim.kit;
 
+import dsqlsim.explore.Exploration;
 import java.util.List;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -13,6 +15,21 @@ public final class AnyScenario {
     private static final int HEALED_MS = 3_000;
 
     private AnyScenario() {}
+
+    /**
+     * Generates failures of a system that its objectives cover, as {@code explore --objectives} does. Each runs until its outcome is known.
+     *
+     * @param kinds the kinds of failure, such as {@code zone} or {@code lossy-link}. Default: all.
+     * @throws IllegalArgumentException if the system has no objectives, or a kind is unknown or not covered
+     */
+    public static Arbitrary<Dsqlsim> failuresOf(Dsqlsim system, String... kinds) {
+        return Arbitraries.fromGenerator(new FailureSequence(Exploration.failures(system.read(), List.of(kinds))));
+    }
+
+    /** Does the same with all kinds except the given ones, whose risk you accept. */
+    public static Arbitrary<Dsqlsim> failuresExcept(Dsqlsim system, String... kinds) {
+        return failuresOf(system, Stream.of(kinds).map(each -> "-" + each).toArray(String[]::new));
+    }
 
     /** Generates a {@code topology:} value for DSQL in one region, or in two regions with a witness. */
     public static Arbitrary<String> topology() {

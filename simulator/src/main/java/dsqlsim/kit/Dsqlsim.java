@@ -7,7 +7,10 @@ import dsqlsim.assess.internal.AssessmentRequest;
 import dsqlsim.assess.internal.SharedRunner;
 import dsqlsim.explore.Budget;
 import dsqlsim.explore.Exploration;
+import dsqlsim.explore.internal.GeneratedFailure;
+import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.SearchResult.SearchFinding;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.run.Repetition;
@@ -23,6 +26,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -42,7 +46,12 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
 
     private final List<String> overrides;
 
-    private Dsqlsim(Library.Text text, boolean stored, List<String> additions, List<String> overrides) {
+    /** Null unless the text comes from {@link AnyScenario#failuresOf}. */
+    private final GeneratedFailure failure;
+
+    private Dsqlsim(
+            Library.Text text, boolean stored, List<String> additions, List<String> overrides, GeneratedFailure failure) {
+        this.failure = failure;
         this.text = text;
         this.stored = stored;
         this.additions = additions;
@@ -52,7 +61,7 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
     /** Loads a bundled scenario by name, or a scenario file by path. */
     public static Dsqlsim scenario(String nameOrPath) {
         try {
-            return new Dsqlsim(Library.open(nameOrPath), true, List.of(), List.of());
+            return new Dsqlsim(Library.open(nameOrPath), true, List.of(), List.of(), null);
         } catch (InvalidScenario e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -60,7 +69,11 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
 
     /** Loads a scenario from YAML text. */
     public static Dsqlsim yaml(String text) {
-        return new Dsqlsim(new Library.Text("scenario.yaml", text), false, List.of(), List.of());
+        return new Dsqlsim(new Library.Text("scenario.yaml", text), false, List.of(), List.of(), null);
+    }
+
+    static Dsqlsim of(GeneratedFailure failure) {
+        return new Dsqlsim(new Library.Text("scenario.yaml", failure.text()), false, List.of(), List.of(), failure);
     }
 
     /** Returns the scenario that {@code dsqlsim explore --budget survivable} generates for a seed and a run number. */
@@ -70,12 +83,12 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
 
     /** Overrides a scenario value or a model parameter, as {@code --set path=value} does. */
     public Dsqlsim set(String path, String value) {
-        return new Dsqlsim(text, stored, additions, joined(overrides, List.of(path + "=" + value)));
+        return new Dsqlsim(text, stored, additions, joined(overrides, List.of(path + "=" + value)), failure);
     }
 
     /** Adds one more fault, written as in the file: {@code {at: 5s, for: 1s, crash: {role: journal}}}. */
     public Dsqlsim with(String fault) {
-        return new Dsqlsim(text, stored, joined(additions, List.of("faults+=" + unindented(fault))), overrides);
+        return new Dsqlsim(text, stored, joined(additions, List.of("faults+=" + unindented(fault))), overrides, failure);
     }
 
     /** Sets the seed for all randomness. */
@@ -87,11 +100,32 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
     @Override
     public RunOutcome run() {
         Scenario scenario = read();
+        if (failure != null) {
+            return runFailure(scenario);
+        }
         String command = stored
                 ? Reproduction.line("dsqlsim", scenario, scenario.seed(), true)
                 : Reproduction.piped(scenario, scenario.seed());
         return new RunOutcome(
-                Reproduction.withCommand(run(scenario, scenario.topology().design()), command));
+                Reproduction.withCommand(run(scenario, scenario.topology().design()), command), this, null);
+    }
+
+    private RunOutcome runFailure(Scenario scenario) {
+        FailureTry tried = failure.simulate(joined(additions, overrides));
+        boolean unplaced = scenario.workloads().stream().anyMatch(each -> each.application() == null);
+        FailureSequence.count(failure.label() + (unplaced ? " (database only)" : ""), tried.verdict() != null);
+        Supplier<String> explanation = () -> {
+            SearchFinding found = failure.explain(tried, Dsqlsim::piped);
+            return found.cause() + " (" + failure.label() + ").\n" + String.join("\n", found.lines()) + "\nagain: "
+                    + found.reproduce();
+        };
+        RunResult result = Reproduction.withCommand(tried.result(), piped(tried.text()));
+        return new RunOutcome(result, yaml(tried.text()), tried.cause() == null ? null : explanation);
+    }
+
+    private static String piped(String text) {
+        Scenario scenario = yaml(text).read();
+        return Reproduction.piped(scenario, scenario.seed());
     }
 
     /**
@@ -122,7 +156,7 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
         }
     }
 
-    private Scenario read() {
+    Scenario read() {
         try {
             return ScenarioReader.read(text.path(), text.content(), joined(additions, overrides));
         } catch (InvalidScenario e) {

@@ -12,6 +12,7 @@ import dsqlsim.report.Story;
 import dsqlsim.report.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The outcome of a run, with assertions that can be chained. A failed assertion throws an {@link AssertionError} whose message includes the
@@ -20,8 +21,14 @@ import java.util.List;
 @SuppressWarnings("deprecation") // Outcome is this class's earlier name.
 public final class RunOutcome extends Outcome {
     private final RunResult result;
+    private final Dsqlsim scenario;
 
-    RunOutcome(RunResult result) {
+    /** Null unless a generated failure did not pass. */
+    private final Supplier<String> explanation;
+
+    RunOutcome(RunResult result, Dsqlsim scenario, Supplier<String> explanation) {
+        this.scenario = scenario;
+        this.explanation = explanation;
         this.result = result;
     }
 
@@ -63,12 +70,22 @@ public final class RunOutcome extends Outcome {
             throw failure(
                     "the scenario has no expectations or objectives to check. Add an 'expect' list, or use hasNoViolation()");
         }
+        requireExpectations();
+        return requireNoMiss();
+    }
+
+    /** Asserts one line of {@code expect}, such as {@code abort-rate < 5%}. It repeats the run to measure that line. */
+    public RunOutcome meets(String expectation) {
+        scenario.set("expect", "['" + expectation.replace("'", "''") + "']").run().requireExpectations();
+        return this;
+    }
+
+    private void requireExpectations() {
         for (ExpectationResult each : result.expectations()) {
             if (each.verdict() != Verdict.MET) {
                 throw failure("expectation not met: " + each.text() + ". Result: " + Story.found(result, each));
             }
         }
-        return requireNoMiss();
     }
 
     /**
@@ -85,6 +102,9 @@ public final class RunOutcome extends Outcome {
     }
 
     private RunOutcome requireNoMiss() {
+        if (explanation != null) {
+            throw new MissedObjectiveError(explanation);
+        }
         Verdict objectives = Judge.objectives(result.faults(), result.workloads());
         // Only the stored verdict shows an uncovered outage of a later replication.
         boolean missedLater = result.verdict() == RunVerdict.MISSED
@@ -116,6 +136,26 @@ public final class RunOutcome extends Outcome {
                     + committed);
         }
         return this;
+    }
+
+    /** An error whose message takes further runs. It is built on demand, because shrinking discards most errors unread. */
+    private static final class MissedObjectiveError extends AssertionError {
+        private static final long serialVersionUID = 1;
+
+        private final transient Supplier<String> explanation;
+        private String message;
+
+        MissedObjectiveError(Supplier<String> explanation) {
+            this.explanation = explanation;
+        }
+
+        @Override
+        public synchronized String getMessage() {
+            if (message == null && explanation != null) {
+                message = explanation.get();
+            }
+            return message;
+        }
     }
 
     private AssertionError failure(String what) {

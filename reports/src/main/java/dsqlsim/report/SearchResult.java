@@ -1,0 +1,128 @@
+package dsqlsim.report;
+
+import dsqlsim.report.ComposedReport.CommandToRepeat;
+import dsqlsim.report.ComposedReport.ReportBlock;
+import dsqlsim.report.ComposedReport.ReportHead;
+import dsqlsim.report.ComposedReport.ReportText;
+import dsqlsim.report.ComposedReport.Section;
+import dsqlsim.report.JUnitReport.Ending;
+import dsqlsim.report.JUnitReport.JUnitCase;
+import dsqlsim.report.ReportTable.TableOf;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The result of {@code explore --objectives}.
+ *
+ * @param unplaced true if a workload does not state its {@code application}, so that a pass covers only the database
+ * @param omitted the kinds that were not chosen, that no objective covers, or that cannot affect the system
+ */
+public record SearchResult(
+        String scenario,
+        Verdict verdict,
+        int runs,
+        boolean unplaced,
+        List<SearchFinding> findings,
+        List<TargetCoverage> coverage,
+        List<String> omitted,
+        String reproduce) {
+    /** The tries of one kind of failure at one target. A try without an effect does not count. */
+    public record TargetCoverage(String kind, String target, long passed, long failed) {}
+
+    /** One cause of misses, with its smallest faults. {@code violated} is true if a safety check failed. */
+    public record SearchFinding(
+            String cause,
+            boolean violated,
+            Verdict verdict,
+            List<String> faults,
+            List<String> details,
+            List<String> assumptions,
+            int otherSeeds,
+            int otherSeedsFailed,
+            String reproduce) {
+        /** Returns the explanation, without the cause and the command. */
+        public List<String> lines() {
+            List<String> lines = new ArrayList<>(details);
+            faults.forEach(each -> lines.add("Fault: " + each));
+            lines.add(otherSeedsFailed + " of " + otherSeeds + " other seeds fail too.");
+            if (!assumptions.isEmpty()) {
+                lines.add("Assumptions: " + String.join(", ", assumptions) + ".");
+            }
+            return lines;
+        }
+    }
+
+    /** Returns 0 for a pass, 3 after a safety violation, and otherwise 1. */
+    public int exitStatus() {
+        boolean violated = findings.stream().anyMatch(SearchFinding::violated);
+        return new Ruling(null, PassStatus.of(verdict), violated, List.of()).exitStatus();
+    }
+
+    /** Returns the report for the terminal and for {@link ReportPage}. */
+    public ComposedReport report() {
+        List<Section> sections = new ArrayList<>();
+        for (SearchFinding each : findings) {
+            List<ReportBlock> blocks = new ArrayList<>();
+            each.lines().forEach(line -> blocks.add(new ReportText(line)));
+            blocks.add(new CommandToRepeat(each.reproduce));
+            sections.add(new Section("finding-" + (sections.size() + 1), each.cause, "", blocks));
+        }
+        List<ReportBlock> covered = new ArrayList<>();
+        covered.add(new TableOf<>(coverage.stream().map(TargetCoverage::kind).distinct().toList())
+                .name("Kind", kind -> kind)
+                .prose("Targets", kind -> (targets(kind, "FAILED", each -> each.failed > 0)
+                                + targets(kind, "Passed", each -> each.failed == 0 && each.passed > 0)
+                                + targets(kind, "Not tested", each -> each.failed + each.passed == 0))
+                        .strip())
+                .table("Coverage"));
+        if (!omitted.isEmpty()) {
+            covered.add(new ReportText(
+                    "Not chosen, without an objective or not applicable: " + String.join(", ", omitted) + "."));
+        }
+        long tested = coverage.stream().filter(each -> each.passed + each.failed > 0).count();
+        sections.add(new Section("coverage", "Coverage", tested + " of " + coverage.size() + " targets", covered));
+        sections.add(new Section("again", "Reproduce", List.of(new CommandToRepeat(reproduce))));
+        PassStatus status = PassStatus.of(verdict);
+        String subject = "Search for missed objectives of " + scenario;
+        return new ComposedReport(new ReportHead(answer(), status.tone(), status.label(), subject, "", ""), sections);
+    }
+
+    private String targets(String kind, String label, Predicate<TargetCoverage> wanted) {
+        List<String> names = coverage.stream()
+                .filter(wanted.and(each -> each.kind.equals(kind)))
+                .map(TargetCoverage::target)
+                .toList();
+        return names.isEmpty() ? "" : label + ": " + String.join("; ", names) + ". ";
+    }
+
+    private String answer() {
+        long passed = coverage.stream().mapToLong(TargetCoverage::passed).sum();
+        long failed = coverage.stream().mapToLong(TargetCoverage::failed).sum();
+        return (failed == 0 ? passed : failed) + " of " + Figures.counted(runs, "generated failure")
+                + (failed == 0 ? " met" : " did not meet") + " the objectives."
+                + (passed + failed < runs ? " " + (runs - passed - failed) + " had no effect." : "")
+                + (unplaced ? " Only the database is tested for workloads without 'application'." : "");
+    }
+
+    /** Returns JUnit XML, with a case for each finding and for each target that did not fail. */
+    public String junit() {
+        List<JUnitCase> cases = new ArrayList<>();
+        for (SearchFinding each : findings) {
+            String detail = String.join("\n", each.lines()) + "\nagain: " + each.reproduce;
+            cases.add(new JUnitCase("findings", each.cause, Ending.FAILED, each.cause, detail));
+        }
+        if (findings.isEmpty()) {
+            Ending ending = verdict == Verdict.MET ? Ending.PASSED : Ending.FAILED;
+            cases.add(new JUnitCase("findings", "objectives", ending, answer(), ""));
+        }
+        for (TargetCoverage each : coverage) {
+            if (each.failed == 0) {
+                Ending ending = each.passed > 0 ? Ending.PASSED : Ending.SKIPPED;
+                cases.add(new JUnitCase(each.kind, each.target, ending, Figures.counted(each.passed, "run"), ""));
+            }
+        }
+        return JUnitReport.suite(scenario, Map.of("reproduce", reproduce), cases);
+    }
+}

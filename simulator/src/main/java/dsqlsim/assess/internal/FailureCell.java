@@ -1,0 +1,104 @@
+package dsqlsim.assess.internal;
+
+import dsqlsim.assess.internal.FailureTarget.RunStyle;
+import dsqlsim.failure.internal.DelayedEffects;
+import dsqlsim.failure.internal.FailureOutcome;
+import dsqlsim.failure.internal.FailureRun;
+import dsqlsim.fault.Fault;
+import dsqlsim.report.RunShare;
+import dsqlsim.run.Options;
+import dsqlsim.run.ShortRun;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.Scenario.Objective;
+import dsqlsim.yaml.internal.YamlMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** One failure of a system, with the operator and the objective that an assessment gives it. {@code explore} varies it. */
+public final class FailureCell {
+    private final SystemFile system;
+    private final FailureRow row;
+    private final FailureTarget target;
+
+    private FailureCell(SystemFile system, FailureRow row, FailureTarget target) {
+        this.system = system;
+        this.row = row;
+        this.target = target;
+    }
+
+    /** Returns each target of each row of a system's assessment. */
+    public static List<FailureCell> standard(Scenario scenario) {
+        SystemFile system = SystemFile.of(AssessmentRequest.of(scenario));
+        return system.failures().stream()
+                .flatMap(row -> row.targets().stream().map(each -> new FailureCell(system, row, each)))
+                .toList();
+    }
+
+    /** Returns another fault of the same system. With {@code sameResponse}, the operator acts as after this failure. */
+    public FailureCell with(String kind, String label, Map<String, Object> fields, boolean sameResponse) {
+        TargetWriter writer = new TargetWriter(system);
+        YamlMap written = writer.fault(kind, "for", null);
+        fields.forEach(written::put);
+        Fault fault = writer.parsed(written);
+        boolean operated = sameResponse && target.style() == RunStyle.OPERATED;
+        // A run with a repeating fault is not extended, so it must include the actions of alarms.
+        long repeats = fault.everyNanos() == 0
+                ? 0
+                : fault.count() * fault.everyNanos() + DelayedEffects.reactionNanos(system.scenario());
+        FailureTarget other = new FailureTarget(
+                label,
+                operated ? RunStyle.OPERATED : RunStyle.AUTOMATIC,
+                writer.atNanos,
+                operated ? target.lastEventNanos() : writer.atNanos + repeats,
+                fault,
+                List.of(written),
+                operated ? target.operations() : List.of());
+        boolean applies = (!sameResponse || row.applies())
+                && !ShortRun.cannotAffect(fault, system.scenario(), system.architecture());
+        Objective objective = system.objective(fault.disruption()).orElse(null);
+        return new FailureCell(
+                system, new FailureRow(kind, fault.disruption(), objective, applies, List.of(other)), other);
+    }
+
+    public String kind() {
+        return row.name();
+    }
+
+    public String label() {
+        return target.label();
+    }
+
+    public Fault fault() {
+        return target.fault();
+    }
+
+    /** Returns true if the failure affects the system, and an objective covers it. */
+    public boolean isJudged() {
+        return row.isJudged();
+    }
+
+    public double rtoSeconds() {
+        return row.rtoSeconds();
+    }
+
+    /** Returns the scenario. Its duration is that of the first try. */
+    public String text() {
+        return CellScenario.of(system, row, target, 0).text();
+    }
+
+    /** Simulates a variation of {@link #text} at full size, with safety checks, until its outcome is known. */
+    public FailureOutcome simulate(Scenario varied) {
+        FailureRun run = new FailureRun(varied, varied.seed(), Options.STANDARD).withoutDatabaseFigure();
+        return (target.style() == RunStyle.OPERATED ? run.awaitingOperator() : run).simulate();
+    }
+
+    /** Returns the title that an assessment would give to the miss of one fault. */
+    public Optional<String> cause(Scenario varied, FailureOutcome outcome, Fault missed) {
+        CellMeasurement measured =
+                new MeasurementReader(varied.facing(List.of(missed)), target.style(), 1, outcome).read();
+        TargetTrial trial =
+                new TargetTrial(system, row, target, List.of(), null, measured, new RunShare(1, 0, 1, null));
+        return Symptom.of(trial).stream().findFirst().map(each -> FindingCause.of(each).title());
+    }
+}

@@ -1,0 +1,233 @@
+package dsqlsim.explore;
+
+import static dsqlsim.explore.FaultReductions.plus;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.assess.internal.AssessmentRequest;
+import dsqlsim.assess.internal.FailureCell;
+import dsqlsim.fault.Fault;
+import dsqlsim.fault.Target;
+import dsqlsim.kernel.Randomness;
+import dsqlsim.report.Figures;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.world.Geography;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Generates the failures of one system that its objectives cover. Each stays within one failure domain. The kinds take turns, and no
+ * target repeats before all have been tried, so that a few tries reach every kind.
+ */
+final class FailureGenerator {
+    private static final List<String> KINDS = List.of(
+            "slow-link", "lossy-link", "one-way", "flapping", "pause", "disk", "clock", "during-surge", "second-fault");
+
+    /** The rows of an assessment that also occur during a surge and during a recovery. */
+    private static final List<String> COMBINED = List.of("instance", "zone", "partition", "region");
+
+    private final Scenario system;
+    private final Geography places;
+    private final List<FailureCell> standard;
+    private final Set<String> known = new LinkedHashSet<>();
+    private final List<FailureSource> sources = new ArrayList<>();
+
+    /** One kind at one target. Within a kind, targets with a lower rank are tried first. */
+    record FailureSource(String kind, String target, int rank, Function<Dice, VariedFailure> generator) {}
+
+    /** Takes the kinds as {@link Request#failureKinds}, and throws an {@link IllegalArgumentException} if nothing can be generated. */
+    FailureGenerator(Scenario system, List<String> kinds) {
+        this.system = system;
+        places = system.topology().places();
+        standard = FailureCell.standard(system);
+        for (FailureCell cell : standard) {
+            known.add(cell.kind());
+            if (cell.isJudged()) {
+                sources.add(new FailureSource(cell.kind(), cell.label(), 0, dice -> VariedFailure.of(cell)));
+            }
+            if (cell.isJudged() && COMBINED.contains(cell.kind()) && !kinds.contains("-" + cell.kind())) {
+                addCombinations(cell);
+            }
+            if (cell.kind().equals("instance")) {
+                addServer(cell);
+            }
+        }
+        addLinks(places.regionNames());
+        places.fullRegionNames().forEach(each -> addLinks(places.zoneNames(each)));
+        known.addAll(KINDS);
+        for (String each : kinds) {
+            String name = each.replaceFirst("^-", "");
+            require(known.contains(name), "unknown kind '" + name + "'; expected one of " + String.join(", ", known));
+            require(
+                    !omitted().contains(each),
+                    "no objective covers the kind '" + each + "', or it cannot affect this system");
+        }
+        boolean all = kinds.stream().allMatch(each -> each.startsWith("-"));
+        sources.removeIf(each -> kinds.contains("-" + each.kind) || !(all || kinds.contains(each.kind)));
+        require(!sources.isEmpty(), "no kind of failure is left that an objective covers");
+    }
+
+    /** Throws an {@link IllegalArgumentException} if a search of this system could prove nothing. */
+    static void requireSearchable(Scenario system) {
+        require(
+                system.objectives().stream().anyMatch(each -> each.rtoNanos() >= 0 || each.rpoNanos() >= 0),
+                "the scenario has no objectives to search against. Add some, such as 'objectives: {zone: {rto: 60s, rpo: 0s}}'");
+        require(!system.imported().isPartial(), "the scenario models too little of its log to confirm an objective");
+        AssessmentRequest request = AssessmentRequest.of(system);
+        Optional<String> refusal = request.refusal().or(request::errorWithoutFault);
+        require(refusal.isEmpty(), refusal.orElse("").replaceFirst("^assess", "the search"));
+    }
+
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new IllegalArgumentException(problem);
+        }
+    }
+
+    List<FailureSource> sources() {
+        return sources;
+    }
+
+    /** Returns the kinds that are not generated. */
+    List<String> omitted() {
+        return known.stream()
+                .filter(kind -> sources.stream().noneMatch(each -> each.kind.equals(kind)))
+                .toList();
+    }
+
+    VariedFailure generate(long seed, int number) {
+        Dice dice = new Dice(Randomness.key(seed, "objectives"));
+        Dice pass = dice.of("pass", number / sources.size());
+        List<FailureSource> order = new ArrayList<>(sources);
+        order.sort(Comparator.comparingInt(FailureSource::rank)
+                .thenComparingLong(each -> pass.of(each.kind).bits(each.target)));
+        Map<String, Integer> taken = new TreeMap<>();
+        Map<FailureSource, Integer> turns = new LinkedHashMap<>();
+        order.forEach(each -> turns.put(each, taken.merge(each.kind, 1, Integer::sum)));
+        order.sort(Comparator.comparing(turns::get));
+        FailureSource source = order.get(number % order.size());
+        Dice own = dice.of("try", number);
+        VariedFailure failure = source.generator.apply(own);
+        return new VariedFailure(
+                source.kind, failure.cell(), failure.draft().put("seed", String.valueOf(own.bits("seed") >>> 44)));
+    }
+
+    /** Ranks full regions first, then the zone and servers of the first writer, and then the rest. */
+    private int rank(Fault fault) {
+        List<Target> targets = fault.action().targets();
+        Target first = targets.get(0);
+        if (targets.size() == 1 && first.isPlace() && first.zone() == null && places.isFullRegion(first.region())) {
+            return 0;
+        }
+        boolean writer = first.isPlace() ? places.zoneName(0, 0).equals(first.zone()) : first.pick() < 0;
+        return targets.size() == 1 && writer ? 1 : 2;
+    }
+
+    /** Adds a fault if it is judged. With {@code sameResponse}, the operator acts as after {@code like}. */
+    private void add(
+            String kind, String target, FailureCell like, boolean sameResponse, Function<Dice, Map<String, Object>> fault) {
+        Function<Dice, FailureCell> cell = dice -> like.with(kind, target, fault.apply(dice), sameResponse);
+        FailureCell sample = cell.apply(new Dice(0));
+        if (sample.isJudged()) {
+            sources.add(new FailureSource(kind, target, rank(sample.fault()), cell.andThen(VariedFailure::of)));
+        }
+    }
+
+    private void addServer(FailureCell crash) {
+        Map<String, Object> node = Draft.map(written(crash).get("crash"));
+        String name = crash.label().replace(" crashed", "");
+        Architecture design = system.topology().design();
+        add("pause", name, crash, false, dice -> Map.of("pause", node));
+        if (FaultKinds.disks(design).contains((String) node.get("role"))) {
+            add("disk", name, crash, false, dice -> Map.of("disk", plus(node, "slow", severe(dice, "slow"))));
+        }
+        if (design.family() == Family.DSQL) {
+            add("clock", name, crash, false, dice -> Map.of("clock", plus(node, "lose-sync", "true")));
+        }
+    }
+
+    /** Adds all links of each place, and those between each two. */
+    private void addLinks(List<String> peers) {
+        for (int i = 0; i < peers.size(); i++) {
+            String place = peers.get(i);
+            addLinks(place, Map.of("isolate", List.of(place)));
+            for (int k = i + 1; k < peers.size() && peers.size() > 2; k++) {
+                addLinks(place + " to " + peers.get(k), Map.of("between", List.of(place, peers.get(k))));
+            }
+        }
+    }
+
+    private void addLinks(String name, Map<String, Object> sides) {
+        FailureCell cut = standard.get(0).with("link", name, Map.of("partition", sides), false);
+        if (!cut.isJudged()) {
+            return;
+        }
+        add("slow-link", name, cut, false, dice -> Map.of("impair", plus(sides, "delay", severe(dice, "delay"))));
+        add("lossy-link", name, cut, false, dice -> Map.of("impair", plus(sides, "loss", severe(dice, "loss"))));
+        add("flapping", name, cut, false, dice -> {
+            int down = briefSeconds(dice, cut);
+            int every = down + dice.spread("up", 2, 30);
+            String count = String.valueOf(Math.max(3, Math.min(8, 150 / every)));
+            return Draft.entries("for", down + "s", "every", every + "s", "count", count, "partition", sides);
+        });
+        // The operator responds as to the complete isolation of a region, or to the loss of a zone.
+        FailureCell complete = standard.stream()
+                .filter(each -> List.of("partition", "zone").contains(each.kind()))
+                .filter(each -> each.fault().action().targets().equals(cut.fault().action().targets()))
+                .findFirst()
+                .orElse(cut);
+        for (String direction : List.of("outbound", "inbound")) {
+            Map<String, Object> fault = Map.of("partition", plus(sides, "direction", direction));
+            add("one-way", name + ", " + direction, complete, true, dice -> fault);
+        }
+    }
+
+    /** The added fault has the disruption type of the main one, because both are one incident. */
+    private void addCombinations(FailureCell cell) {
+        Map<String, Object> main = Reductions.without(written(cell), "id");
+        if (!cell.with("combined", cell.label(), main, true).isJudged()) {
+            return;
+        }
+        main.put("disruption", cell.fault().disruption().label());
+        sources.add(new FailureSource("during-surge", cell.label(), rank(cell.fault()), dice -> {
+            double factor = Math.min(system.settings().number("assess.surge-factor"), dice.between("factor", 2, 3));
+            Map<String, Object> surge = Reductions.without(main, cell.fault().kind());
+            surge.put("load", Map.of("factor", "x" + Figures.digits(factor)));
+            return VariedFailure.of(cell).after(VariedFailure.SURGE, surge, 60, dice.between("lead", 5, 20));
+        }));
+        sources.add(new FailureSource("second-fault", cell.label(), rank(cell.fault()), dice -> {
+            Map<String, Object> first = new LinkedHashMap<>(main);
+            if (main.get("region-outage") instanceof String region
+                    && places.isFullRegion(region)
+                    && dice.chance("spreads", 0.5)) {
+                first.remove("region-outage");
+                first.put("zone-outage", places.zoneNames(region).get(0));
+            }
+            int lasts = briefSeconds(dice, cell);
+            return VariedFailure.of(cell).after("first-fault", first, lasts, lasts + dice.spread("gap", 1, 20));
+        }));
+    }
+
+    /** Returns the length of a temporary fault. It is too short to use up the RTO by itself. */
+    private static int briefSeconds(Dice dice, FailureCell cell) {
+        return dice.between("for", 1, (int) Math.max(1, Math.min(40, cell.rtoSeconds() / 4)));
+    }
+
+    /** Prefers the highest levels, because shrinking finds the lower ones. A mild fault matters if it escapes detection. */
+    private static String severe(Dice dice, String field) {
+        List<String> levels = FaultReductions.LEVELS.get(field);
+        return levels.get(levels.size() - dice.spread(field, 1, 4));
+    }
+
+    private static Map<String, Object> written(FailureCell cell) {
+        return Draft.of(cell.text()).list("faults").get(0);
+    }
+}

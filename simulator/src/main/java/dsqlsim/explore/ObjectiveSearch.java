@@ -1,0 +1,66 @@
+package dsqlsim.explore;
+
+import dsqlsim.explore.Totals.ExploredRun;
+import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
+import dsqlsim.report.Judge;
+import dsqlsim.report.SearchResult;
+import dsqlsim.report.SearchResult.SearchFinding;
+import dsqlsim.report.SearchResult.TargetCoverage;
+import dsqlsim.report.Verdict;
+import dsqlsim.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** The runs and the result of an exploration that looks for missed objectives. A violation's check is its cause. */
+final class ObjectiveSearch {
+    private final Request request;
+    private final FailureGenerator generator;
+
+    ObjectiveSearch(Request request) {
+        this.request = request;
+        generator = new FailureGenerator(request.base(), request.failureKinds());
+    }
+
+    ExploredRun explore(int number) {
+        VariedFailure failure = generator.generate(request.seed(), number);
+        FailureTry tried = failure.simulate(List.of());
+        List<Violation> misses =
+                tried.cause() == null ? List.of() : List.of(new Violation(tried.cause(), failure.kind(), List.of()));
+        Map<String, Long> count = Map.of(failure.label() + " " + tried.verdict(), 1L);
+        return new ExploredRun(number, misses, count, new Coverage(), 0, null);
+    }
+
+    SearchResult result(Totals totals, boolean shrinks, UnaryOperator<String> store, String command) {
+        Map<String, SearchFinding> byCause = new LinkedHashMap<>();
+        for (Totals.Finding each : totals.findings()) {
+            VariedFailure failure = generator.generate(request.seed(), each.number());
+            FailureTry found = failure.simulate(List.of());
+            FailureTry smallest = shrinks ? failure.shrink(found) : found;
+            byCause.computeIfAbsent(smallest.cause(), cause -> failure.explain(smallest, store));
+        }
+        List<TargetCoverage> coverage = new ArrayList<>();
+        for (FailureGenerator.FailureSource each : generator.sources()) {
+            Function<Verdict, Long> tries =
+                    verdict -> totals.events().getOrDefault(each.kind() + ": " + each.target() + " " + verdict, 0L);
+            long failed = tries.apply(Verdict.MISSED) + tries.apply(Verdict.UNKNOWN);
+            coverage.add(new TargetCoverage(each.kind(), each.target(), tries.apply(Verdict.MET), failed));
+        }
+        Verdict verdict = Judge.worst(
+                Judge.worst(byCause.values().stream().map(SearchFinding::verdict).toList()),
+                coverage.stream().anyMatch(each -> each.passed() > 0) ? Verdict.MET : Verdict.UNKNOWN);
+        Scenario system = request.base();
+        return new SearchResult(
+                system.name(),
+                verdict,
+                totals.runs(),
+                system.workloads().stream().anyMatch(each -> each.application() == null),
+                List.copyOf(byCause.values()),
+                coverage,
+                generator.omitted(),
+                command);
+    }
+}

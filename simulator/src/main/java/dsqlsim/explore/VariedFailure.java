@@ -1,0 +1,260 @@
+package dsqlsim.explore;
+
+import dsqlsim.assess.internal.FailureCell;
+import dsqlsim.explore.internal.GeneratedFailure;
+import dsqlsim.failure.internal.FailureOutcome;
+import dsqlsim.failure.internal.LoadEstimate;
+import dsqlsim.failure.internal.LongestOutage;
+import dsqlsim.failure.internal.OverrideEdit;
+import dsqlsim.fault.Fault;
+import dsqlsim.fault.Impair;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.Judge;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.RunResult.RunVerdict;
+import dsqlsim.report.SearchResult.SearchFinding;
+import dsqlsim.report.Verdict;
+import dsqlsim.report.internal.OutageCause;
+import dsqlsim.report.internal.RecoveryPhase;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.yaml.Document;
+import dsqlsim.yaml.internal.YamlMap;
+import dsqlsim.yaml.internal.YamlNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** A generated variation of a cell. The draft lists the cell's own fault first. */
+record VariedFailure(String kind, FailureCell cell, Draft draft) implements GeneratedFailure {
+    /** The id of a surge that only accompanies the failure. */
+    static final String SURGE = "extra-load";
+
+    private static final int OTHER_SEEDS = 4;
+
+    /** A shortened run is repeated in full if that takes at most this many transactions. */
+    private static final double CONFIRMING_TRANSACTIONS = 200_000;
+
+    static VariedFailure of(FailureCell cell) {
+        return new VariedFailure(cell.kind(), cell, Draft.of(cell.text()));
+    }
+
+    /** Adds a temporary fault, and delays the failure and the operator by {@code leadSeconds}. */
+    VariedFailure after(String id, Map<String, Object> fault, int forSeconds, int leadSeconds) {
+        Draft both = draft.copy().put("duration", later(draft.word("duration"), Math.max(forSeconds, leadSeconds)));
+        Stream.concat(both.list("faults").stream(), both.list("operations").stream())
+                .forEach(each -> each.put("at", later(each.get("at"), leadSeconds)));
+        Map<String, Object> added = Draft.entries("id", id, "at", fault.get("at"), "for", forSeconds + "s");
+        added.putAll(fault);
+        both.list("faults").add(added);
+        return new VariedFailure(kind, cell, both);
+    }
+
+    private static String later(Object time, long seconds) {
+        return FaultReductions.text(FaultReductions.millis((String) time) + 1_000 * seconds);
+    }
+
+    @Override
+    public String label() {
+        return kind + ": " + cell.label();
+    }
+
+    @Override
+    public String text() {
+        return draft.text();
+    }
+
+    @Override
+    public List<GeneratedFailure> smaller() {
+        return reductions(draft).stream()
+                .<GeneratedFailure>map(each -> new VariedFailure(kind, cell, each))
+                .toList();
+    }
+
+    /** The system stays as it is. Only added faults are removed, because a cell's further faults are the operator's steps. */
+    private List<Draft> reductions(Draft from) {
+        List<Draft> smaller = new ArrayList<>();
+        List<Map<String, Object>> faults = from.list("faults");
+        if (!kind.equals(cell.kind()) && faults.size() > 1) {
+            smaller.add(only(from, 0));
+            if (!hasSurge(from)) {
+                smaller.add(only(from, 1));
+            }
+        }
+        smaller.addAll(FaultReductions.milder(from));
+        return smaller;
+    }
+
+    private static Draft only(Draft from, int index) {
+        Draft alone = from.copy().put("faults", List.of(from.list("faults").get(index)));
+        return index == 0 ? alone : alone.put("operations", List.of());
+    }
+
+    private static boolean hasSurge(Draft from) {
+        return from.list("faults").stream().skip(1).anyMatch(each -> SURGE.equals(each.get("id")));
+    }
+
+    /** Returns the smallest try that fails in the same way. A fault that fails alone may do so for another cause. */
+    FailureTry shrink(FailureTry original) {
+        List<FailureTry> accepted = new ArrayList<>(List.of(original));
+        Shrinker.shrink(draft, this::reductions, candidate -> {
+            FailureTry best = accepted.get(accepted.size() - 1);
+            FailureTry next = judged(candidate);
+            boolean fewer = next.result().faults().size() < best.result().faults().size();
+            return next.verdict() == best.verdict()
+                    && next.result().verdict() == best.result().verdict()
+                    && (fewer || best.cause().equals(next.cause()))
+                    && accepted.add(next);
+        });
+        return accepted.get(accepted.size() - 1);
+    }
+
+    @Override
+    public FailureTry simulate(List<String> overrides) {
+        YamlMap file = Document.editable(text());
+        overrides.forEach(each -> OverrideEdit.apply(file, each));
+        return judged(Draft.of(file.toString()));
+    }
+
+    private FailureTry judged(Draft varied) {
+        FailureTry tried = once(varied);
+        if (tried.cause() != null
+                && tried.result().verdict() != RunVerdict.VIOLATED
+                && hasSurge(varied)
+                && !carriesSurge(varied)) {
+            List<Draft> lighter = FaultReductions.milder(varied);
+            return judged(lighter.isEmpty() ? only(varied, 0) : lighter.get(lighter.size() - 1));
+        }
+        Map<String, Object> first = varied.list("faults").get(0);
+        if (tried.verdict() == Verdict.UNKNOWN && first.containsKey("every") && first.containsKey("count")) {
+            // The engine extends only a run without repeating faults.
+            return once(FaultReductions.unrolled(varied));
+        }
+        return tried;
+    }
+
+    /** A surge that causes an outage by itself says nothing about the failure. */
+    private boolean carriesSurge(Draft varied) {
+        FailureOutcome alone = cell.simulate(read(only(varied, varied.list("faults").size() - 1).text()));
+        return alone.downtimeAfter(0) == 0;
+    }
+
+    private FailureTry once(Draft varied) {
+        Scenario scenario = read(varied.text());
+        FailureOutcome outcome = cell.simulate(scenario);
+        RunResult checked = outcome.first().trial().result();
+        RunResult result = checked.verdict() == RunVerdict.VIOLATED ? checked : outcome.result();
+        boolean violated = result.verdict() == RunVerdict.VIOLATED;
+        Verdict verdict = violated ? Verdict.MISSED : outcome.verdict();
+        if (verdict != Verdict.MISSED && result.faults().stream().allMatch(each -> each.noEffect() != null)) {
+            verdict = null;
+        }
+        String cause = verdict == null || verdict == Verdict.MET
+                ? null
+                : violated ? "A safety check is violated" : cause(scenario, outcome);
+        boolean exact = !outcome.last().shortened() && outcome.seconds() == result.run().simulated();
+        Draft whole = varied.copy().put("duration", (long) Math.ceil(outcome.seconds()) + "s");
+        return new FailureTry(whole.text(), result, verdict, cause, exact && outcome.shortfall() == null);
+    }
+
+    private String cause(Scenario scenario, FailureOutcome outcome) {
+        Optional<FaultResult> missed = missed(outcome.result(), outcome.verdict());
+        if (missed.isEmpty()) {
+            return "An outage or a loss occurs that no objective covers";
+        } else if (outcome.verdict() == Verdict.UNKNOWN) {
+            return "The run cannot verify the objective" + (outcome.shortfall() == null ? "" : " for a rare transaction");
+        } else if (cell.fault().action() instanceof Impair && missed.get().objective().rtoVerdict() == Verdict.MISSED) {
+            // Timeouts, conflicts and queues are symptoms of this one cause.
+            return "Requests keep depending on the degraded links of a " + missed.get().disruption();
+        }
+        Fault fault = scenario.faults().stream()
+                .filter(each -> each.id().equals(missed.get().id()))
+                .findFirst()
+                .orElse(scenario.faults().get(0));
+        return cell.cause(scenario, outcome, fault).orElse("A recovery step misses its objective");
+    }
+
+    private static Optional<FaultResult> missed(RunResult result, Verdict verdict) {
+        return result.faults().stream()
+                .filter(each -> each.objective() != null && each.objective().verdict() == verdict)
+                .findFirst();
+    }
+
+    @Override
+    public SearchFinding explain(FailureTry tried, UnaryOperator<String> command) {
+        List<FailureTry> failed = new ArrayList<>(List.of(tried));
+        for (int i = 1; i <= OTHER_SEEDS; i++) {
+            Draft other = Draft.of(tried.text()).put("duration", draft.word("duration"));
+            failed.add(once(other.put("seed", String.valueOf(tried.result().run().seed() ^ i))));
+        }
+        failed.removeIf(each -> each.verdict() != tried.verdict());
+        Optional<FailureTry> confirmed = failed.stream()
+                .filter(each -> each.cause().equals(tried.cause()) && failsInFull(each))
+                .findFirst();
+        FailureTry shown = confirmed.orElse(tried);
+        RunResult result = shown.result();
+        List<String> details = new ArrayList<>(Judge.of(result).reasons());
+        Optional<FaultResult> missed = missed(result, shown.verdict());
+        missed.filter(each -> each.objective().rtoVerdict() == Verdict.MISSED)
+                .map(each -> LongestOutage.of(result, each, false).longest())
+                .ifPresent(each -> details.add(OutageCause.of(result, each).title() + "."));
+        if (confirmed.isEmpty()) {
+            details.add("This result comes from a shortened run, and no plain run has confirmed it.");
+        }
+        List<String> faults = Draft.of(shown.text()).list("faults").stream()
+                .map(each -> YamlNode.of(each).flow().toString().strip())
+                .toList();
+        return new SearchFinding(
+                shown.cause(),
+                Judge.of(result).violated(),
+                shown.verdict(),
+                faults,
+                details,
+                missed.map(each -> assumptions(result, each)).orElse(List.of()),
+                OTHER_SEEDS,
+                failed.size() - 1,
+                command.apply(shown.text()));
+    }
+
+    private static boolean failsInFull(FailureTry tried) {
+        Scenario whole = read(tried.text());
+        if (tried.exact() || LoadEstimate.rate(whole) * whole.durationNanos() / 1e9 > CONFIRMING_TRANSACTIONS) {
+            return tried.exact();
+        }
+        RunResult plain = Experiment.run(whole, whole.topology().design(), whole.seed(), Options.STANDARD);
+        return Judge.of(plain).verdict() == tried.verdict();
+    }
+
+    /** Returns the defaults behind the phases of the outage. If a fault is never answered, those of detection matter too. */
+    private static List<String> assumptions(RunResult result, FaultResult fault) {
+        Set<String> ids = new TreeSet<>();
+        for (RecoveryPhase phase : RecoveryPhase.values()) {
+            if (fault.rto().stream()
+                    .anyMatch(each ->
+                            phase.isIn(each.parts()) || (phase == RecoveryPhase.DETECT && each.seconds() == null))) {
+                ids.addAll(phase.parameters());
+            }
+        }
+        boolean loses = fault.objective().rpoVerdict() == Verdict.MISSED;
+        return result.assumptions().stream()
+                .filter(each -> ids.contains(each.id()) || (loses && each.id().matches(".*(-lag|[.]lag|backup.every)")))
+                .filter(each -> !each.overridden())
+                .map(each -> each.id() + " = " + each.value() + " (" + each.confidence() + ")")
+                .toList();
+    }
+
+    private static Scenario read(String text) {
+        try {
+            return Checked.read(text);
+        } catch (InvalidScenario e) {
+            throw new IllegalStateException("a generated scenario is invalid: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package dsqlsim.explore.internal;
+
+import dsqlsim.report.RunResult;
+import dsqlsim.report.SearchResult.SearchFinding;
+import dsqlsim.report.Verdict;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** A user's system with generated faults. */
+public interface GeneratedFailure {
+    /** Returns the kind and the target. */
+    String label();
+
+    String text();
+
+    /** Returns failures with fewer or milder faults, the smallest first. */
+    List<GeneratedFailure> smaller();
+
+    /** Simulates the failure with {@code --set} overrides, until its outcome is known. */
+    FailureTry simulate(List<String> overrides);
+
+    /** Explains a try that did not pass, which takes further runs. {@code command} gives the command for a scenario's text. */
+    SearchFinding explain(FailureTry tried, UnaryOperator<String> command);
+
+    /**
+     * One simulation.
+     *
+     * @param text the scenario, with the duration at which {@code run} gives the same verdict
+     * @param verdict null if no fault had an effect
+     * @param cause a title that is equal for misses with one cause; null if the try did not fail
+     * @param exact true if {@code run} makes the same simulation
+     */
+    record FailureTry(String text, RunResult result, Verdict verdict, String cause, boolean exact) {}
+}
