@@ -6,6 +6,7 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.internal.AssessmentRequest;
 import dsqlsim.assess.internal.FailureCell;
+import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Target;
 import dsqlsim.kernel.Randomness;
@@ -147,7 +148,7 @@ final class FailureGenerator {
         Architecture design = system.topology().design();
         add("pause", name, crash, false, dice -> Map.of("pause", node));
         if (FaultKinds.disks(design).contains((String) node.get("role"))) {
-            add("disk", name, crash, false, dice -> Map.of("disk", plus(node, "slow", severe(dice, "slow"))));
+            add("disk", name, crash, false, dice -> Map.of("disk", plus(node, "slow", severe(dice, "slow", 0))));
         }
         if (design.family() == Family.DSQL) {
             add("clock", name, crash, false, dice -> Map.of("clock", plus(node, "lose-sync", "true")));
@@ -170,12 +171,15 @@ final class FailureGenerator {
         if (!cut.isJudged()) {
             return;
         }
-        add("slow-link", name, cut, false, dice -> Map.of("impair", plus(sides, "delay", severe(dice, "delay"))));
-        add("lossy-link", name, cut, false, dice -> Map.of("impair", plus(sides, "loss", severe(dice, "loss"))));
+        boolean zonal = cut.fault().disruption() == Disruption.ZONE;
+        int spared = zonal ? 3 : 0;
+        add("slow-link", name, cut, false, dice -> Map.of("impair", plus(sides, "delay", severe(dice, "delay", spared))));
+        add("lossy-link", name, cut, false, dice -> Map.of("impair", plus(sides, "loss", severe(dice, "loss", spared))));
         add("flapping", name, cut, false, dice -> {
             int down = briefSeconds(dice, cut);
-            int every = down + dice.spread("up", 2, 30);
-            String count = String.valueOf(Math.max(3, Math.min(8, 150 / every)));
+            // Outages less than 10 s apart are measured as one, however well the system recovers from each.
+            int every = down + dice.between("up", 15, 30);
+            String count = String.valueOf(Math.max(3, 150 / every));
             return Draft.entries("for", down + "s", "every", every + "s", "count", count, "partition", sides);
         });
         // The operator responds as to the complete isolation of a region, or to the loss of a zone.
@@ -184,7 +188,9 @@ final class FailureGenerator {
                 .filter(each -> each.fault().action().targets().equals(cut.fault().action().targets()))
                 .findFirst()
                 .orElse(cut);
-        for (String direction : List.of("outbound", "inbound")) {
+        // The model never replaces an Aurora writer whose heartbeats still arrive, so no configuration could pass.
+        boolean undetected = system.topology().design().family() == Family.AURORA && name.equals(places.zoneName(0, 0));
+        for (String direction : undetected ? List.of("outbound") : List.of("outbound", "inbound")) {
             Map<String, Object> fault = Map.of("partition", plus(sides, "direction", direction));
             add("one-way", name + ", " + direction, complete, true, dice -> fault);
         }
@@ -221,10 +227,10 @@ final class FailureGenerator {
         return dice.between("for", 1, (int) Math.max(1, Math.min(40, cell.rtoSeconds() / 4)));
     }
 
-    /** Prefers the highest levels, because shrinking finds the lower ones. A mild fault matters if it escapes detection. */
-    private static String severe(Dice dice, String field) {
+    /** Returns a high level, but none of the {@code spared} highest. Shrinking finds the lower ones. */
+    private static String severe(Dice dice, String field, int spared) {
         List<String> levels = FaultReductions.LEVELS.get(field);
-        return levels.get(levels.size() - dice.spread(field, 1, 4));
+        return levels.get(levels.size() - spared - dice.spread(field, 1, 3));
     }
 
     private static Map<String, Object> written(FailureCell cell) {

@@ -2,6 +2,7 @@ package dsqlsim.explore;
 
 import dsqlsim.assess.internal.FailureCell;
 import dsqlsim.explore.internal.GeneratedFailure;
+import dsqlsim.failure.internal.DelayedEffects;
 import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.LoadEstimate;
 import dsqlsim.failure.internal.LongestOutage;
@@ -39,8 +40,8 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
 
     private static final int OTHER_SEEDS = 4;
 
-    /** A shortened run is repeated in full if that takes at most this many transactions. */
-    private static final double CONFIRMING_TRANSACTIONS = 200_000;
+    /** A miss is confirmed by a longer run if that takes at most this many transactions. */
+    private static final double CONFIRMING_TRANSACTIONS = 500_000;
 
     static VariedFailure of(FailureCell cell) {
         return new VariedFailure(cell.kind(), cell, Draft.of(cell.text()));
@@ -124,6 +125,10 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
     }
 
     private FailureTry judged(Draft varied) {
+        Map<String, Object> first = varied.list("faults").get(0);
+        if (first.containsKey("impair") && !first.containsKey("for") && Double.isFinite(cell.rtoSeconds())) {
+            return degraded(varied);
+        }
         FailureTry tried = once(varied);
         if (tried.cause() != null
                 && tried.result().verdict() != RunVerdict.VIOLATED
@@ -132,12 +137,29 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
             List<Draft> lighter = FaultReductions.milder(varied);
             return judged(lighter.isEmpty() ? only(varied, 0) : lighter.get(lighter.size() - 1));
         }
-        Map<String, Object> first = varied.list("faults").get(0);
         if (tried.verdict() == Verdict.UNKNOWN && first.containsKey("every") && first.containsKey("count")) {
             // The engine extends only a run without repeating faults.
             return once(FaultReductions.unrolled(varied));
         }
         return tried;
+    }
+
+    /**
+     * Repairs degraded links after one and a half RTOs, because rare stalls without an end would add up to any limit. With a long RTO, a
+     * run without a repair is much shorter, and is enough if it passes.
+     */
+    private FailureTry degraded(Draft lasting) {
+        Scenario scenario = read(lasting.text());
+        long seconds = (long) (Math.max(120, 1.5 * cell.rtoSeconds()) + DelayedEffects.reactionNanos(scenario) / 1e9);
+        if (seconds > 300) {
+            FailureTry tried = once(lasting);
+            if (tried.cause() == null || LoadEstimate.rate(scenario) * seconds > CONFIRMING_TRANSACTIONS) {
+                return tried;
+            }
+        }
+        Draft repaired = lasting.copy().put("duration", later(lasting.word("duration"), seconds));
+        repaired.list("faults").get(0).put("for", seconds + "s");
+        return once(repaired);
     }
 
     /** A surge that causes an outage by itself says nothing about the failure. */
@@ -161,7 +183,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
                 : violated ? "A safety check is violated" : cause(scenario, outcome);
         boolean exact = !outcome.last().shortened() && outcome.seconds() == result.run().simulated();
         Draft whole = varied.copy().put("duration", (long) Math.ceil(outcome.seconds()) + "s");
-        return new FailureTry(whole.text(), result, verdict, cause, exact && outcome.shortfall() == null);
+        return new FailureTry(varied.text(), whole.text(), result, verdict, cause, exact && outcome.shortfall() == null);
     }
 
     private String cause(Scenario scenario, FailureOutcome outcome) {
@@ -191,7 +213,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
     public SearchFinding explain(FailureTry tried, UnaryOperator<String> command) {
         List<FailureTry> failed = new ArrayList<>(List.of(tried));
         for (int i = 1; i <= OTHER_SEEDS; i++) {
-            Draft other = Draft.of(tried.text()).put("duration", draft.word("duration"));
+            Draft other = Draft.of(tried.input());
             failed.add(once(other.put("seed", String.valueOf(tried.result().run().seed() ^ i))));
         }
         failed.removeIf(each -> each.verdict() != tried.verdict());
@@ -244,7 +266,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
         }
         boolean loses = fault.objective().rpoVerdict() == Verdict.MISSED;
         return result.assumptions().stream()
-                .filter(each -> ids.contains(each.id()) || (loses && each.id().matches(".*(-lag|[.]lag|backup.every)")))
+                .filter(each -> ids.contains(each.id()) || (loses && each.id().matches(".*([.]lag|backup.every)")))
                 .filter(each -> !each.overridden())
                 .map(each -> each.id() + " = " + each.value() + " (" + each.confidence() + ")")
                 .toList();

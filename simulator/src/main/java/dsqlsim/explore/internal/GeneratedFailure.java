@@ -25,10 +25,11 @@ public interface GeneratedFailure {
     /**
      * One simulation.
      *
-     * @param text the scenario, with the duration at which {@code run} gives the same verdict
+     * @param input the scenario that the engine was given
+     * @param text the same, with the duration at which {@code run} gives the same verdict
      * @param verdict null if no fault had an effect
      * @param cause a title that is equal for misses with one cause; null if the try did not fail
      * @param exact true if {@code run} makes the same simulation
      */
-    record FailureTry(String text, RunResult result, Verdict verdict, String cause, boolean exact) {}
+    record FailureTry(String input, String text, RunResult result, Verdict verdict, String cause, boolean exact) {}
 }
