@@ -5,6 +5,7 @@ import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportHead;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
+import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.JUnitReport.Ending;
 import dsqlsim.report.JUnitReport.JUnitCase;
 import dsqlsim.report.ReportTable.TableOf;
@@ -28,7 +29,7 @@ public record SearchResult(
         List<TargetCoverage> coverage,
         List<String> omitted,
         String reproduce) {
-    /** The tries of one kind of failure at one target. A try without an effect does not count. */
+    /** The tries of one kind of failure at one target. A try that tested nothing does not count. */
     public record TargetCoverage(String kind, String target, long passed, long failed) {}
 
     /** One cause of misses, with its smallest faults. {@code violated} is true if a safety check failed. */
@@ -72,10 +73,12 @@ public record SearchResult(
         List<ReportBlock> covered = new ArrayList<>();
         covered.add(new TableOf<>(coverage.stream().map(TargetCoverage::kind).distinct().toList())
                 .name("Kind", kind -> kind)
-                .prose("Targets", kind -> (targets(kind, "FAILED", each -> each.failed > 0)
-                                + targets(kind, "Passed", each -> each.failed == 0 && each.passed > 0)
-                                + targets(kind, "Not tested", each -> each.failed + each.passed == 0))
-                        .strip())
+                .count("Untested", kind -> coverage.stream()
+                        .filter(each -> each.kind.equals(kind) && each.failed + each.passed == 0)
+                        .count())
+                .column(ReportTable.CellKind.PROSE, "Tested targets", kind -> new ReportText(
+                                Tone.BAD, targets(kind, "Failed", each -> each.failed > 0))
+                        .then(Tone.PLAIN, targets(kind, "Passed", each -> each.failed == 0 && each.passed > 0)))
                 .table("Coverage"));
         if (!omitted.isEmpty()) {
             covered.add(new ReportText(
@@ -102,7 +105,7 @@ public record SearchResult(
         long failed = coverage.stream().mapToLong(TargetCoverage::failed).sum();
         return (failed == 0 ? passed : failed) + " of " + Figures.counted(runs, "generated failure")
                 + (failed == 0 ? " met" : " did not meet") + " the objectives."
-                + (passed + failed < runs ? " " + (runs - passed - failed) + " had no effect." : "")
+                + (passed + failed < runs ? " " + (runs - passed - failed) + " tested nothing." : "")
                 + (unplaced ? " Only the database is tested for workloads without 'application'." : "");
     }
 

@@ -79,7 +79,7 @@ final class FailureGenerator {
     /** Throws an {@link IllegalArgumentException} if a search of this system could prove nothing. */
     static void requireSearchable(Scenario system) {
         require(
-                system.objectives().stream().anyMatch(each -> each.rtoNanos() >= 0 || each.rpoNanos() >= 0),
+                Draft.of(system.source().text()).has("objectives") || !system.objectives().isEmpty(),
                 "the scenario has no objectives to search against. Add some, such as 'objectives: {zone: {rto: 60s, rpo: 0s}}'");
         require(!system.imported().isPartial(), "the scenario models too little of its log to confirm an objective");
         AssessmentRequest request = AssessmentRequest.of(system);

@@ -10,6 +10,7 @@ import dsqlsim.failure.internal.OverrideEdit;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Impair;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
@@ -135,7 +136,9 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
                 && hasSurge(varied)
                 && !carriesSurge(varied)) {
             List<Draft> lighter = FaultReductions.milder(varied);
-            return judged(lighter.isEmpty() ? only(varied, 0) : lighter.get(lighter.size() - 1));
+            return lighter.isEmpty()
+                    ? new FailureTry(tried.input(), tried.text(), tried.result(), null, null, false)
+                    : judged(lighter.get(lighter.size() - 1));
         }
         if (tried.verdict() == Verdict.UNKNOWN && first.containsKey("every") && first.containsKey("count")) {
             // The engine extends only a run without repeating faults.
@@ -254,14 +257,20 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
         return Judge.of(plain).verdict() == tried.verdict();
     }
 
-    /** Returns the defaults behind the phases of the outage. If a fault is never answered, those of detection matter too. */
+    /** Returns the defaults behind the main phases of an outage, and behind a loss. Detection decides whether a partial fault is answered. */
     private static List<String> assumptions(RunResult result, FaultResult fault) {
         Set<String> ids = new TreeSet<>();
-        for (RecoveryPhase phase : RecoveryPhase.values()) {
-            if (fault.rto().stream()
-                    .anyMatch(each ->
-                            phase.isIn(each.parts()) || (phase == RecoveryPhase.DETECT && each.seconds() == null))) {
-                ids.addAll(phase.parameters());
+        RecoveryTime longest = LongestOutage.of(result, fault, false).longest();
+        if (longest != null && fault.objective().rtoVerdict() != Verdict.MET) {
+            ids.addAll(List.of("measure.served-share", "measure.served-within"));
+            double total = longest.parts().values().stream().mapToDouble(each -> each).sum();
+            Stream.of(RecoveryPhase.values())
+                    .filter(each -> each.secondsIn(longest.parts()) > total / 10)
+                    .forEach(each -> ids.addAll(each.parameters()));
+            switch (fault.kind()) {
+                case "impair", "pause", "slow", "disk" -> ids.addAll(RecoveryPhase.DETECT.parameters());
+                case "connection-failure" -> ids.add("application.keep-alive");
+                default -> {}
             }
         }
         boolean loses = fault.objective().rpoVerdict() == Verdict.MISSED;

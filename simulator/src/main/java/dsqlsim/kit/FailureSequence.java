@@ -33,9 +33,9 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
         return new ShrinkableFailure(failures.apply(seed, number++));
     }
 
-    /** Counts a try in the property's report. A try without an effect is discarded, because it neither passes nor fails. */
-    static void count(String label, boolean hadEffect) {
-        Assume.that(hadEffect);
+    /** Counts a try in the property's report. A try that tested nothing is discarded, because it neither passes nor fails. */
+    static void count(String label, boolean tested) {
+        Assume.that(tested);
         try {
             Statistics.label("failures tried").collect(label);
         } catch (JqwikException e) {

@@ -179,8 +179,13 @@ class DocumentationTest {
 
     @Test
     void theReadmeShowsATestedProperty() throws IOException {
-        assertThat(Files.readString(Path.of("src/test/java/dsqlsim/kit/ReadmePropertyTest.java")))
-                .containsIgnoringWhitespaces(firstReadmeBlock("java"));
+        String tested = Files.readString(Path.of("src/test/java/dsqlsim/kit/ReadmePropertyTest.java"))
+                .replace("MINE", "\"mine.yaml\"");
+        String seed = ", seed = \"1\"";
+        assertThat(tested.replace(seed, "")).containsIgnoringWhitespaces(firstReadmeBlock("java"));
+        assertThat(Files.readString(Path.of("../docs/JAVA-API.md")))
+                .containsIgnoringWhitespaces(
+                        tested.substring(tested.indexOf("@Provide")).replace(seed, ", shrinking = ShrinkingMode.FULL"));
     }
 
     @Test

@@ -1,19 +1,29 @@
 package dsqlsim.kit;
 
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
-/** The property that README.md shows. {@code DocumentationTest} checks that both have the same text. */
+/** The properties of README.md and JAVA-API.md. {@code DocumentationTest} checks that they have the same text. */
 @Tag("slow")
 class ReadmePropertyTest {
-    @Property(tries = 5)
-    void aLeaderCrashLosesNothing(@ForAll @IntRange(min = 10, max = 500) int millis) {
-        Dsqlsim.scenario("adjudicator-leader-crash")
-                .set("workload.0.arrivals", "50/s")
-                .with("{at: 2s, for: " + millis + "ms, crash: {role: adjudicator-leader}}")
-                .run()
-                .hasNoViolation();
+    private static final String MINE = "src/test/resources/dsqlsim/kit/mine.yaml";
+
+    @Provide
+    Arbitrary<Dsqlsim> failures() {
+        return AnyScenario.failuresOf(Dsqlsim.scenario(MINE));
+    }
+
+    @Property(tries = 50, seed = "1")
+    void meetsItsObjectives(@ForAll("failures") Dsqlsim failure) {
+        failure.run().hasNoViolation().meetsObjectives();
+    }
+
+    @Property(tries = 10)
+    void abortsStayRare(@ForAll @IntRange(min = 5, max = 50) int rate) {
+        Dsqlsim.scenario(MINE).set("workload.0.arrivals", rate + "/s").run().meets("abort-rate < 5%");
     }
 }

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
         footer = "Exit status: 0 all targets met; 1 a target missed or a command failed; 2 invalid arguments.")
 public final class SpeedTargets implements Callable<Integer> {
     private static final String DECIDE = "decide --regions us-east-1,us-east-2 --rto 60s --rpo 0s --load ";
-    private static final List<String> SCENARIOS = List.of("plain", "speed", "plain-steps", "inserts");
+    private static final List<String> SCENARIOS = List.of("plain", "speed", "plain-steps", "inserts", "corrected-shop");
 
     @Parameters(index = "0", paramLabel = "JAR", description = "The dsqlsim.jar of the baseline build.")
     private Path baseline;
@@ -40,7 +40,7 @@ public final class SpeedTargets implements Callable<Integer> {
             paramLabel = "ROW",
             description =
                     "Rows to measure: decide, first-table, decide-5000, compare, risk, risk-bounds, plain, speed, "
-                            + "steps, inserts, assess, large, phold. Default: all.")
+                            + "steps, inserts, assess, large, search, phold. Default: all.")
     private List<String> selected = new ArrayList<>();
 
     @Option(
@@ -99,6 +99,7 @@ public final class SpeedTargets implements Callable<Integer> {
         rows.put("inserts", this::inserts);
         rows.put("assess", this::assess);
         rows.put("large", this::assessLargeSystems);
+        rows.put("search", this::search);
         rows.put("phold", this::phold);
         return rows;
     }
@@ -240,6 +241,13 @@ public final class SpeedTargets implements Callable<Integer> {
                 printRatio(label + "the first large system", first, seconds, "s", 1.5);
             }
         }
+    }
+
+    /** The time of a try includes its share of the start, the shrinking and the explanations. */
+    private void search() throws IOException, InterruptedException {
+        double seconds = alone(command(null, "explore corrected-shop.yaml --objectives --runs 50", "-Xmx512m"));
+        double plain = alone(new MeasuredCommand(baseline, MeasuredProcess.QUICK, words("run corrected-shop.yaml")));
+        printRatio("A try of `explore --objectives`, against the baseline's `run`", plain, seconds / 50, "s", 1);
     }
 
     private void phold() throws IOException, InterruptedException {

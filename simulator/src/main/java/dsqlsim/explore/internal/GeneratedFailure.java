@@ -27,7 +27,7 @@ public interface GeneratedFailure {
      *
      * @param input the scenario that the engine was given
      * @param text the same, with the duration at which {@code run} gives the same verdict
-     * @param verdict null if no fault had an effect
+     * @param verdict null if the try tested nothing: no fault had an effect, or the system carries no surge
      * @param cause a title that is equal for misses with one cause; null if the try did not fail
      * @param exact true if {@code run} makes the same simulation
      */
