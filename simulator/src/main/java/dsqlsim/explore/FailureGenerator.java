@@ -39,10 +39,10 @@ final class FailureGenerator {
     private final Geography places;
     private final List<FailureCell> standard;
     private final Set<String> known = new LinkedHashSet<>();
-    private final List<FailureSource> sources = new ArrayList<>();
+    private final List<TargetedKind> sources = new ArrayList<>();
 
     /** One kind at one target. Within a kind, targets with a lower rank are tried first. */
-    record FailureSource(String kind, String target, int rank, Function<Dice, VariedFailure> generator) {}
+    record TargetedKind(String kind, String target, int rank, Function<Dice, VariedFailure> generator) {}
 
     /** Takes the kinds as {@link Request#failureKinds}, and throws an {@link IllegalArgumentException} if nothing can be generated. */
     FailureGenerator(Scenario system, List<String> kinds) {
@@ -52,7 +52,7 @@ final class FailureGenerator {
         for (FailureCell cell : standard) {
             known.add(cell.kind());
             if (cell.isJudged()) {
-                sources.add(new FailureSource(cell.kind(), cell.label(), 0, dice -> VariedFailure.of(cell)));
+                sources.add(new TargetedKind(cell.kind(), cell.label(), 0, dice -> VariedFailure.of(cell)));
             }
             if (cell.isJudged() && COMBINED.contains(cell.kind()) && !kinds.contains("-" + cell.kind())) {
                 addCombinations(cell);
@@ -93,7 +93,7 @@ final class FailureGenerator {
         }
     }
 
-    List<FailureSource> sources() {
+    List<TargetedKind> sources() {
         return sources;
     }
 
@@ -107,14 +107,14 @@ final class FailureGenerator {
     VariedFailure generate(long seed, int number) {
         Dice dice = new Dice(Randomness.key(seed, "objectives"));
         Dice pass = dice.of("pass", number / sources.size());
-        List<FailureSource> order = new ArrayList<>(sources);
-        order.sort(Comparator.comparingInt(FailureSource::rank)
+        List<TargetedKind> order = new ArrayList<>(sources);
+        order.sort(Comparator.comparingInt(TargetedKind::rank)
                 .thenComparingLong(each -> pass.of(each.kind).bits(each.target)));
         Map<String, Integer> taken = new TreeMap<>();
-        Map<FailureSource, Integer> turns = new LinkedHashMap<>();
+        Map<TargetedKind, Integer> turns = new LinkedHashMap<>();
         order.forEach(each -> turns.put(each, taken.merge(each.kind, 1, Integer::sum)));
         order.sort(Comparator.comparing(turns::get));
-        FailureSource source = order.get(number % order.size());
+        TargetedKind source = order.get(number % order.size());
         Dice own = dice.of("try", number);
         VariedFailure failure = source.generator.apply(own);
         return new VariedFailure(
@@ -138,7 +138,7 @@ final class FailureGenerator {
         Function<Dice, FailureCell> cell = dice -> like.with(kind, target, fault.apply(dice), sameResponse);
         FailureCell sample = cell.apply(new Dice(0));
         if (sample.isJudged()) {
-            sources.add(new FailureSource(kind, target, rank(sample.fault()), cell.andThen(VariedFailure::of)));
+            sources.add(new TargetedKind(kind, target, rank(sample.fault()), cell.andThen(VariedFailure::of)));
         }
     }
 
@@ -203,13 +203,13 @@ final class FailureGenerator {
             return;
         }
         main.put("disruption", cell.fault().disruption().label());
-        sources.add(new FailureSource("during-surge", cell.label(), rank(cell.fault()), dice -> {
+        sources.add(new TargetedKind("during-surge", cell.label(), rank(cell.fault()), dice -> {
             double factor = Math.min(system.settings().number("assess.surge-factor"), dice.between("factor", 2, 3));
             Map<String, Object> surge = Reductions.without(main, cell.fault().kind());
             surge.put("load", Map.of("factor", "x" + Figures.digits(factor)));
             return VariedFailure.of(cell).after(VariedFailure.SURGE, surge, 60, dice.between("lead", 5, 20));
         }));
-        sources.add(new FailureSource("second-fault", cell.label(), rank(cell.fault()), dice -> {
+        sources.add(new TargetedKind("second-fault", cell.label(), rank(cell.fault()), dice -> {
             Map<String, Object> first = new LinkedHashMap<>(main);
             if (main.get("region-outage") instanceof String region
                     && places.isFullRegion(region)

@@ -43,7 +43,7 @@ final class ObjectiveSearch {
             byCause.computeIfAbsent(smallest.cause(), cause -> failure.explain(smallest, store));
         }
         List<TargetCoverage> coverage = new ArrayList<>();
-        for (FailureGenerator.FailureSource each : generator.sources()) {
+        for (FailureGenerator.TargetedKind each : generator.sources()) {
             Function<Verdict, Long> tries =
                     verdict -> totals.events().getOrDefault(each.kind() + ": " + each.target() + " " + verdict, 0L);
             long failed = tries.apply(Verdict.MISSED) + tries.apply(Verdict.UNKNOWN);

@@ -229,7 +229,9 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
         Optional<FaultResult> missed = missed(result, shown.verdict());
         missed.filter(each -> each.objective().rtoVerdict() == Verdict.MISSED)
                 .map(each -> LongestOutage.of(result, each, false).longest())
-                .ifPresent(each -> details.add(OutageCause.of(result, each).title() + "."));
+                .map(each -> OutageCause.of(result, each).title())
+                .filter(each -> !each.equals(shown.cause()))
+                .ifPresent(each -> details.add(each + "."));
         if (confirmed.isEmpty()) {
             details.add("This result comes from a shortened run, and no plain run has confirmed it.");
         }

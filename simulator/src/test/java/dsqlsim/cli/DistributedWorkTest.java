@@ -69,6 +69,11 @@ class DistributedWorkTest {
     }
 
     @Test
+    void aSearchOfObjectives() throws IOException {
+        assertSame(1, "explore", "src/test/resources/dsqlsim/kit/mine.yaml", "--objectives", "--runs", "4", "--kinds", "zone");
+    }
+
+    @Test
     void aRisk() throws IOException {
         assertSame(
                 20,

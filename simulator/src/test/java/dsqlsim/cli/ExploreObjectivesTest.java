@@ -1,0 +1,137 @@
+package dsqlsim.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dsqlsim.architecture.Architectures;
+import dsqlsim.testing.Campaign;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code explore --objectives} finds planted flaws, and passes sound systems. */
+@Tag("slow")
+class ExploreObjectivesTest {
+    private static final String SOUND = "src/test/resources/dsqlsim/kit/mine.yaml";
+
+    @TempDir
+    private Path folder;
+
+    private String printed;
+
+    private int execute(List<String> arguments) {
+        StringWriter out = new StringWriter();
+        int status = Main.commandLine(new PrintWriter(out), new PrintWriter(out)).execute(arguments.toArray(String[]::new));
+        printed = out.toString().replaceAll("\\s+", " ");
+        return status;
+    }
+
+    private int explore(String out, String options, String... overrides) {
+        List<String> arguments = new ArrayList<>(List.of("explore", SOUND, "--objectives"));
+        arguments.addAll(List.of("--out", folder.resolve(out).toString()));
+        for (String format : List.of("json", "html", "junit")) {
+            arguments.addAll(List.of("--" + format, folder.resolve(out + "." + format).toString()));
+        }
+        arguments.addAll(List.of(options.split(" ", -1)));
+        Stream.of(overrides).forEach(each -> arguments.addAll(List.of("--set", each)));
+        return execute(arguments);
+    }
+
+    /** Returns the only finding, after checking that a plain run of its file fails too. */
+    private JsonNode onlyFinding() throws IOException {
+        JsonNode findings = new ObjectMapper().readTree(folder.resolve("a.json").toFile()).get("findings");
+        assertThat(findings).as(printed).hasSize(1);
+        assertThat(execute(List.of("run", folder.resolve("a/miss-1.yaml").toString()))).isEqualTo(1);
+        assertThat(printed).contains("FAIL", "Objective missed: RTO");
+        return findings.get(0);
+    }
+
+    @Test
+    void aMissingStandbyIsOneFindingWithOneFault() throws IOException {
+        assertThat(explore("a", "--runs 10 --kinds second-fault,during-surge", "workload.0.application={}"))
+                .as(printed)
+                .isEqualTo(1);
+        JsonNode finding = onlyFinding();
+        assertThat(finding.get("cause").asText()).isEqualTo("The application runs in only one region");
+        assertThat(finding.get("faults")).hasSize(1);
+        assertThat(finding.get("other-seeds-failed").asInt()).isEqualTo(4);
+        assertThat(folder.resolve("a.junit")).content().contains("failures=\"1\"", "miss-1.yaml");
+        assertThat(folder.resolve("a.html")).content().contains("only one region");
+    }
+
+    @Test
+    void anAcceptedRiskAlsoLeavesTheCombinations() {
+        String options = "--runs 10 --kinds second-fault,during-surge --exclude region,partition";
+        assertThat(explore("a", options, "workload.0.application={}")).as(printed).isZero();
+    }
+
+    @Test
+    void aDegradedLinkShrinksToTheMildestDelay() throws IOException {
+        assertThat(explore("a", "--runs 14 --kinds slow-link", "workload.0.timeout=20ms")).as(printed).isEqualTo(1);
+        assertThat(onlyFinding().get("faults").toString()).contains("delay: 10ms");
+    }
+
+    @Test
+    void aSurgeCountsOnlyAsFarAsTheSystemCarriesItAlone() throws IOException {
+        String[] busy = {
+            "workload.0.application=external",
+            "workload.0.connections={pool: 4}",
+            "workload.0.transactions={reads: 1, writes: 1, work: 200ms}",
+            "objectives={zone: {rto: 40s}}"
+        };
+        assertThat(explore("a", "--runs 9 --kinds during-surge", busy)).as(printed).isEqualTo(1);
+        // The pool cannot carry twice the load. Only the writer's failover leaves a backlog at a lower one.
+        assertThat(printed).contains("Failed: eu-west-1a lost. Passed: eu-west-1b lost; eu-central-1a lost.");
+        assertThat(onlyFinding().get("faults").toString()).contains("zone-outage", "factor: x1.");
+    }
+
+    @Test
+    void aResumedSearchEqualsAWholeOne() throws IOException {
+        assertThat(explore("a", "--runs 3")).isZero();
+        assertThat(explore("a", "--runs 8 --threads 1")).isZero();
+        assertThat(explore("b", "--runs 8 --threads 3")).isZero();
+        assertThat(folder.resolve("a.json")).hasContent(Files.readString(folder.resolve("b.json")));
+        assertThat(printed).contains("PASS", "Coverage: 8 of", "Passed: ");
+        assertThat(explore("a", "--kinds zone")).isEqualTo(2);
+    }
+
+    @Test
+    void aSearchThatCouldProveNothingIsRefused() {
+        assertThat(explore("a", "--kinds zones")).isEqualTo(2);
+        assertThat(printed).contains("unknown kind 'zones'", "flapping");
+        assertThat(explore("a", "--kinds surge")).isEqualTo(2);
+        assertThat(printed).contains("no objective covers");
+        assertThat(explore("a", "--kinds zone --exclude zone")).isEqualTo(2);
+        assertThat(explore("a", "--runs 1", "objectives={}")).isEqualTo(2);
+        assertThat(explore("a", "--budget any")).isEqualTo(2);
+        assertThat(execute(List.of("explore", "--objectives"))).isEqualTo(2);
+        assertThat(execute(List.of("explore", SOUND, "--kinds", "zone"))).isEqualTo(2);
+    }
+
+    @Test
+    @Tag("campaign")
+    void aSoundSystemPassesOnEveryArchitecture() {
+        for (String each : Architectures.names()) {
+            boolean several = Architectures.find(each).orElseThrow().span().several();
+            int status = explore(
+                    each,
+                    "--architecture " + each + " --runs " + Campaign.size(4, 60),
+                    "workload.0.application=external",
+                    "workload.0.timeout=5s",
+                    "topology.regions=" + (several ? "[eu-west-1, eu-west-2]" : "[eu-west-1]"),
+                    "settings={self-managed.standby: sync, self-managed.standbys: 2, self-managed.failover: automatic}",
+                    "objectives={infrastructure: {rto: 2m}, zone: {rto: 2m}}");
+            assertThat(status).as("%s: %s", each, printed).isZero();
+            assertThat(printed).doesNotContain("tested nothing");
+        }
+    }
+}

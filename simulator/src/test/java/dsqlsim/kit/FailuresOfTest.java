@@ -1,0 +1,60 @@
+package dsqlsim.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dsqlsim.report.RunResult.RunVerdict;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Supplier;
+import net.jqwik.api.Example;
+import net.jqwik.api.RandomGenerator;
+import net.jqwik.api.Shrinkable;
+import net.jqwik.api.Tag;
+
+/** Generated failures in a jqwik property. */
+@Tag("slow")
+class FailuresOfTest {
+    private static final Dsqlsim SOUND = Dsqlsim.scenario("src/test/resources/dsqlsim/kit/mine.yaml");
+
+    @Example
+    void aMissShrinksToOneFaultAndIsExplained() {
+        Dsqlsim flawed = SOUND.set("workload.0.application", "{}");
+        Shrinkable<Dsqlsim> found = AnyScenario.failuresOf(flawed, "second-fault").generator(1).stream(new Random(1))
+                .limit(4)
+                .filter(each -> each.value().run().result().verdict() != RunVerdict.MET)
+                .findFirst()
+                .orElseThrow();
+        Shrinkable<Dsqlsim> smaller = found.shrink().findFirst().orElseThrow();
+        assertThat(smaller.distance()).isLessThan(found.distance());
+        assertThatThrownBy(() -> smaller.value().run().hasNoViolation().meetsObjectives())
+                .hasMessageContainingAll("only one region", "Objective missed", "4 of 4 other seeds", "dsqlsim run -")
+                .hasMessageNotContaining("first-fault");
+    }
+
+    @Example
+    void aSeedRepeatsItsFailuresWithoutTheExcludedKind() {
+        RandomGenerator<Dsqlsim> generator = AnyScenario.failuresExcept(SOUND, "flapping").generator(1);
+        Supplier<List<String>> texts = () -> generator.stream(new Random(7))
+                .limit(30)
+                .map(each -> each.value().toString())
+                .toList();
+        List<String> first = texts.get();
+        assertThat(texts.get()).isEqualTo(first).doesNotHaveDuplicates().noneMatch(each -> each.contains("flapping"));
+    }
+
+    @Example
+    void aScenarioWithoutObjectivesIsRefused() {
+        Dsqlsim bare = Dsqlsim.yaml(SOUND.toString().replaceAll("objectives:.*", ""));
+        assertThatThrownBy(() -> AnyScenario.failuresOf(bare)).hasMessageContaining("no objectives");
+    }
+
+    @Example
+    void anExpectationIsMeasured() {
+        RunOutcome outcome = AnyScenario.failuresOf(SOUND, "disk").sample().run().meets("abort-rate < 50%");
+        assertThatThrownBy(() -> outcome.meets("abort-rate > 50%"))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll("expectation not met", "--set");
+        assertThatThrownBy(() -> outcome.meets("aborts are rare")).isInstanceOf(IllegalArgumentException.class);
+    }
+}
