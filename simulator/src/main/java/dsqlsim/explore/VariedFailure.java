@@ -65,7 +65,9 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
 
     @Override
     public String label() {
-        return kind + ": " + cell.label();
+        // A combination can shrink to the cell's own fault.
+        boolean plain = draft.list("faults").stream().allMatch(each -> cell.kind().equals(each.get("id")));
+        return (plain ? cell.kind() : kind) + ": " + cell.label();
     }
 
     @Override
