@@ -5,7 +5,6 @@ import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportHead;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
-import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.JUnitReport.Ending;
 import dsqlsim.report.JUnitReport.JUnitCase;
 import dsqlsim.report.ReportTable.TableOf;
@@ -76,9 +75,9 @@ public record SearchResult(
                 .count("Untested", kind -> coverage.stream()
                         .filter(each -> each.kind.equals(kind) && each.failed + each.passed == 0)
                         .count())
-                .column(ReportTable.CellKind.PROSE, "Tested targets", kind -> new ReportText(
-                                Tone.BAD, targets(kind, "Failed", each -> each.failed > 0))
-                        .then(Tone.PLAIN, targets(kind, "Passed", each -> each.failed == 0 && each.passed > 0)))
+                .prose("Tested targets", kind -> (targets(kind, "FAILED", each -> each.failed > 0)
+                                + targets(kind, "Passed", each -> each.failed == 0 && each.passed > 0))
+                        .strip())
                 .table("Coverage"));
         if (!omitted.isEmpty()) {
             covered.add(new ReportText(

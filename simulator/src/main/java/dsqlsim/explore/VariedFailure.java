@@ -231,9 +231,9 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
         Optional<FaultResult> missed = missed(result, shown.verdict());
         missed.filter(each -> each.objective().rtoVerdict() == Verdict.MISSED)
                 .map(each -> LongestOutage.of(result, each, false).longest())
-                .map(each -> OutageCause.of(result, each).title())
-                .filter(each -> !each.equals(shown.cause()))
-                .ifPresent(each -> details.add(each + "."));
+                .map(each -> OutageCause.of(result, each))
+                .filter(each -> each.phase() != RecoveryPhase.FAULT && !each.title().equals(shown.cause()))
+                .ifPresent(each -> details.add(each.title() + "."));
         if (confirmed.isEmpty()) {
             details.add("This result comes from a shortened run, and no plain run has confirmed it.");
         }

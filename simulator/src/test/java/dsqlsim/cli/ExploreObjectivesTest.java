@@ -90,7 +90,7 @@ class ExploreObjectivesTest {
         };
         assertThat(explore("a", "--runs 9 --kinds during-surge", busy)).as(printed).isEqualTo(1);
         // The pool cannot carry twice the load. Only the writer's failover leaves a backlog at a lower one.
-        assertThat(printed).contains("Failed: eu-west-1a lost. Passed: eu-west-1b lost; eu-central-1a lost.");
+        assertThat(printed).contains("FAILED: eu-west-1a lost. Passed: eu-west-1b lost; eu-central-1a lost.");
         assertThat(onlyFinding().get("faults").toString()).contains("zone-outage", "factor: x1.");
     }
 
