@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
         footer = "Exit status: 0 all targets met; 1 a target missed or a command failed; 2 invalid arguments.")
 public final class SpeedTargets implements Callable<Integer> {
     private static final String DECIDE = "decide --regions us-east-1,us-east-2 --rto 60s --rpo 0s --load ";
-    private static final List<String> SCENARIOS = List.of("plain", "speed", "plain-steps", "inserts");
+    private static final List<String> SCENARIOS = List.of("plain", "speed", "plain-steps", "inserts", "corrected-shop");
 
     /** A large system took at least this many times as long as the shop in release 0.3.0. The baseline does not run it. */
     private static final double LARGE_SHOPS = 6.3;
@@ -43,7 +43,7 @@ public final class SpeedTargets implements Callable<Integer> {
             paramLabel = "ROW",
             description =
                     "Rows to measure: decide, first-table, decide-5000, compare, risk, risk-bounds, passing, plain, speed, "
-                            + "steps, inserts, assess, large, phold. Default: all.")
+                            + "steps, inserts, assess, large, search, phold. Default: all.")
     private List<String> selected = new ArrayList<>();
 
     @Option(
@@ -106,6 +106,7 @@ public final class SpeedTargets implements Callable<Integer> {
         rows.put("passing", this::assessPassingSystems);
         rows.put("assess", this::assess);
         rows.put("large", this::assessLargeSystems);
+        rows.put("search", this::search);
         rows.put("phold", this::phold);
         return rows;
     }
@@ -259,6 +260,13 @@ public final class SpeedTargets implements Callable<Integer> {
         printRatio(label + ": the matrix", whole, cost.stageCpuSeconds().get(0), "s", matrix);
         printRatio(label + ": the advice", whole, cost.stageCpuSeconds().get(1), "s", advice);
         printRatio(label, whole, cost.cpuSeconds(), "s", end);
+    }
+
+    /** The time of a try includes its share of the start, the shrinking and the explanations. */
+    private void search() throws IOException, InterruptedException {
+        double seconds = alone(command(null, "explore corrected-shop.yaml --objectives --runs 50", "-Xmx512m"));
+        double plain = alone(new MeasuredCommand(baseline, MeasuredProcess.QUICK, words("run corrected-shop.yaml")));
+        printRatio("A try of `explore --objectives`, against the baseline's `run`", plain, seconds / 50, "s", 1);
     }
 
     private void phold() throws IOException, InterruptedException {
