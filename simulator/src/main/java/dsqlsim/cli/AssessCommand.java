@@ -260,6 +260,11 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
             try {
                 files = new SharedRunner(options.threads(), workers, store == null ? StudyStore.inMemory() : store)
                         .assess(request, printer);
+                if (risk) { // The final document waits for that study.
+                    printer.stageEnded(files);
+                }
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
             } finally {
                 progress.close();
             }
@@ -336,9 +341,9 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
             }
             if (!options.quiet()) {
                 progress.close();
-                Output.error(
-                        spec.commandLine().getErr(),
-                        "saved the " + files.result().stage().label() + "; Ctrl-C keeps this document");
+                AssessmentStage stage = files.result().stage();
+                String saved = stage == AssessmentStage.END ? "assessment without the annual risk" : stage.label();
+                Output.error(spec.commandLine().getErr(), "saved the " + saved + "; Ctrl-C keeps this document");
             }
         }
 

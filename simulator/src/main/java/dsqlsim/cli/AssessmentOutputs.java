@@ -65,7 +65,9 @@ final class AssessmentOutputs {
     /** Returns true if a second document would not replace the first. {@code /dev/stdout} can lead to a regular file. */
     boolean isStream(Path path) {
         return (Files.exists(path) && !Files.isRegularFile(path))
-                || path.toAbsolutePath().normalize().toString().matches("/dev/std(out|err)|/(dev|proc/[^/]+)/fd/.*")
+                || path.toAbsolutePath().normalize().toString().matches("/(dev|proc/[^/]+)/fd/.*")
+                || OutputGuard.isSame(path, Path.of("/dev/stdout"))
+                || OutputGuard.isSame(path, Path.of("/dev/stderr"))
                 || OutputGuard.outputs(spec).stream()
                         .anyMatch(each -> path.equals(each.getValue())
                                 && each.stringValues().contains(InputFiles.STANDARD_STREAM));

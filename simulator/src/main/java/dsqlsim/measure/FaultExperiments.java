@@ -10,11 +10,13 @@ import dsqlsim.measure.internal.ControlRunner;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * Charges outages to faults by experiment. A control run has the same seed and lacks some faults, so it is identical up to the first of
@@ -28,6 +30,14 @@ import java.util.function.IntPredicate;
  * </ol>
  */
 final class FaultExperiments {
+    private static final int REMEMBERED_PLACEBOS = 32;
+
+    /**
+     * The counts of each series in the latest runs without a fault, by the inputs of those runs. The targets of a failure differ only
+     * in the fault that these runs lack. A recorder would keep its whole simulation in memory.
+     */
+    private static final Map<List<Object>, List<Sample>> PLACEBOS = new LinkedHashMap<>();
+
     private final RecoveryTimes main;
     private final MeasurePlan plan;
     /** Null if the run cannot be repeated. Timing then decides, and leaves shared outages uncertain. */
@@ -216,8 +226,38 @@ final class FaultExperiments {
             boolean doubtful = decisive
                     && !outage.sample().differsFrom(series.finder(entry).normal())
                     && run.isContention(series, outage);
-            RecoverySeries without = doubtful ? withoutFault(series, true) : null;
-            return without != null && happensAnyway(without, outage) ? null : new Charge(outage, List.of(own), NEVER);
+            return doubtful && happensAnyway(countsWithoutFault(series), outage)
+                    ? null
+                    : new Charge(outage, List.of(own), NEVER);
+        }
+
+        private Sample countsWithoutFault(RecoverySeries series) {
+            List<Object> inputs = runner == null ? null : runner.placeboInputs(fault, firstAt[fault], run.runEnd());
+            if (inputs == null) {
+                return sinceFault(withoutFault(series, true));
+            }
+            synchronized (PLACEBOS) {
+                if (PLACEBOS.containsKey(inputs)) {
+                    return PLACEBOS.get(inputs).get(series.id);
+                }
+            }
+            List<Sample> counts = Stream.concat(run.ofClients().stream(), run.endpoints().stream())
+                    .map(each -> sinceFault(withoutFault(each, true)))
+                    .toList();
+            synchronized (PLACEBOS) {
+                PLACEBOS.put(inputs, counts);
+                if (PLACEBOS.size() > REMEMBERED_PLACEBOS) {
+                    PLACEBOS.remove(PLACEBOS.keySet().iterator().next());
+                }
+            }
+            return counts.get(series.id);
+        }
+
+        /** Returns the requests of a control run's series since the fault's time; none for null. */
+        private Sample sinceFault(RecoverySeries without) {
+            return without == null || !without.known()
+                    ? Sample.EMPTY
+                    : without.finder(entry).grid().sample(new Period(firstAt[fault], NEVER));
         }
 
         private Charge contested(
@@ -305,15 +345,11 @@ final class FaultExperiments {
         }
 
         private boolean isChance(RecoverySeries series, RecoverySeries without, ServiceOutage outage) {
-            return run.isContention(series, outage) && happensAnyway(without, outage);
+            return run.isContention(series, outage) && happensAnyway(sinceFault(without), outage);
         }
 
         /** True if a control run has about the same unserved share since the fault's time. */
-        private boolean happensAnyway(RecoverySeries without, ServiceOutage outage) {
-            if (!without.known()) {
-                return false;
-            }
-            Sample there = without.finder(entry).grid().sample(new Period(firstAt[fault], NEVER));
+        private boolean happensAnyway(Sample there, ServiceOutage outage) {
             return there.unserved() > 0 && !outage.sample().differsFrom(there);
         }
 

@@ -11,9 +11,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.surroundings.Order.ScheduledOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -23,10 +21,6 @@ import java.util.TreeSet;
  */
 final class ScenarioControls implements ControlRunner {
     private static final Options QUIET = Options.STANDARD.withoutChecks().withoutControlRuns();
-
-    private static final int REMEMBERED_PLACEBOS = 4;
-    /** The latest light runs without a fault, by all of their inputs. The targets of a failure differ only in the fault that these lack. */
-    private static final Map<List<Object>, Recorder> PLACEBOS = new LinkedHashMap<>();
 
     /** A fault or a scheduled operation that is no disruption of its own. */
     private record Response(Object step, String kind, long atNanos) {}
@@ -53,20 +47,18 @@ final class ScenarioControls implements ControlRunner {
     }
 
     @Override
-    public Recorder placebo(int fault, long atNanos, long untilNanos) {
+    public List<Object> placeboInputs(int fault, long atNanos, long untilNanos) {
         LoadScale scale = scenario.settings().scale();
-        // Heavier runs hold too much memory. With one injection, a caller only reads the finished counts.
         boolean single = main.plan.faults().size() == 1
                 && main.listeners.recorder.injectionTimes(fault).size() == 1;
         if (scale.isReal()
-                || scale.loadsServers()
                 || !single
                 || main.restores != null
                 || !scenario.around().operations().isEmpty()) {
-            return newPlacebo(fault, atNanos, untilNanos);
+            return null;
         }
         FaultEntry entry = main.plan.faults().get(fault);
-        List<Object> inputs = List.of(
+        return List.of(
                 List.of(
                         main.architecture,
                         main.simulation.seed(),
@@ -81,22 +73,10 @@ final class ScenarioControls implements ControlRunner {
                         .build(),
                 scenario.settings().all(),
                 scale);
-        synchronized (PLACEBOS) {
-            if (PLACEBOS.containsKey(inputs)) {
-                return PLACEBOS.get(inputs);
-            }
-        }
-        Recorder made = newPlacebo(fault, atNanos, untilNanos);
-        synchronized (PLACEBOS) {
-            PLACEBOS.put(inputs, made);
-            if (PLACEBOS.size() > REMEMBERED_PLACEBOS) {
-                PLACEBOS.remove(PLACEBOS.keySet().iterator().next());
-            }
-        }
-        return made;
     }
 
-    private Recorder newPlacebo(int fault, long atNanos, long untilNanos) {
+    @Override
+    public Recorder placebo(int fault, long atNanos, long untilNanos) {
         Set<Integer> all = new TreeSet<>();
         for (int each = 0; each < main.plan.faults().size(); each++) {
             if (isDisruption(each)) {

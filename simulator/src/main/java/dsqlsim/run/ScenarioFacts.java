@@ -3,7 +3,6 @@ package dsqlsim.run;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Topology;
-import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Target;
 import dsqlsim.ledger.Settings;
@@ -67,12 +66,16 @@ final class ScenarioFacts {
     MeasurePlan plan(Architecture architecture) {
         List<FaultEntry> faults = new ArrayList<>();
         for (Fault each : scenario.faults()) {
-            faults.add(entry(each.id(), each.kind(), each.action().describe(), each.disruption(), null));
+            faults.add(entry(each.id(), each));
         }
         for (MeasuredOperations.MeasuredOrder each : MeasuredOperations.of(scenario)) {
             String order = each.order().toString();
             String action = each.order().action();
-            faults.add(entry(each.id(), action, order.substring(action.length()).trim(), each.disruption(), order));
+            Objective objective = scenario.objectives().stream()
+                    .filter(stated -> stated.disruption() == each.disruption())
+                    .findFirst()
+                    .orElse(new Objective(each.disruption(), -1, -1, -1));
+            faults.add(entry(each.id(), action, order.substring(action.length()).trim(), objective, order));
         }
         return new MeasurePlan(
                 scenario.durationNanos(),
@@ -102,18 +105,19 @@ final class ScenarioFacts {
                         : List.of());
     }
 
+    FaultEntry entry(String id, Fault fault) {
+        Objective objective = scenario.objectiveOf(fault).orElse(new Objective(fault.disruption(), -1, -1, -1));
+        return entry(id, fault.kind(), fault.action().describe(), objective, null);
+    }
+
     /** A latency limit that the scenario states is strict: slower requests are unserved even if the latency is steady. */
-    FaultEntry entry(String id, String kind, String description, Disruption disruption, String order) {
-        Objective objective = scenario.objectives().stream()
-                .filter(each -> each.disruption() == disruption)
-                .findFirst()
-                .orElse(new Objective(disruption, -1, -1, -1));
+    private FaultEntry entry(String id, String kind, String description, Objective objective, String order) {
         Settings settings = scenario.settings();
         return new FaultEntry(
                 id,
                 kind,
                 description,
-                disruption.label(),
+                objective.disruption().label(),
                 objective.withinNanos() >= 0 ? objective.withinNanos() : settings.nanos("measure.served-within"),
                 objective.withinNanos() < 0 && !settings.overridden("measure.served-within"),
                 objective.servedShare() >= 0 ? objective.servedShare() : settings.number("measure.served-share"),

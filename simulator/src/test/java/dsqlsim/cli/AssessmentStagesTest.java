@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -123,6 +124,20 @@ class AssessmentStagesTest {
         assertThat(text("out/remedied.yaml")).isEqualTo("edited");
         assertThat(text("out/remedied.yaml.new")).contains("aurora.readers: 1");
         assertThat(errors).contains("remedied.yaml.new");
+    }
+
+    @Test
+    void everyStageIsSavedBeforeTheAnnualRisk() throws IOException {
+        List<String> saved = new ArrayList<>();
+        assess("--only surge --until matrix --json @plain.json");
+        afterStage = () -> {
+            saved.add(text("risk.json"));
+            throw new CancellationException("Ctrl-C");
+        };
+
+        assess("--only surge --until matrix --json @risk.json --risk");
+
+        assertThat(saved).containsExactly(text("plain.json"));
     }
 
     @Test

@@ -74,7 +74,10 @@ public final class AssessmentFolder implements StudyStore {
         }
         AssessmentPlan asked = AssessmentPlan.of(request);
         Map<String, Function<AssessmentPlan, Object>> parts = new LinkedHashMap<>();
-        if (stored.finished(request).isEmpty()) {
+        boolean hasMoreRows = stored.lastStage()
+                .filter(each -> !omitted(each).containsAll(request.omitted()))
+                .isPresent();
+        if (!hasMoreRows && stored.finished(request).isEmpty()) {
             parts.put("it is unfinished, and from " + kept.model, AssessmentPlan::model);
         }
         if (asked.model.equals(kept.model) || !stored.isOfBundled(request.scenario())) {
@@ -86,9 +89,7 @@ public final class AssessmentFolder implements StudyStore {
         parts.put("its --rto differs", AssessmentPlan::rto);
         parts.put("its --rpo differs", AssessmentPlan::rpo);
         List<String> differences = new ArrayList<>();
-        if (stored.lastStage()
-                .filter(each -> !omitted(each).containsAll(request.omitted()))
-                .isPresent()) {
+        if (hasMoreRows) {
             differences.add("it has rows that --only leaves out");
         }
         for (Map.Entry<String, Function<AssessmentPlan, Object>> part : parts.entrySet()) {

@@ -163,7 +163,7 @@ public record AssessmentRequest(
                 + (names.isEmpty() ? "" : " --architectures " + names)
                 + (rtoNanos == AS_WRITTEN ? "" : " --rto " + Durations.format((double) rtoNanos))
                 + (rpoNanos == AS_WRITTEN ? "" : " --rpo " + Durations.format((double) rpoNanos))
-                + (only.isEmpty() ? "" : Reproduction.repeated("--only", List.of(String.join(",", only))))
+                + (omitted().isEmpty() ? "" : Reproduction.repeated("--only", List.of(String.join(",", only))))
                 + (stage == AssessmentStage.END ? "" : " --until " + stage.label());
     }
 }

@@ -62,7 +62,12 @@ final class SystemFile {
             file.put("seed", request.seed());
         }
         try {
-            return new SystemFile(file, given.source().path(), new ConcurrentHashMap<>(), request.only());
+            SystemFile whole = new SystemFile(file, given.source().path(), new ConcurrentHashMap<>(), List.of());
+            // A result that omits no row is not marked as partial, so its options need their further rows too.
+            boolean omits = !request.only().isEmpty()
+                    && !whole.allFailures().stream()
+                            .allMatch(each -> request.only().contains(each.name()));
+            return omits ? new SystemFile(file, given.source().path(), whole.models, request.only()) : whole;
         } catch (InvalidScenario e) {
             throw new IllegalStateException("a valid scenario became invalid when it was rewritten", e);
         }

@@ -162,6 +162,7 @@ final class Trials {
                 .map(TargetRun::measured)
                 .allMatch(each -> each.verdict() == Verdict.MET
                         && each.sample().used() == 0
+                        && each.outage().seconds() == 0
                         && !each.sample().needsFullSize()
                         && each.evidence().errors().isEmpty());
     }

@@ -1,6 +1,7 @@
 package dsqlsim.measure.internal;
 
 import dsqlsim.measure.Recorder;
+import java.util.List;
 import java.util.Set;
 
 /** Repeats a run with the same seed and plan, but without some of its faults. */
@@ -18,4 +19,7 @@ public interface ControlRunner {
      * @return the finished recorder; null if a fault cannot be left out
      */
     Recorder placebo(int fault, long atNanos, long untilNanos);
+
+    /** Returns a value that is equal for all calls of {@link #placebo} that give the same run; null if the run is not shared. */
+    List<Object> placeboInputs(int fault, long atNanos, long untilNanos);
 }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsqlsim.answers.UserSystem;
+import dsqlsim.report.FaultResult;
 import dsqlsim.report.StatedObjective;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.Scenario;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +67,26 @@ class RowObjectivesTest {
         assertThat(trial.measured().verdict()).isEqualTo(expected);
         assertThat(Assessments.verdictOfRun(trial.scenarioText())).isEqualTo(expected);
         assertThat(Assessments.verdictOfRun(text)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 35s", "'', 55s", "'region: {rto: 1h},', 35s", "'region: {rto: 1s},', 55s"})
+    void overlappingFaultsAreChargedAsIfTheirTypeHadTheirLimits(String ofType, String own) {
+        String text = SYSTEM.replace("aurora-multi-az", "dsql-single-region") + """
+                duration: 100s
+                faults:
+                  - {id: a, at: 20s, for: 25s, region-outage: us-east-1}
+                  - {id: b, at: 40s, for: 25s, region-outage: us-east-1}
+                """;
+        String single = "objectives: {%s failures: {a: {rto: %s}, b: {rto: %s}}}".formatted(ofType, own, own);
+
+        assertThat(faults(text + single)).isEqualTo(faults(text + "objectives: {region: {rto: " + own + "}}"));
+    }
+
+    private static List<FaultResult> faults(String text) {
+        Scenario scenario = Assessments.read(text);
+        return Experiment.run(scenario, scenario.topology().design(), 1, Options.STANDARD)
+                .faults();
     }
 
     @Test

@@ -3,8 +3,11 @@ package dsqlsim.assess.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
+import dsqlsim.report.AssessmentStage;
+import dsqlsim.scenario.Scenario;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +44,27 @@ class ScreeningTest {
 
         assertThat(second.passes()).isTrue();
         assertThat(second.runs().size() == 1).isEqualTo(shared);
+    }
+
+    @Test
+    void aResultThatOmitsNoRowHasEveryRowOfItsOptions() {
+        Scenario scenario = Assessments.read(BUSY + "objectives: {region: {rto: 5m}}");
+        AssessmentRequest whole = AssessmentRequest.of(scenario);
+        AssessmentRequest named = new AssessmentRequest(
+                scenario, scenario.seed(), List.of(), -1, -1, AssessmentStage.END, rows(SystemFile.of(whole)));
+        SystemFile own = SystemFile.of(named);
+
+        SystemFile moved =
+                ArchitectureMoves.of(own).get("aurora-global").edit().apply(own).orElseThrow();
+
+        assertThat(named.omitted()).isEmpty();
+        assertThat(named.command(AssessmentStage.END)).isEqualTo(whole.command(AssessmentStage.END));
+        assertThat(rows(own)).doesNotContain("failback");
+        assertThat(rows(moved)).contains("failback");
+    }
+
+    private static List<String> rows(SystemFile system) {
+        return system.failures().stream().map(FailureRow::name).toList();
     }
 
     @ParameterizedTest

@@ -14,7 +14,10 @@ import dsqlsim.run.Tasks;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.ScenarioReader;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,12 +30,16 @@ class FidelityLadderTest {
 
     @BeforeAll
     static void buildModel() throws InvalidScenario {
-        model = ScaleModel.of(ScenarioReader.read("large.yaml", """
-            dsqlsim: 1
-            duration: 1m
-            topology: {architecture: aurora-multi-az, regions: [us-east-1]}
-            workload: [{name: api, arrivals: 2000/s, connections: {pool: 400}, transactions: {reads: 1}}]
-            """, List.of()));
+        model = model("aurora-multi-az", 2_000);
+    }
+
+    private static ScaleModel model(String architecture, int rate) throws InvalidScenario {
+        return ScaleModel.of(ScenarioReader.read("large.yaml", """
+                dsqlsim: 1
+                duration: 1m
+                topology: {architecture: %s, regions: [us-east-1]}
+                workload: [{name: api, arrivals: %d/s, connections: {pool: 400}, transactions: {reads: 1}}]
+                """.formatted(architecture, rate), List.of()));
     }
 
     /**
@@ -109,20 +116,43 @@ class FidelityLadderTest {
     }
 
     @Test
-    void anyRunsEndInAVerdictWithItsEvidence() {
-        List<String> odd = List.of(".3", ".55", ".9", ".9c", ".1s", ".1v", "1.2", "3", "3c", "3q", "1.2c");
+    void anyRunsEndInAVerdictWithItsEvidence() throws InvalidScenario {
+        List<RunSample> odd = new ArrayList<>(List.of(
+                RunSample.UNJUDGED,
+                new RunSample(Verdict.UNKNOWN, 0, CauseKind.OTHER, false, false, "unclear"),
+                new RunSample(Verdict.UNKNOWN, 0, CauseKind.QUEUE, true, false, "too long"),
+                sample("3").asDecisive()));
+        List.of(".3", ".55", ".95", ".9c", ".1s", ".6s", ".1v", "1.05", "1.2", "3", "3c", "3q", "1.2c")
+                .forEach(each -> odd.add(sample(each)));
+        List<ScaleModel> models =
+                List.of(model, ScaleModel.NONE, model("aurora-multi-az", 100), model("dsql-single-region", 5));
         Random random = new Random(1);
-        for (int i = 0; i < 500; i++) {
-            double[] chance = {0.1 * random.nextDouble(), random.nextDouble(), random.nextDouble()};
-            Function<RunRequest, RunSample> execute = each -> sample(
-                    random.nextDouble() < chance[each.fidelity().ordinal()]
-                            ? odd.get(random.nextInt(odd.size()))
-                            : ".2");
-            RunPurpose purpose = RunPurpose.values()[i % RunPurpose.values().length];
+        for (int i = 0; i < 10_000; i++) {
+            double[] chance = {0.2 * random.nextDouble(), random.nextDouble(), random.nextDouble()};
+            Collections.shuffle(odd, random);
+            Map<RunRequest, RunSample> made = new LinkedHashMap<>();
+            Function<RunRequest, RunSample> execute = request -> made.computeIfAbsent(
+                    request,
+                    each -> random.nextDouble() < chance[each.fidelity().ordinal()]
+                            ? odd.get(random.nextInt(3))
+                            : sample(".2"));
+            FidelityLadder ladder = new FidelityLadder(
+                    RunPurpose.values()[i % RunPurpose.values().length],
+                    RunRequest.verdict(models.get(random.nextInt(models.size())))
+                            .in(RunFidelity.values()[random.nextInt(2)]),
+                    List.of(0.75, 0.9, 0.95).get(random.nextInt(3)),
+                    random.nextBoolean() ? 1 : 1 + random.nextInt(30));
 
-            ShareVerdict<RunSample> tested = ladder(purpose).run(Tasks.IN_TURN, execute, each -> each);
+            ShareVerdict<RunSample> tested = ladder.run(Tasks.IN_TURN, execute, each -> each);
 
-            assertThat(tested.verdict()).isNotNull();
+            assertThat(tested.verdict() != null || made.containsValue(RunSample.UNJUDGED))
+                    .isTrue();
+            if (tested.verdict() == Verdict.MET && ladder.purpose() == RunPurpose.VERDICT) {
+                assertThat(tested.runs()).noneMatch(RunSample::decisive);
+                assertThat(made.entrySet())
+                        .anyMatch(each -> !each.getKey().hasSpareCapacity()
+                                && each.getValue().passes());
+            }
             assertThat(tested.runs())
                     .filteredOn(RunSample::passes)
                     .hasSize(tested.share().met());
