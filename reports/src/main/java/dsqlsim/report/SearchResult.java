@@ -18,6 +18,7 @@ import java.util.function.Predicate;
  *
  * @param unplaced true if a workload does not state its {@code application}, so that a pass covers only the database
  * @param omitted the kinds that were not chosen, that no objective covers, or that cannot affect the system
+ * @param limits the bounds of the generated faults, as sentences
  */
 public record SearchResult(
         String scenario,
@@ -27,6 +28,7 @@ public record SearchResult(
         List<SearchFinding> findings,
         List<TargetCoverage> coverage,
         List<String> omitted,
+        String limits,
         String reproduce) {
     /** The tries of one kind of failure at one target. A try that tested nothing does not count. */
     public record TargetCoverage(String kind, String target, long passed, long failed) {}
@@ -88,6 +90,7 @@ public record SearchResult(
             covered.add(new ReportText(
                     "Not chosen, without an objective or not applicable: " + String.join(", ", omitted) + "."));
         }
+        covered.add(new ReportText(limits));
         long tested =
                 coverage.stream().filter(each -> each.passed + each.failed > 0).count();
         sections.add(new Section("coverage", "Coverage", tested + " of " + coverage.size() + " targets", covered));

@@ -52,7 +52,8 @@ final class FailureGenerator {
         for (FailureCell cell : standard) {
             known.add(cell.kind());
             if (cell.isJudged()) {
-                sources.add(new TargetedKind(cell.kind(), cell.label(), 0, dice -> VariedFailure.of(cell)));
+                int rank = COMBINED.contains(cell.kind()) ? rank(cell.fault()) : 0;
+                sources.add(new TargetedKind(cell.kind(), cell.label(), rank, dice -> VariedFailure.of(cell)));
             }
             if (cell.isJudged() && COMBINED.contains(cell.kind()) && !kinds.contains("-" + cell.kind())) {
                 addCombinations(cell);
@@ -61,8 +62,8 @@ final class FailureGenerator {
                 addServer(cell);
             }
         }
-        addLinks(places.regionNames());
-        places.fullRegionNames().forEach(each -> addLinks(places.zoneNames(each)));
+        addLinks(places.regionNames(), "partition");
+        places.fullRegionNames().forEach(each -> addLinks(places.zoneNames(each), "zone"));
         known.addAll(KINDS);
         for (String each : kinds) {
             String name = each.replaceFirst("^-", "");
@@ -105,6 +106,13 @@ final class FailureGenerator {
                 .toList();
     }
 
+    /** Returns the bounds of the generated faults, which a pass must state. */
+    String limits() {
+        boolean aurora = system.topology().design().family() == Family.AURORA;
+        return "A region's links gain at most 300 ms or lose 15 %; a zone's, 50 ms or 5 %."
+                + (aurora ? " An inbound partition of the writer's zone is not tested: the model never detects it." : "");
+    }
+
     VariedFailure generate(long seed, int number) {
         Dice dice = new Dice(Randomness.key(seed, "objectives"));
         Dice pass = dice.of("pass", number / sources.size());
@@ -114,12 +122,20 @@ final class FailureGenerator {
         Map<String, Integer> taken = new TreeMap<>();
         Map<TargetedKind, Integer> turns = new LinkedHashMap<>();
         order.forEach(each -> turns.put(each, taken.merge(each.kind, 1, Integer::sum)));
-        order.sort(Comparator.comparing(turns::get));
+        // The first two turns are one group, so that a kind reaches both regions before the next priority begins.
+        order.sort(Comparator.comparingInt((TargetedKind each) -> Math.max(2, turns.get(each)))
+                .thenComparingInt(each -> priority(each.kind))
+                .thenComparing(turns::get));
         TargetedKind source = order.get(number % order.size());
         Dice own = dice.of("try", number);
         VariedFailure failure = source.generator.apply(own);
         return new VariedFailure(
                 source.kind, failure.cell(), failure.draft().put("seed", String.valueOf(own.bits("seed") >>> 44)));
+    }
+
+    /** A property stops at its first miss. Plain outages explain a miss best, and {@code assess} already reports its other rows. */
+    private static int priority(String kind) {
+        return COMBINED.contains(kind) ? 0 : KINDS.contains(kind) ? 1 : 2;
     }
 
     /** Ranks full regions first, then the zone and servers of the first writer, and then the rest. */
@@ -160,19 +176,23 @@ final class FailureGenerator {
         }
     }
 
-    /** Adds all links of each place, and those between each two. */
-    private void addLinks(List<String> peers) {
+    /** Adds all links of each place, and those between each two, as variants of a row. */
+    private void addLinks(List<String> peers, String row) {
+        FailureCell like = standard.stream()
+                .filter(each -> each.kind().equals(row))
+                .findFirst()
+                .orElse(standard.get(0));
         for (int i = 0; i < peers.size(); i++) {
             String place = peers.get(i);
-            addLinks(place, Map.of("isolate", List.of(place)));
+            addLinks(like, place, Map.of("isolate", List.of(place)));
             for (int k = i + 1; k < peers.size() && peers.size() > 2; k++) {
-                addLinks(place + " to " + peers.get(k), Map.of("between", List.of(place, peers.get(k))));
+                addLinks(like, place + " to " + peers.get(k), Map.of("between", List.of(place, peers.get(k))));
             }
         }
     }
 
-    private void addLinks(String name, Map<String, Object> sides) {
-        FailureCell cut = standard.get(0).with("link", name, Map.of("partition", sides), false);
+    private void addLinks(FailureCell like, String name, Map<String, Object> sides) {
+        FailureCell cut = like.with("link", name, Map.of("partition", sides), false);
         if (!cut.isJudged()) {
             return;
         }
@@ -217,7 +237,7 @@ final class FailureGenerator {
     /** The added fault has the disruption type of the main one, because both are one incident. */
     private void addCombinations(FailureCell cell) {
         Map<String, Object> main = Reductions.without(written(cell), "id");
-        if (!cell.with("combined", cell.label(), main, true).isJudged()) {
+        if (!cell.with(cell.kind(), cell.label(), main, true).isJudged()) {
             return;
         }
         main.put("disruption", cell.fault().disruption().label());

@@ -62,6 +62,7 @@ final class ObjectiveSearch {
                 List.copyOf(byCause.values()),
                 coverage,
                 generator.omitted(),
+                generator.limits(),
                 command);
     }
 }

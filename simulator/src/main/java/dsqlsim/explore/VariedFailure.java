@@ -40,6 +40,8 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
     /** The id of a surge that only accompanies the failure. */
     static final String SURGE = "extra-load";
 
+    private static final String UNPLACED = "The file does not say where the application runs";
+
     private static final int OTHER_SEEDS = 4;
 
     /** A miss is confirmed by a longer run if that takes at most this many transactions. */
@@ -95,6 +97,16 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
             }
         }
         smaller.addAll(FaultReductions.milder(from));
+        for (int i = 0; i < faults.size(); i++) {
+            // Only a generated length is free. That of a standard row is part of its objective.
+            if (faults.get(i).get("for") instanceof String length && (!kind.equals(cell.kind()) || kind.equals("flapping"))) {
+                for (long millis = 1_000; millis < FaultReductions.millis(length); millis *= 2) {
+                    Draft shorter = from.copy();
+                    shorter.list("faults").get(i).put("for", FaultReductions.text(millis));
+                    smaller.add(shorter);
+                }
+            }
+        }
         return smaller;
     }
 
@@ -190,6 +202,10 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
         String cause = verdict == null || verdict == Verdict.MET
                 ? null
                 : violated ? "A safety check is violated" : cause(scenario, outcome);
+        if (verdict == Verdict.MET && cell.losesUnplacedClients(scenario)) {
+            verdict = Verdict.UNKNOWN;
+            cause = UNPLACED;
+        }
         boolean exact =
                 !outcome.last().shortened() && outcome.seconds() == result.run().simulated();
         Draft whole = varied.copy().put("duration", (long) Math.ceil(outcome.seconds()) + "s");
@@ -233,7 +249,8 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
         }
         failed.removeIf(each -> each.verdict() != tried.verdict());
         Optional<FailureTry> confirmed = failed.stream()
-                .filter(each -> each.cause().equals(tried.cause()) && failsInFull(each))
+                .filter(each -> each.cause().equals(tried.cause()))
+                .filter(each -> UNPLACED.equals(each.cause()) || failsInFull(each))
                 .findFirst();
         FailureTry shown = confirmed.orElse(tried);
         RunResult result = shown.result();
@@ -245,7 +262,10 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
                 .filter(each ->
                         each.phase() != RecoveryPhase.FAULT && !each.title().equals(shown.cause()))
                 .ifPresent(each -> details.add(each.title() + "."));
-        if (confirmed.isEmpty()) {
+        if (UNPLACED.equals(shown.cause())) {
+            details.add("The command tests only the database, which passes. Give each workload an 'application',"
+                    + " or write 'application: external'.");
+        } else if (confirmed.isEmpty()) {
             details.add("This result comes from a shortened run, and no plain run has confirmed it.");
         }
         List<String> faults = Draft.of(shown.text()).list("faults").stream()
@@ -276,7 +296,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
     private static List<String> assumptions(RunResult result, FaultResult fault) {
         Set<String> ids = new TreeSet<>();
         RecoveryTime longest = LongestOutage.of(result, fault, false).longest();
-        if (longest != null && fault.objective().rtoVerdict() != Verdict.MET) {
+        if (longest != null && fault.objective().rto() != null && fault.objective().rtoVerdict() != Verdict.MET) {
             ids.addAll(List.of("measure.served-share", "measure.served-within"));
             double total =
                     longest.parts().values().stream().mapToDouble(each -> each).sum();

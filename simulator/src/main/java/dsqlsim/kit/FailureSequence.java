@@ -11,7 +11,7 @@ import net.jqwik.api.Shrinkable;
 import net.jqwik.api.ShrinkingDistance;
 import net.jqwik.api.statistics.Statistics;
 
-/** Gives jqwik the failures of {@code explore --objectives}, in the same order and with the same reductions. */
+/** Gives jqwik the failures of {@code explore --objectives}, with the same reductions. */
 final class FailureSequence implements RandomGenerator<Dsqlsim> {
     private final BiFunction<Long, Integer, GeneratedFailure> failures;
     private Random source;
@@ -22,13 +22,17 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
         this.failures = failures;
     }
 
-    /** jqwik repeats a property with a new source of randomness, which therefore restarts the sequence. */
+    /**
+     * jqwik repeats a property with a new source of randomness, which therefore restarts the sequence. {@code flatMap} does so for every
+     * value, so the first value comes from anywhere in the sequence.
+     */
     @Override
     public synchronized Shrinkable<Dsqlsim> next(Random random) {
         if (!random.equals(source)) {
             source = random;
             seed = random.nextLong();
             number = 0;
+            return new ShrinkableFailure(failures.apply(seed, random.nextInt(random.nextBoolean() ? 50 : 1_000)));
         }
         return new ShrinkableFailure(failures.apply(seed, number++));
     }

@@ -105,12 +105,26 @@ class ExploreObjectivesTest {
     }
 
     @Test
+    void theRowsOfAnAssessmentGetItsVerdict() {
+        String unplaced = "workload=[{name: api, arrivals: 5/s, timeout: 2s, transactions: {writes: 1}}]";
+        List<String> changes = List.of(unplaced, "objectives={failures: {region: {rto: 5s}}}");
+        for (String each : changes) {
+            int assessed = execute(List.of("assess", SOUND, "--until", "matrix", "--only", "region", "--set", each,
+                    "--set", "measure.pass-share=50%", "--out", folder.resolve("assessed" + changes.indexOf(each)).toString()));
+            assertThat(explore("a" + changes.indexOf(each), "--runs 2 --kinds region", each))
+                    .as(printed)
+                    .isEqualTo(assessed)
+                    .isEqualTo(1);
+        }
+    }
+
+    @Test
     void aResumedSearchEqualsAWholeOne() throws IOException {
         assertThat(explore("a", "--runs 3")).isZero();
         assertThat(explore("a", "--runs 8 --threads 1")).isZero();
         assertThat(explore("b", "--runs 8 --threads 3")).isZero();
         assertThat(folder.resolve("a.json")).hasContent(Files.readString(folder.resolve("b.json")));
-        assertThat(printed).contains("PASS", "Coverage: 8 of", "Passed: ");
+        assertThat(printed).contains("PASS", "Coverage: 8 of", "Passed: ", "300 ms", "inbound partition");
         assertThat(explore("a", "--kinds zone")).isEqualTo(2);
     }
 

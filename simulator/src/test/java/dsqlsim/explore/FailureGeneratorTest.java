@@ -10,13 +10,54 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.testing.Campaign;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The generator fits systems that were not written for it. */
 @Tag("slow")
 class FailureGeneratorTest {
+    /** Returns the kinds in the order of their first tries, each with the RTOs that judge its faults, in seconds. */
+    private static Map<String, Set<Long>> limits(String objectives) throws InvalidScenario {
+        Library.Text file = Library.open("src/test/resources/dsqlsim/kit/mine.yaml");
+        FailureGenerator generator = new FailureGenerator(
+                ScenarioReader.read(file.path(), file.content(), List.of("objectives=" + objectives)), List.of());
+        Map<String, Set<Long>> limits = new LinkedHashMap<>();
+        for (int number = 0; number < generator.sources().size(); number++) {
+            VariedFailure failure = generator.generate(1, number);
+            Scenario varied = Checked.read(failure.text());
+            Set<Long> own = limits.computeIfAbsent(failure.kind(), kind -> new TreeSet<>());
+            varied.faults().forEach(each -> varied.objectiveOf(each).ifPresent(limit -> own.add(limit.rtoNanos() / 1_000_000_000)));
+        }
+        return limits;
+    }
+
+    @Test
+    void theObjectiveOfARowJudgesItsCombinationsAndRelaxesItsVariants() throws InvalidScenario {
+        Set<Long> own = Set.of(900L);
+        for (String row : List.of("instance", "zone", "partition", "region")) {
+            assertThat(limits("{failures: {" + row + ": {rto: 15m}}}"))
+                    .isEqualTo(Map.of(row, own, "during-surge", own, "second-fault", own));
+        }
+        String types = "{infrastructure: {rto: 60s}, region: {rto: 60s}, failures: ";
+        assertThat(limits(types + "{instance: {rto: 15m}, partition: {rto: 5s}}}"))
+                .containsEntry("pause", own)
+                .containsEntry("one-way", Set.of(60L));
+        assertThat(limits(types + "{partition: {rto: 15m}}}"))
+                .containsEntry("one-way", own)
+                .containsEntry("flapping", own);
+    }
+
+    @Test
+    void generatedKindsComeBetweenPlainOutagesAndTheOtherRows() throws InvalidScenario {
+        assertThat(limits("{infrastructure: {rto: 2m}, region: {rto: 20m}}").keySet())
+                .containsSubsequence("region", "slow-link", "restart");
+    }
+
     @Test
     @Tag("campaign")
     void onePassReachesEveryTargetWithValidScenarios() throws InvalidScenario {

@@ -6,7 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dsqlsim.report.RunResult.RunVerdict;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.RandomGenerator;
 import net.jqwik.api.Shrinkable;
@@ -42,6 +47,17 @@ class FailuresOfTest {
                 .toList();
         List<String> first = texts.get();
         assertThat(texts.get()).isEqualTo(first).doesNotHaveDuplicates().noneMatch(each -> each.contains("flapping"));
+    }
+
+    @Example
+    void flatMapReachesTheSameKinds() {
+        Arbitrary<Dsqlsim> failures = AnyScenario.failuresOf(SOUND);
+        Function<Arbitrary<Dsqlsim>, Set<String>> ids = arbitrary -> arbitrary.generator(1).stream(new Random(1))
+                .limit(300)
+                .flatMap(each -> each.value().read().faults().stream())
+                .map(each -> each.id())
+                .collect(Collectors.toSet());
+        assertThat(ids.apply(Arbitraries.integers().flatMap(each -> failures))).isEqualTo(ids.apply(failures));
     }
 
     @Example

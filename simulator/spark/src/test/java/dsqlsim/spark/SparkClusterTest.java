@@ -128,6 +128,25 @@ class SparkClusterTest {
         assertThat(files(there)).isEqualTo(files(here)).containsKey("violation-1.yaml");
     }
 
+    @Test
+    @FullOnly
+    void aSearchOfObjectivesFindsTheSameMiss() throws IOException, InterruptedException {
+        Path system = Files.writeString(folder.resolve("no-standby.yaml"), """
+                dsqlsim: 1
+                topology: {architecture: aurora-global, regions: [eu-west-1, eu-central-1]}
+                workload:
+                  - {name: api, arrivals: 5/s, timeout: 2s, application: {standby: none}, transactions: {writes: 1}}
+                objectives: {region: {rto: 20m}}
+                """);
+        String[] search = {"explore", system.toString(), "--objectives", "--kinds", "region", "--runs", "2", "--out"};
+        Path here = folder.resolve("missed-here");
+        Process local = cluster.local("local-search", with(search, here));
+        Path there = folder.resolve("missed-there");
+        assertStatus(0, "search", cluster.submit("search", with(search, there)));
+        assertStatus(1, "local-search", local);
+        assertThat(files(there)).isEqualTo(files(here)).containsKey("miss-1.yaml");
+    }
+
     private static void assertStatus(int expected, String name, Process process) throws InterruptedException {
         assertThat(process.waitFor()).as(cluster.log(name)).isEqualTo(expected);
     }

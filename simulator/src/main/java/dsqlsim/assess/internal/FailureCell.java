@@ -61,9 +61,27 @@ public final class FailureCell {
         Objective objective = system.scenario()
                 .objectiveOf(fault)
                 .filter(each -> each.rtoNanos() >= 0 || each.rpoNanos() >= 0)
+                .map(this::relaxed)
                 .orElse(null);
         return new FailureCell(
                 system, new FailureRow(kind, fault.disruption(), objective, applies, List.of(other)), other);
+    }
+
+    /** A variant gets the longer limits that the user allows its row. Shorter limits are a promise about that row alone. */
+    private Objective relaxed(Objective type) {
+        Objective own = row.objective();
+        if (own == null || own.disruption() != type.disruption()) {
+            return type;
+        }
+        long rto = type.rtoNanos() < 0 ? -1 : Math.max(type.rtoNanos(), own.rtoNanos());
+        long rpo = type.rpoNanos() < 0 ? -1 : Math.max(type.rpoNanos(), own.rpoNanos());
+        return new Objective(type.disruption(), rto, rpo, type.withinNanos(), type.servedShare());
+    }
+
+    /** Returns true if a pass proves nothing, because the file does not say whether the application is lost too. */
+    public boolean losesUnplacedClients(Scenario varied) {
+        return varied.workloads().stream().anyMatch(each -> each.application() == null)
+                && new SystemTarget(system, row, target).losesUnplacedClients();
     }
 
     public String kind() {
