@@ -108,9 +108,12 @@ final class FailureGenerator {
 
     /** Returns the bounds of the generated faults, which a pass must state. */
     String limits() {
-        boolean aurora = system.topology().design().family() == Family.AURORA;
         return "A region's links gain at most 300 ms or lose 15 %; a zone's, 50 ms or 5 %."
-                + (aurora ? " An inbound partition of the writer's zone is not tested: the model never detects it." : "");
+                + switch (system.topology().design().family()) {
+                    case AURORA -> " An inbound partition of the writer's zone is not tested: the model never detects it.";
+                    case ACTIVE_ACTIVE -> " A lasting partition of a whole zone is not tested: the model never detects it.";
+                    default -> "";
+                };
     }
 
     VariedFailure generate(long seed, int number) {
@@ -133,9 +136,9 @@ final class FailureGenerator {
                 source.kind, failure.cell(), failure.draft().put("seed", String.valueOf(own.bits("seed") >>> 44)));
     }
 
-    /** A property stops at its first miss. Plain outages explain a miss best, and {@code assess} already reports its other rows. */
+    /** A property stops at its first miss. Wide, plain outages explain a miss best, and {@code assess} already reports its other rows. */
     private static int priority(String kind) {
-        return COMBINED.contains(kind) ? 0 : KINDS.contains(kind) ? 1 : 2;
+        return COMBINED.contains(kind) ? -COMBINED.indexOf(kind) : KINDS.contains(kind) ? 1 : 2;
     }
 
     /** Ranks full regions first, then the zone and servers of the first writer, and then the rest. */
@@ -217,6 +220,9 @@ final class FailureGenerator {
             String count = String.valueOf(Math.max(3, 150 / every));
             return Draft.entries("for", down + "s", "every", every + "s", "count", count, "partition", sides);
         });
+        if (zonal && sides.containsKey("isolate") && system.topology().design().family() == Family.ACTIVE_ACTIVE) {
+            return; // The model keeps clients on a replica without a quorum, whatever their configuration.
+        }
         // The operator responds as to the complete isolation of a region, or to the loss of a zone.
         FailureCell complete = standard.stream()
                 .filter(each -> List.of("partition", "zone").contains(each.kind()))

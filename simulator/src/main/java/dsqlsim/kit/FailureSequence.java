@@ -9,6 +9,8 @@ import net.jqwik.api.JqwikException;
 import net.jqwik.api.RandomGenerator;
 import net.jqwik.api.Shrinkable;
 import net.jqwik.api.ShrinkingDistance;
+import net.jqwik.api.lifecycle.Lifespan;
+import net.jqwik.api.lifecycle.Store;
 import net.jqwik.api.statistics.Statistics;
 
 /** Gives jqwik the failures of {@code explore --objectives}, with the same reductions. */
@@ -24,17 +26,24 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
 
     /**
      * jqwik repeats a property with a new source of randomness, which therefore restarts the sequence. {@code flatMap} does so for every
-     * value, so the first value comes from anywhere in the sequence.
+     * value, so each further sequence of a property starts at a random place.
      */
     @Override
     public synchronized Shrinkable<Dsqlsim> next(Random random) {
         if (!random.equals(source)) {
             source = random;
             seed = random.nextLong();
-            number = 0;
-            return new ShrinkableFailure(failures.apply(seed, random.nextInt(random.nextBoolean() ? 50 : 1_000)));
+            number = isFirst(seed) ? 0 : random.nextInt(random.nextBoolean() ? 50 : 1_000);
         }
         return new ShrinkableFailure(failures.apply(seed, number++));
+    }
+
+    private static boolean isFirst(long seed) {
+        try {
+            return Store.getOrCreate(FailureSequence.class, Lifespan.PROPERTY, () -> seed).get() == seed;
+        } catch (JqwikException e) {
+            return true; // Outside a property, there is no store.
+        }
     }
 
     /** Counts a try in the property's report. A try that tested nothing is discarded, because it neither passes nor fails. */

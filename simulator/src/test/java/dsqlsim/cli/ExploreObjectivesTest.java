@@ -148,9 +148,10 @@ class ExploreObjectivesTest {
             boolean several = Architectures.find(each).orElseThrow().span().several();
             int status = explore(
                     each,
-                    "--architecture " + each + " --runs " + Campaign.size(4, 60),
+                    "--architecture " + each + " --runs " + Campaign.size(each.startsWith("active") ? 100 : 4, 100),
                     "workload.0.application=external",
                     "workload.0.timeout=5s",
+                    "workload.0.retry={attempts: 4, base: 100ms, cap: 1s}",
                     "topology.regions=" + (several ? "[eu-west-1, eu-west-2]" : "[eu-west-1]"),
                     "settings={self-managed.standby: sync, self-managed.standbys: 2, self-managed.failover: automatic}",
                     "objectives={infrastructure: {rto: 2m}, zone: {rto: 2m}}");

@@ -46,6 +46,7 @@ class FailuresOfTest {
                 .map(each -> each.value().toString())
                 .toList();
         List<String> first = texts.get();
+        assertThat(first.get(0)).contains("id: region");
         assertThat(texts.get()).isEqualTo(first).doesNotHaveDuplicates().noneMatch(each -> each.contains("flapping"));
     }
 

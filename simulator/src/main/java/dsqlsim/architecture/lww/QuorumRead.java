@@ -17,6 +17,9 @@ final class QuorumRead {
     /** Rises with every read, so that late answers find nobody. */
     private long serial;
 
+    /** The wait for one round of answers. It doubles, because a new round discards answers that are still in transit. */
+    private long waitNanos;
+
     private Attempt attempt;
     private int from;
     private int to;
@@ -59,7 +62,8 @@ final class QuorumRead {
             }
         }
         if (missing > 1) {
-            timeout.set(at.config.readTimeout);
+            waitNanos = at.config.readTimeout;
+            timeout.set(waitNanos);
         }
         return true;
     }
@@ -98,7 +102,8 @@ final class QuorumRead {
         for (int distance = 1; distance < neighbours().length; distance++) {
             ask(distance);
         }
-        timeout.set(at.config.readTimeout);
+        timeout.set(waitNanos);
+        waitNanos *= 2;
     }
 
     void add(long of, DottedVersion[] items) {
