@@ -110,12 +110,19 @@ class ExploreObjectivesTest {
         List<String> changes = List.of(unplaced, "objectives={failures: {region: {rto: 5s}}}");
         for (String each : changes) {
             int assessed = execute(List.of("assess", SOUND, "--until", "matrix", "--only", "region", "--set", each,
-                    "--set", "measure.pass-share=50%", "--out", folder.resolve("assessed" + changes.indexOf(each)).toString()));
+                    "--set", "measure.pass-share=75%", "--out", folder.resolve("assessed" + changes.indexOf(each)).toString()));
             assertThat(explore("a" + changes.indexOf(each), "--runs 2 --kinds region", each))
                     .as(printed)
                     .isEqualTo(assessed)
                     .isEqualTo(1);
         }
+    }
+
+    @Test
+    void aLossNamesNoAssumptionAboutDowntime() {
+        assertThat(explore("a", "--runs 2 --kinds region", "objectives={region: {rpo: 0s}}"))
+                .isEqualTo(1);
+        assertThat(printed).contains("Objective missed: RPO").doesNotContain("measure.served");
     }
 
     @Test

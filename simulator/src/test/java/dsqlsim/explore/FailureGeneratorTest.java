@@ -76,6 +76,9 @@ class FailureGeneratorTest {
                 VariedFailure failure = generator.generate(1, number);
                 labels.add(failure.label());
                 Checked.read(failure.text());
+                if (failure.kind().equals("flapping") && !failure.text().contains("for: 1s")) {
+                    assertThat(failure.smaller()).anyMatch(each -> each.text().contains("for: 1s"));
+                }
                 for (GeneratedFailure each : failure.smaller()) {
                     Checked.read(each.text());
                     assertThat(each.smaller()).hasSizeLessThan(failure.smaller().size());
