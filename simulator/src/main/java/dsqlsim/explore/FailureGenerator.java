@@ -112,6 +112,7 @@ final class FailureGenerator {
                 + switch (system.topology().design().family()) {
                     case AURORA -> " An inbound partition of the writer's zone is not tested: the model never detects it.";
                     case ACTIVE_ACTIVE -> " A lasting partition of a whole zone is not tested: the model never detects it.";
+                    case DSQL -> " A lasting partition between two zones is not tested: the model may never recover from it.";
                     default -> "";
                 };
     }
@@ -220,8 +221,9 @@ final class FailureGenerator {
             String count = String.valueOf(Math.max(3, 150 / every));
             return Draft.entries("for", down + "s", "every", every + "s", "count", count, "partition", sides);
         });
-        if (zonal && sides.containsKey("isolate") && system.topology().design().family() == Family.ACTIVE_ACTIVE) {
-            return; // The model keeps clients on a replica without a quorum, whatever their configuration.
+        Family family = system.topology().design().family();
+        if (zonal && family == (sides.containsKey("isolate") ? Family.ACTIVE_ACTIVE : Family.DSQL)) {
+            return; // These models lack a recovery inside the database, which is no flaw of the user's system.
         }
         // The operator responds as to the complete isolation of a region, or to the loss of a zone.
         FailureCell complete = standard.stream()
@@ -233,7 +235,7 @@ final class FailureGenerator {
                 .findFirst()
                 .orElse(cut);
         // The model never replaces an Aurora writer whose heartbeats still arrive, so no configuration could pass.
-        boolean undetected = system.topology().design().family() == Family.AURORA && name.equals(places.zoneName(0, 0));
+        boolean undetected = family == Family.AURORA && name.equals(places.zoneName(0, 0));
         for (String direction : undetected ? List.of("outbound") : List.of("outbound", "inbound")) {
             Map<String, Object> fault = Map.of("partition", plus(sides, "direction", direction));
             add("one-way", name + ", " + direction, complete, true, dice -> fault);

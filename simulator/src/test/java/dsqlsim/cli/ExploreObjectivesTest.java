@@ -158,6 +158,7 @@ class ExploreObjectivesTest {
                     "--architecture " + each + " --runs " + Campaign.size(each.startsWith("active") ? 100 : 4, 100),
                     "workload.0.application=external",
                     "workload.0.timeout=5s",
+                    "workload.0.transactions={reads: 1, writes: 2}",
                     "workload.0.retry={attempts: 4, base: 100ms, cap: 1s}",
                     "topology.regions=" + (several ? "[eu-west-1, eu-west-2]" : "[eu-west-1]"),
                     "settings={self-managed.standby: sync, self-managed.standbys: 2, self-managed.failover: automatic}",
