@@ -105,12 +105,33 @@ class ExploreObjectivesTest {
     }
 
     @Test
+    void theRowsOfAnAssessmentGetItsVerdict() {
+        String unplaced = "workload=[{name: api, arrivals: 5/s, timeout: 2s, transactions: {writes: 1}}]";
+        List<String> changes = List.of(unplaced, "objectives={failures: {region: {rto: 5s}}}");
+        for (String each : changes) {
+            int assessed = execute(List.of("assess", SOUND, "--until", "matrix", "--only", "region", "--set", each,
+                    "--set", "measure.pass-share=75%", "--out", folder.resolve("assessed" + changes.indexOf(each)).toString()));
+            assertThat(explore("a" + changes.indexOf(each), "--runs 2 --kinds region", each))
+                    .as(printed)
+                    .isEqualTo(assessed)
+                    .isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aLossNamesNoAssumptionAboutDowntime() {
+        assertThat(explore("a", "--runs 2 --kinds region", "objectives={region: {rpo: 0s}}"))
+                .isEqualTo(1);
+        assertThat(printed).contains("Objective missed: RPO").doesNotContain("measure.served");
+    }
+
+    @Test
     void aResumedSearchEqualsAWholeOne() throws IOException {
         assertThat(explore("a", "--runs 3")).isZero();
         assertThat(explore("a", "--runs 8 --threads 1")).isZero();
         assertThat(explore("b", "--runs 8 --threads 3")).isZero();
         assertThat(folder.resolve("a.json")).hasContent(Files.readString(folder.resolve("b.json")));
-        assertThat(printed).contains("PASS", "Coverage: 8 of", "Passed: ");
+        assertThat(printed).contains("PASS", "Coverage: 8 of", "Passed: ", "300 ms", "inbound partition");
         assertThat(explore("a", "--kinds zone")).isEqualTo(2);
     }
 
@@ -134,9 +155,11 @@ class ExploreObjectivesTest {
             boolean several = Architectures.find(each).orElseThrow().span().several();
             int status = explore(
                     each,
-                    "--architecture " + each + " --runs " + Campaign.size(4, 60),
+                    "--architecture " + each + " --runs " + Campaign.size(each.startsWith("active") ? 100 : 4, 100),
                     "workload.0.application=external",
                     "workload.0.timeout=5s",
+                    "workload.0.transactions={reads: 1, writes: 2}",
+                    "workload.0.retry={attempts: 4, base: 100ms, cap: 1s}",
                     "topology.regions=" + (several ? "[eu-west-1, eu-west-2]" : "[eu-west-1]"),
                     "settings={self-managed.standby: sync, self-managed.standbys: 2, self-managed.failover: automatic}",
                     "objectives={infrastructure: {rto: 2m}, zone: {rto: 2m}}");
