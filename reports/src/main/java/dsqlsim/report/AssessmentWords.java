@@ -68,6 +68,9 @@ final class AssessmentWords {
                                 ? "the " + failure + " that they cover"
                                 : missed.size() + " of the " + Figures.counted(judged.size(), failure)
                                         + " that they cover");
+        if (!missed.isEmpty() && !unknown.isEmpty()) {
+            problem += ", and cannot be verified in " + unknown.size() + " more";
+        }
         RecommendedChanges remedy = recommendation(result);
         if (remedy == null) {
             return problem

@@ -29,9 +29,19 @@ final class CellChange {
                 .findFirst();
     }
 
-    /** Returns a clause for each figure that grew between two cells of one assessment. */
+    /** Returns a clause for each figure that grew between the longest runs of two cells of one assessment. */
     static List<String> worse(MatrixCell before, MatrixCell after) {
-        return worse(before, after, true);
+        return worse(longestRun(before), longestRun(after), true);
+    }
+
+    private static MatrixCell longestRun(MatrixCell cell) {
+        FailureEffect shown = cell.effect();
+        if (shown == null || shown.rto() == null) {
+            return cell;
+        }
+        Double rto = AssessmentWords.longest(shown);
+        FailureEffect longest = new FailureEffect(rto, rto, null, shown.observed(), AssessmentWords.mostAtRisk(shown), shown.parts(), null, null, shown.detail());
+        return new MatrixCell(cell.failure(), cell.architecture(), cell.disruption(), cell.verdict(), cell.scenario(), cell.target(), cell.targets(), longest, cell.runs(), cell.runsMet());
     }
 
     /** Returns a clause for each figure that grew. {@code sameSeed} is true if both cells come from one seed and one model. */

@@ -19,7 +19,7 @@ import java.util.Optional;
 /** The sections of an assessment on its findings, and on the risks that no objective covers. */
 final class FindingSections {
     /** A change that does not fix a finding is listed if it reduces the outage or the loss to this share. */
-    private static final double HELPS = 0.75;
+    private static final double HELPS = 0.9;
 
     private static final String NOT_YET = "Remedies have not been tested yet.";
 

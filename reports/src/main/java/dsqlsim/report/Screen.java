@@ -63,7 +63,9 @@ final class Screen {
                 line.append(first ? "" : " ").append(word);
             }
             first = false;
-            breakLongWord(line, indent);
+            if (word.chars().noneMatch(each -> "/\\=".indexOf(each) >= 0)) {
+                breakLongWord(line, indent); // Users paste paths, links and arguments, so those stay whole.
+            }
         }
         lines.add(line.toString());
     }

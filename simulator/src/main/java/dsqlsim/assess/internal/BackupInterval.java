@@ -31,7 +31,8 @@ final class BackupInterval implements Remedy {
                         hours == 1 ? "Back up every hour" : "Back up every " + hours + " hours",
                         ChangeEffort.CONFIGURATION,
                         id,
-                        hours + "h"))
+                        hours + "h")
+.withCaveat("The cost of backups within the region is not included."))
                 .toList();
     }
 }

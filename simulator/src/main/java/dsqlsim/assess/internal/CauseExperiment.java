@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -14,19 +15,34 @@ record CauseExperiment(Trials screening, Symptom symptom) {
                 symptoms, trials.each(symptoms, each -> new CauseExperiment(screening, each).cause()));
     }
 
-    /** Returns the first suspect that its experiment confirms. A cause without a remedy rests on the measurement alone. */
+    /**
+     * Returns an unusual setting that explains half of the outage, or else the first suspect whose remedy has an effect.
+     * A cause without a remedy rests on the measurement alone.
+     */
     FindingCause cause() {
+        for (UsualSetting each : UsualSetting.ALL) {
+            if (symptom.part() == ObjectivePart.RTO && each.propose(symptom).stream().anyMatch(this::halvesOutage)) {
+                return new FindingCause(each.id(), each.cause(), List.of(each));
+            }
+        }
         for (FindingCause suspect : FindingCause.suspects(symptom)) {
-            List<SystemChange> changes = suspect.remedies().stream()
-                    .flatMap(each -> each.propose(symptom.undiagnosed()).stream())
-                    .filter(each -> SystemChange.changed(symptom.system(), List.of(each))
-                            .isPresent())
-                    .toList();
+            List<SystemChange> changes = changesOf(suspect);
             if (changes.isEmpty() || anyMatters(List.of(), changes) || anyMatters(otherChanges(changes), changes)) {
                 return suspect;
             }
         }
         return FindingCause.unconfirmed(symptom);
+    }
+
+    private List<SystemChange> changesOf(FindingCause suspect) {
+        return suspect.remedies().stream()
+                .flatMap(each -> each.propose(symptom.undiagnosed()).stream())
+                .filter(each -> SystemChange.changed(symptom.system(), List.of(each)).isPresent())
+                .toList();
+    }
+
+    private boolean halvesOutage(SystemChange change) {
+        return measure(List.of(change)).filter(after -> 2 * after.outage().seconds() < symptom.harm()).isPresent();
     }
 
     /** A second cause can hide the effect of a remedy. These changes remove the other causes. */

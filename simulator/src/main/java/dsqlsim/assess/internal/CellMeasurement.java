@@ -49,6 +49,7 @@ public record CellMeasurement(
      * @param failingByConflicts true if too many requests already failed before the failure, most of them after a conflict
      * @param partlyFailed true if some requests failed after service had returned, even a tolerated share
      * @param alarmed true if a monitor raised its alarm
+     * @param switched true if users began to move to a standby application
      * @param usualP99 the highest p99 latency of a workload before the failure
      * @param attempts the most attempts per transaction of any workload
      */
@@ -65,6 +66,7 @@ public record CellMeasurement(
             boolean partlyFailed,
             boolean leaderChanged,
             boolean alarmed,
+            boolean switched,
             double usualP99,
             double attempts,
             FailedWork failed) {
@@ -84,6 +86,7 @@ public record CellMeasurement(
                     partlyFailed,
                     leaderChanged,
                     alarmed,
+                    switched,
                     usualP99,
                     attempts,
                     failed);

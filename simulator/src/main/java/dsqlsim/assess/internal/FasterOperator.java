@@ -6,7 +6,6 @@ import dsqlsim.failure.internal.FileFault;
 import dsqlsim.failure.internal.OperatorPolicy;
 import dsqlsim.fault.Restore;
 import dsqlsim.kernel.Durations;
-import dsqlsim.report.Figures;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.yaml.internal.YamlMap;
@@ -47,7 +46,7 @@ final class FasterOperator implements Remedy {
 
     private static SystemChange within(long seconds) {
         SystemChange change = SystemChange.ofFile(
-                "Cut the operator's decision time to " + Figures.duration((double) seconds),
+                "Cut the operator's decision time to " + (seconds < 120 ? seconds + " s" : seconds / 60 + " min"),
                 ChangeEffort.PROCESS,
                 (file, system) -> shorten(file, system, seconds * SECOND));
         return change.withCaveat(

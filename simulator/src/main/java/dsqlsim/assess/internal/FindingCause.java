@@ -14,6 +14,7 @@ import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The cause of a symptom. Symptoms with equal causes share a finding.
@@ -78,10 +79,7 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
 
     private static FindingCause ofLoss(Symptom symptom) {
         if (symptom.followsMistake()) {
-            // Writes continue until the restore ends, so the downtime is part of the loss.
-            boolean duringRestore = StopWrites.isMissing(symptom)
-                    && symptom.effect().rto() != null
-                    && 2 * symptom.effect().rto() > symptom.harm();
+            boolean duringRestore = StopWrites.isMissing(symptom) && symptom.effect().detail().afterMistake();
             return new FindingCause(
                     "restore-point",
                     duringRestore
@@ -125,11 +123,17 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
                 && symptom.system().scenario().workloads().stream().anyMatch(FasterLoadBalancer::isInOneZone)) {
             all.add(new FindingCause("single-zone", "The application runs in only one zone", new FasterLoadBalancer()));
         }
+        if (symptom.followsMistake() && 2 * RecoveryPhase.DECIDE.secondsIn(symptom.effect().parts()) > symptom.harm()) {
+            all.add(new FindingCause("restore-decision", "The restore waits for an operator", new FasterOperator()));
+        }
         if (symptom.followsMistake()) {
             all.add(new FindingCause("restore-time", "A restore after a mistake takes too long"));
         }
         if (BLOCKERS.contains(phase)) {
             all.add(ofPhase(phase, null));
+        } else if (symptom.isUnexplained() && !new ReplicationLagLimit().propose(symptom).isEmpty()) {
+            FindingCause limit = ofPhase(RecoveryPhase.LAG_LIMIT, null);
+            all.add(new FindingCause(limit.kind, limit.title, new ReplicationLagLimit()));
         }
     }
 
@@ -149,15 +153,18 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
             all.add(new FindingCause(
                     "no-failover-endpoint", "Clients have no failover endpoint", new FailoverEndpoint()));
         }
-        if (symptom.isUnexplained() && WorkingAlarm.isMissing(symptom)) {
+        if (symptom.isUnexplained() && symptom.evidence().switched() && !new LargerStandby().propose(symptom).isEmpty()) {
+            all.add(new FindingCause(RecoveryPhase.SCALE_UP.id(), "The standby application is too small", new LargerStandby()));
+        }
+        if ((symptom.isUnexplained() || phase == RecoveryPhase.DETECT) && WorkingAlarm.isMissing(symptom)) {
             all.add(new FindingCause(
                     "monitoring",
-                    WorkingAlarm.failsWithItsRegion(symptom)
+                    symptom.evidence().alarmed() ? "The alarm is raised too late" : WorkingAlarm.failsWithItsRegion(symptom)
                             ? "The alarm fails with the region that it watches"
-                            : "No alarm starts the recovery",
+                            : "No alarm starts the recovery in time",
                     new WorkingAlarm()));
         }
-        if (symptom.isUnexplained() && FasterTrafficSwitch.hasStandby(symptom)) {
+        if (symptom.isUnexplained() && FasterTrafficSwitch.hasStandby(symptom) && !symptom.evidence().switched()) {
             all.add(new FindingCause(
                     "no-traffic-switch",
                     "Nothing moves the users to the standby application",
@@ -167,6 +174,9 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
         if (!new ShorterKeepAlive().propose(symptom).isEmpty() && symptom.isUnexplained()) {
             all.add(new FindingCause(
                     "keep-alive", "Open connections keep users on the failed application", new ShorterKeepAlive()));
+        }
+        if (symptom.isUnexplained() && FasterTrafficSwitch.hasStandby(symptom) && symptom.evidence().switched()) {
+            all.add(ofPhase(RecoveryPhase.TRAFFIC_SWITCH, null));
         }
         if (AuroraReader.isMissing(symptom)) {
             all.add(new FindingCause("no-reader", "Aurora has no reader to promote", new AuroraReader()));
@@ -269,6 +279,9 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
                     "Clients made " + Figures.digits(worst.evidence().attempts()) + " attempts for each transaction.");
         }
         FailureEffect effect = worst.effect();
+        if (effect.rto() == null && FailoverEndpoint.isMissing(worst) && trial.row().name().equals("endpoint")) {
+            whyUsersStay(worst).ifPresent(sentences::add);
+        }
         if (effect.rto() != null && effect.parts().size() > 1) {
             sentences.add("The time goes to " + phases(effect) + ".");
         }
@@ -276,6 +289,16 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
             sentences.add("The RTO objective is " + Figures.duration(trial.row().rtoSeconds()) + ".");
         }
         return String.join(" ", sentences);
+    }
+
+    /** Returns the reason why a standby application does not end the outage of an application that still answers. */
+    private static Optional<String> whyUsersStay(Symptom symptom) {
+        if (symptom.evidence().switched()) {
+            return Optional.of("The traffic switch began, but open connections keep users on the failed application.")
+                    .filter(each -> !new ShorterKeepAlive().propose(symptom).isEmpty());
+        }
+        return SystemChange.changed(symptom.system(), new DeepProbe().propose(symptom))
+                .map(each -> "No user moved to the standby. The shallow health check does not test the database.");
     }
 
     /** Lists the phases that are at least a twentieth of an outage. */
@@ -289,7 +312,7 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
                 rest += each.getValue();
             }
         }
-        if (rest > 0) {
+        if (rest > 0.001 * effect.rto()) {
             named.add("shorter phases (" + Figures.duration(rest) + ")");
         }
         String last = named.remove(named.size() - 1);

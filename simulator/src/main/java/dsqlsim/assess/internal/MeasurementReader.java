@@ -4,6 +4,7 @@ import dsqlsim.assess.internal.CellMeasurement.FailedWork;
 import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
 import dsqlsim.assess.internal.CellMeasurement.RunEvidence;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
+import dsqlsim.event.EventTypes;
 import dsqlsim.failure.internal.DelayedEffects;
 import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.LoadEstimate;
@@ -294,6 +295,7 @@ final class MeasurementReader {
                 degradation != null || !fault.degraded().isEmpty(),
                 !result.failoverGaps().isEmpty(),
                 DelayedEffects.raisedAlarm(result),
+                result.events().stream().anyMatch(each -> each.type().equals(EventTypes.TRAFFIC_SWITCH_STARTED)),
                 usualP99(result),
                 result.workloads().stream()
                         .map(WorkloadResult::retryAmplification)
@@ -343,6 +345,10 @@ final class MeasurementReader {
         boolean missedRto = fault.objective() != null && fault.objective().rtoVerdict() == Verdict.MISSED;
         if (missedRto && isSum(longest)) {
             return "Several outages add up to " + Figures.duration(longest.seconds()) + ".";
+        }
+        // The two figures of a service can belong to different requests, so their sum is not the downtime.
+        if (missedRto && longest != null && longest.seconds() != null && service.degradation() != null && service.after() != null && service.after() > 0) {
+            return "Service was fully back after " + Figures.duration(longest.seconds()) + ". Before that, " + service.degradation().text() + ".";
         }
         return missedRto
                 ? service.sentence()

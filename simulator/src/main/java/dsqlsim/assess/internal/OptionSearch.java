@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.architecture.Architecture;
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
 import dsqlsim.assess.internal.SystemChange.ChangeEffort;
@@ -37,7 +38,7 @@ final class OptionSearch {
 
     private static final double COST_RATIO = 2;
 
-    /** A rewrite of the application is recommended for its cost only if it saves this many dollars a month. */
+    /** A rewrite, or a move to a self-managed database, is recommended for its cost only if it saves this many dollars a month. */
     private static final double REWRITE_SAVING = 5_000;
 
     private static final Comparator<OptionCandidate> LEAST_CHANGE = Comparator.comparing(
@@ -76,7 +77,7 @@ final class OptionSearch {
     private final List<Symptom> symptoms;
     private final List<OptionCandidate> candidates = new ArrayList<>();
 
-    /** By architecture: the row key of a miss that no change removed. */
+    /** By architecture: the end of the sentence that says why it is no option. */
     private final Map<String, String> obstacles = new LinkedHashMap<>();
 
     /** The starts that have not been searched. */
@@ -112,7 +113,9 @@ final class OptionSearch {
         if (!own.remaining().isEmpty() || symptoms.stream().anyMatch(each -> each.part() != ObjectivePart.PLACEMENT)) {
             ArchitectureMoves.of(system).forEach((name, move) -> {
                 architectures.add(name);
-                starts.add(List.of(move));
+                SystemChange.apply(system, List.of(move)).flatMap(this::unjudgedMiss).ifPresentOrElse(
+                        key -> obstacles.put(name, " cannot be tested against " + Symptom.objectiveOf(key) + "."),
+                        () -> starts.add(List.of(move)));
             });
         }
         for (Remedy remedy : List.of(new NearerWitness(), new ThirdPeer())) {
@@ -123,6 +126,14 @@ final class OptionSearch {
                     .forEach(starts::add);
         }
         starts.removeIf(each -> SystemChange.apply(system, each).isEmpty());
+    }
+
+    /** Returns the row key of a miss that a moved system would hide, because its row is not judged there. */
+    private Optional<String> unjudgedMiss(SystemFile moved) {
+        return symptoms.stream()
+                .filter(each -> moved.failures().stream().anyMatch(row -> !row.applies() && row.name().equals(each.trial().row().name())))
+                .map(Symptom::rowKey)
+                .findFirst();
     }
 
     /** Searches from every start that can still lead, the smallest change first. */
@@ -191,7 +202,7 @@ final class OptionSearch {
         set.remaining().stream()
                 .findFirst()
                 .ifPresent(
-                        key -> obstacles.putIfAbsent(set.system().architecture().name(), key));
+                        key -> obstacles.putIfAbsent(set.system().architecture().name(), " misses " + Symptom.objectiveOf(key) + " with every tested change."));
         boolean known = candidates.stream()
                 .anyMatch(each -> each.set.system().text().equals(set.system().text()));
         if (set.changes().isEmpty()
@@ -267,19 +278,20 @@ final class OptionSearch {
     private OptionChoice choice(Map<OptionCandidate, List<OptionMerit>> winners) {
         List<String> considered = new ArrayList<>();
         Set<String> searched = new LinkedHashSet<>(architectures);
+        List<String> skipped = new ArrayList<>();
+        List<Architecture> others = new ArrayList<>();
         for (List<SystemChange> start : starts) {
             SystemFile moved = SystemChange.apply(system, start).orElseThrow();
-            String name = moved.architecture().name();
-            String reason = " was not searched: it is a larger change than an option, and is no cheaper at "
-                    + Figures.value(cost(moved), "USD") + " a month.";
-            considered.add(
-                    searched.remove(name)
-                            ? ArchitectureNames.capitalized(name) + reason
-                                    + (system.regions().equals(moved.regions())
-                                            ? " To assess it, add"
-                                            : " To assess it, list its regions and add")
-                                    + " --architectures " + name + "."
-                            : "The change '" + start.get(0).words() + "'" + reason);
+            String name = "'" + start.get(0).words() + "'";
+            if (searched.remove(moved.architecture().name())) {
+                name = ArchitectureNames.of(moved.architecture().name());
+                others.add(moved.architecture());
+            }
+            skipped.add(name + " (" + Figures.value(cost(moved), "USD") + " a month)");
+        }
+        if (!skipped.isEmpty()) {
+            considered.add("Larger changes that cost no less than an option were not searched: " + String.join(", ", skipped) + "."
+                    + ArchitectureMoves.howToAssess(system, others));
         }
         for (String name : searched) {
             if (winners.keySet().stream()
@@ -296,7 +308,7 @@ final class OptionSearch {
         boolean expensive = now != null
                 && least.cost > now + NOTICEABLE_COST
                 && least.cost > COST_RATIO * cheapest.cost
-                && (SystemChange.effort(cheapest.set.changes()) != ChangeEffort.REWRITE
+                && (!hasUnpricedWork(cheapest)
                         || least.cost > cheapest.cost + REWRITE_SAVING);
         OptionCandidate recommended = expensive ? cheapest : least;
         Map<OptionCandidate, List<OptionMerit>> ordered =
@@ -315,6 +327,11 @@ final class OptionSearch {
         return new OptionChoice(ordered, recommended.set.remaining().isEmpty() ? reason : "", considered);
     }
 
+    private boolean hasUnpricedWork(OptionCandidate option) {
+        return SystemChange.effort(option.set.changes()) == ChangeEffort.REWRITE
+                || (option.set.system().architecture().selfOperated() && !system.architecture().selfOperated());
+    }
+
     private String whyNot(String architecture) {
         int fewest = candidates.stream()
                 .mapToInt(each -> each.set.remaining().size())
@@ -322,17 +339,12 @@ final class OptionSearch {
                 .orElse(0);
         Optional<OptionCandidate> passing = candidates.stream()
                 .filter(each -> each.set.system().architecture().name().equals(architecture)
-                        && each.set.remaining().size() == fewest)
-                .findFirst();
+                        && each.set.remaining().size() == fewest && !each.set.remaining().containsAll(missed)).findFirst();
         if (passing.isPresent()) {
             return " did as well in its screening, at " + Figures.value(passing.get().cost, "USD")
                     + " a month, but leads by no criterion.";
         }
-        String key = obstacles.get(architecture);
-        if (key == null) {
-            return " cannot run this file.";
-        }
-        return " misses " + Symptom.objectiveOf(key) + " with every tested change.";
+        return obstacles.getOrDefault(architecture, " cannot run this file.");
     }
 
     private static OptionCandidate winner(Map<OptionCandidate, List<OptionMerit>> winners, OptionMerit merit) {

@@ -136,7 +136,7 @@ final class Refit {
                 OperatorPolicy.statedNanos(system.scenario(), false)
                         .or(() -> statedReactionNanos(system))
                         .ifPresent(each -> file.map("settings")
-                                .put(OperatorPolicy.DECISION_TIME, Durations.format((double) each)));
+                                .put(OperatorPolicy.settingName(system.settings()), Durations.format((double) each)));
             }
         }
         if (architecture.family() != Family.DSQL) {

@@ -2,6 +2,7 @@ package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The catalogue of remedies. It holds only what a user controls, and never an unpublished parameter of a service. */
 final class Remedies {
@@ -50,6 +51,7 @@ final class Remedies {
 
     /** Returns the remedies that a symptom may need. Only a standby answers the question where the application runs. */
     static List<Remedy> of(Symptom symptom) {
-        return symptom.part() == ObjectivePart.PLACEMENT ? List.of(new ApplicationStandby()) : ALL;
+        return symptom.part() == ObjectivePart.PLACEMENT ? List.of(new ApplicationStandby())
+ : Stream.concat(UsualSetting.ALL.stream(), ALL.stream()).toList();
     }
 }

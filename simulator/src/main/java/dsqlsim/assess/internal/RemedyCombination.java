@@ -90,7 +90,7 @@ final class RemedyCombination {
         if (passing.isPresent()) {
             return passing.get().changes;
         }
-        if (probes.size() > 1) {
+        if (probes.size() > 1 && probes.stream().noneMatch(each -> symptom.isReducedIn(each.measured))) {
             // Two changes can be useless alone, such as a failover endpoint and the timeout that triggers it.
             probe(symptom, probes.stream().map(each -> each.changes.get(0)).toList())
                     .ifPresent(probes::add);
@@ -134,8 +134,13 @@ final class RemedyCombination {
         List<SystemChange> added = new ArrayList<>(chosen.subList(start.size(), chosen.size()));
         Collections.reverse(added);
         added.sort(Comparator.comparing(SystemChange::effort, Comparator.reverseOrder()));
+        // A softened change can make another one unnecessary, so there are two passes.
+        added.addAll(List.copyOf(added));
         for (SystemChange candidate : added) {
             int index = kept.indexOf(candidate);
+            if (index < 0) {
+                continue;
+            }
             List<List<SystemChange>> replacements = new ArrayList<>(List.of(List.of()));
             milder.getOrDefault(candidate.text(), List.of()).forEach(each -> replacements.add(List.of(each)));
             for (List<SystemChange> replacement : replacements) {

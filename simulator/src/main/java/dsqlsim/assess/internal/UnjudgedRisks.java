@@ -57,13 +57,15 @@ final class UnjudgedRisks {
 
     private static UnjudgedRisk withRemedy(Trials screening, SymptomGroup group, RemedySearch judged) {
         Symptom worst = group.worst();
+        // A long restore discards writes even with point-in-time recovery.
+        double limit = 2 * LARGE_SECONDS + (worst.followsMistake() && worst.effect().rto() != null ? worst.effect().rto() : 0);
         for (SystemChange change : Remedies.of(worst).stream()
                 .flatMap(each -> each.propose(worst).stream())
                 .toList()) {
             Optional<TargetTrial> after = SystemChange.changed(worst.system(), List.of(change))
                     .flatMap(changed -> new Retest(screening, changed).of(worst))
                     .filter(each -> each.measured().effect() != null
-                            && each.measured().harm(worst.part()) < Math.min(worst.harm() / 2, 2 * LARGE_SECONDS));
+                            && each.measured().harm(worst.part()) < Math.min(worst.harm() / 2, limit));
             // The remedies for a mistake change only backups and restores, so no other row needs a run.
             if (after.isPresent()
                     && (worst.followsMistake()
