@@ -105,6 +105,24 @@ class AssessmentReportTest {
     }
 
     @Test
+    void whatGetsWorseComparesTheLongestRuns() {
+        FailureEffect effect =
+                down(20).with(0.0, null, EffectDetail.NONE.ofCell(null, null, 0.1, new RunExtremes(110.0, 0.0, 30, 1)));
+        MatrixCell after = new MatrixCell("zone", OWN, "zone", Verdict.MET, "c.yaml", "target", List.of(), effect, 30, 29);
+
+        assertThat(CellChange.worse(cell("zone", Verdict.MET, 20), after)).containsExactly("downtime 110 s instead of 20 s");
+    }
+
+    @Test
+    void pathsLinksAndArgumentsStayWhole() {
+        for (String start : List.of("/home/", "C:\\", "https://example.org/", "--set=")) {
+            Screen screen = new Screen(100);
+            screen.wrap("See " + start + "q".repeat(150), "  ");
+            assertThat(screen.text()).contains(start + "q".repeat(150));
+        }
+    }
+
+    @Test
     void omittedRowsAreNamedAndAreNoChange() {
         cells = List.of(cells.get(0), cells.get(1), cell("region", Verdict.MET, 5));
         AssessmentResult whole = result();

@@ -3,6 +3,7 @@ package dsqlsim.answers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dsqlsim.assess.internal.AdviceChecks;
 import dsqlsim.assess.internal.AssessedMatrix;
 import dsqlsim.assess.internal.AssessedMatrix.AssessedRow;
 import dsqlsim.report.AssessmentReport;
@@ -38,6 +39,20 @@ class DocumentAgreesTest implements AnswerProperty {
     @Tag("campaign")
     void holds() throws Exception {
         checkAll(UserSystem.sequence(Campaign.size(2, 18, 240)));
+    }
+
+    @Test
+    @Tag("campaign")
+    void theAdviceHolds() throws Exception {
+        AnswerProperty advice = system -> AdviceChecks.check(
+                system.withoutFaults() + UserSystem.objectives(system.choices.any("rto: 20s, rpo: 0s", "rto: 5m, rpo: 5s")),
+                List.of(system.choices.any("zone", "region", "endpoint", "migration")));
+        advice.checkAll(UserSystem.sequence(Campaign.size(1, 6, 60)));
+    }
+
+    @Test
+    void theAdviceHoldsWhereARegionMustBeAdded() {
+        AdviceChecks.check(PROXIED + "objectives: {region: {rto: 8h}}", List.of("endpoint"));
     }
 
     @Override

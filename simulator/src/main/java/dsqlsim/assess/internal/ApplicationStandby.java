@@ -39,8 +39,7 @@ final class ApplicationStandby implements Remedy {
 
     @Override
     public List<SystemChange> propose(Symptom symptom) {
-        if ((symptom.part() != ObjectivePart.PLACEMENT && !isMissing(symptom))
-                || symptom.system().regions().size() == 1) {
+        if (symptom.part() != ObjectivePart.PLACEMENT && !isMissing(symptom)) {
             return List.of();
         }
         return PLANS.stream()

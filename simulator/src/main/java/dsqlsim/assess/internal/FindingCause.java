@@ -274,6 +274,9 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
             return String.join(" ", sentences);
         }
         sentences.add(worst.evidence().outage());
+        if (worst.lostOnlyRegion() && ApplicationStandby.isMissing(worst)) {
+            sentences.add("The application has no standby in another region.");
+        }
         if (worst.isRetryStorm()) {
             sentences.add(
                     "Clients made " + Figures.digits(worst.evidence().attempts()) + " attempts for each transaction.");

@@ -43,6 +43,7 @@ final class Remedies {
             new StopWrites(),
             new FasterOperator(),
             new FasterRepointing(),
+            new AutomatedRebuild(),
             new MigrationLockTimeout(),
             new ApplicationStandby(),
             new SpreadHotRow());

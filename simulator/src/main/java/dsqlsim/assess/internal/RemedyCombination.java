@@ -90,10 +90,14 @@ final class RemedyCombination {
         if (passing.isPresent()) {
             return passing.get().changes;
         }
-        if (probes.size() > 1 && probes.stream().noneMatch(each -> symptom.isReducedIn(each.measured))) {
+        List<SystemChange> together = new ArrayList<>(probes.stream().map(each -> each.changes.get(0)).toList());
+        if (symptom.system().regions().size() == 1) {
+            // A standby fits only after a backup copy has added a region.
+            new ApplicationStandby().propose(symptom).stream().findFirst().ifPresent(together::add);
+        }
+        if (together.size() > 1 && probes.stream().noneMatch(each -> symptom.isReducedIn(each.measured))) {
             // Two changes can be useless alone, such as a failover endpoint and the timeout that triggers it.
-            probe(symptom, probes.stream().map(each -> each.changes.get(0)).toList())
-                    .ifPresent(probes::add);
+            probe(symptom, together).ifPresent(probes::add);
         }
         return probes.stream()
                 .filter(each -> symptom.isReducedIn(each.measured))
@@ -110,8 +114,12 @@ final class RemedyCombination {
             boolean repeated = chosen.stream().anyMatch(each -> each.text().equals(change.text()));
             Optional<ChangeProbe> probe = repeated ? Optional.empty() : probe(symptom, List.of(change));
             if (probe.isPresent()) {
-                last = probe;
-                if (symptom.isGoneIn(probe.get().measured)) {
+                // A stronger step that gains nothing can have drawbacks, as a synchronous standby has.
+                CellMeasurement after = probe.get().measured;
+                boolean noGain = last.isPresent() && symptom.isReducedIn(last.get().measured) && !symptom.isGoneIn(after)
+                        && after.harm(symptom.part()) > 0.99 * last.get().measured.harm(symptom.part());
+                last = noGain ? last : probe;
+                if (symptom.isGoneIn(after)) {
                     break;
                 }
             }
