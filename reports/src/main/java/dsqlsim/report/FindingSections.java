@@ -237,6 +237,9 @@ final class FindingSections {
         boolean confirmed =
                 remedy.verdict() == Verdict.MET || (remedy.recommended() && result.stage() == AssessmentStage.END);
         String failed = remedy.breaks() == null ? "not enough" : "removes it, but misses " + remedy.breaks();
+        if (remedy.breaks() != null && remedy.stillFails() != null) {
+            return failed + " (" + remedy.stillFails() + ")"; // The remedy's figures can belong to another target.
+        }
         return (!remedy.fixes() ? failed : confirmed ? "fixes it" : "fixes it (screened)") + "; "
                 + AssessmentWords.effect(remedy.effect());
     }

@@ -67,7 +67,7 @@ final class ArchitectureMoves {
                     edit);
         }
         String text = "Migrate to " + ArchitectureNames.of(to.name())
-                + (several ? ", in " + String.join(" and ", regions) : "");
+                + (several ? ", in " + String.join(", ", regions).replaceFirst(", ([^,]*)$", " and $1") : "");
         if (to.family() == Family.DSQL) {
             return new SystemChange(
                     text

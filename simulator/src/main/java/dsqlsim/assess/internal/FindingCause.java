@@ -67,6 +67,10 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
             addConditions(symptom, phase, all);
             addMissingSteps(symptom, phase, all);
             all.add(ofPhase(phase, symptom.evidence().subject()));
+            if (phase == RecoveryPhase.TABLE_LOCK || phase == RecoveryPhase.TRAFFIC_SWITCH) {
+                // The run records these waits directly, so they hold even if no remedy can shorten them.
+                all.add(new FindingCause(phase.id(), OutageCause.of(phase, null).title()));
+            }
         }
         return all;
     }
@@ -269,7 +273,7 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
                     + (trial.share().marginal() ? ", which is too close to call." : "."));
         }
         if (worst.losesData()) {
-            sentences.add(worst.evidence().loss());
+            sentences.add(worst.lacksBackup() ? "All data can be lost." : worst.evidence().loss());
             sentences.add("The RPO objective is " + Figures.duration(trial.row().rpoSeconds()) + ".");
             return String.join(" ", sentences);
         }

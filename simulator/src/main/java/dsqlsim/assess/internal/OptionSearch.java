@@ -244,6 +244,7 @@ final class OptionSearch {
                 .toList();
         Map<OptionCandidate, List<OptionMerit>> winners = new LinkedHashMap<>();
         if (!best.isEmpty()) {
+            best = affordable(best);
             Map<OptionMerit, List<OptionCandidate>> ranked = new LinkedHashMap<>();
             ranked.put(OptionMerit.LEAST_CHANGE, quickest(cheapest(least(best))));
             ranked.put(OptionMerit.LOWEST_COST, quickest(least(cheapest(best))));
@@ -252,6 +253,13 @@ final class OptionSearch {
                     .add(merit));
         }
         return winners;
+    }
+
+    /** An excessive least change must not lead to a rewrite while an ordinary change is affordable. */
+    private List<OptionCandidate> affordable(List<OptionCandidate> some) {
+        double ordinary = some.stream().filter(each -> !hasUnpricedWork(each)).mapToDouble(OptionCandidate::cost).min().orElse(Double.POSITIVE_INFINITY);
+        double limit = Math.max(cost(system), COST_RATIO * ordinary) + REWRITE_SAVING;
+        return some.stream().filter(each -> each.cost <= limit).toList();
     }
 
     private static List<OptionCandidate> least(List<OptionCandidate> some) {

@@ -18,7 +18,8 @@ final class PointInTimeRecovery implements Remedy {
             return List.of();
         }
         if (system.is(Family.SELF_MANAGED)) {
-            return system.settings().nanos("self-managed.log-every") > ARCHIVE_NANOS
+            // An archived log is useless without a base backup.
+            return system.settings().nanos("self-managed.log-every") > ARCHIVE_NANOS && !symptom.lacksBackup()
                     ? List.of(enable("Archive the log for point-in-time recovery", "self-managed.log-every", "1m"))
                     : List.of();
         }

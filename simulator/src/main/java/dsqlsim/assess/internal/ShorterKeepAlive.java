@@ -14,11 +14,11 @@ final class ShorterKeepAlive implements Remedy {
     @Override
     public List<SystemChange> propose(Symptom symptom) {
         boolean applies = symptom.isRegional()
-                && (symptom.displaced().isEmpty()
-                        || symptom.trial().target().style() == FailureTarget.RunStyle.FAILBACK)
                 && (symptom.spentOn(RecoveryPhase.TRAFFIC_SWITCH) || symptom.isUnexplained())
                 && symptom.system().scenario().workloads().stream()
-                        .anyMatch(each -> each.hosted() && each.application().standby() != null)
+                        .filter(FasterTrafficSwitch::hasStandby)
+                        .anyMatch(each -> !symptom.displaced().contains(each)
+                                || symptom.trial().target().style() == FailureTarget.RunStyle.FAILBACK)
                 && symptom.system().settings().nanos(ID) > SECONDS * TargetWriter.SECOND;
         return applies
                 ? List.of(SystemChange.ofSetting(

@@ -5,12 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A flaw that is planted in a system is its only finding, and the advice changes nothing else. */
 @Tag("slow")
 class PlantedFlawsTest {
+    @Test
+    void aServerWithoutBackupsNeedsThemBeforeALogArchive() {
+        SystemFile system = Assessments.system("""
+                dsqlsim: 1
+                topology: {architecture: self-managed, regions: [us-east-1]}
+                workload: [{arrivals: 2/s, timeout: 2s, transactions: {writes: 1}}]
+                settings: {backup.every: never}
+                objectives: {zone: {rpo: 26h}}
+                """, Assessments.FEW_RUNS);
+        Trials trials = Assessments.trials();
+        List<SymptomGroup> findings = Assessments.findings(trials, system);
+
+        assertThat(findings).extracting(each -> each.cause().kind()).containsExactly("no-backup");
+        assertThat(RemedyTrial.text(Assessments.lightChanges(trials, system, findings).changes())).startsWith("Back up");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             active-active-lww | 2 | region | 5m | {standby: us-east-2, capacity: 30%} | '' | scale-up | application.capacity
