@@ -61,13 +61,15 @@ final class AssessmentWords {
                             : ".");
         }
         String problem = missed.isEmpty()
-                ? name + " cannot be verified in " + unknown.size() + " of the "
-                        + Figures.counted(judged.size(), failure) + " that its objectives cover"
+                ? name + " cannot be verified in " + (judged.size() == 1 ? "the " + failure : unknown.size() + " of the " + Figures.counted(judged.size(), failure)) + " that its objectives cover"
                 : name + " misses its objectives in "
                         + (judged.size() == 1
                                 ? "the " + failure + " that they cover"
                                 : missed.size() + " of the " + Figures.counted(judged.size(), failure)
                                         + " that they cover");
+        if (!missed.isEmpty() && !unknown.isEmpty()) {
+            problem += ", and cannot be verified in " + unknown.size() + " more";
+        }
         RecommendedChanges remedy = recommendation(result);
         if (remedy == null) {
             return problem

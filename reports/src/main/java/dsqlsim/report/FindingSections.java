@@ -19,7 +19,7 @@ import java.util.Optional;
 /** The sections of an assessment on its findings, and on the risks that no objective covers. */
 final class FindingSections {
     /** A change that does not fix a finding is listed if it reduces the outage or the loss to this share. */
-    private static final double HELPS = 0.75;
+    private static final double HELPS = 0.9;
 
     private static final String NOT_YET = "Remedies have not been tested yet.";
 
@@ -237,6 +237,9 @@ final class FindingSections {
         boolean confirmed =
                 remedy.verdict() == Verdict.MET || (remedy.recommended() && result.stage() == AssessmentStage.END);
         String failed = remedy.breaks() == null ? "not enough" : "removes it, but misses " + remedy.breaks();
+        if (remedy.breaks() != null && remedy.stillFails() != null) {
+            return failed + " (" + remedy.stillFails() + ")"; // The remedy's figures can belong to another target.
+        }
         return (!remedy.fixes() ? failed : confirmed ? "fixes it" : "fixes it (screened)") + "; "
                 + AssessmentWords.effect(remedy.effect());
     }
