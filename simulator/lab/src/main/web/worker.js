@@ -10,7 +10,7 @@ const calls = {
   ranges: (on, {path, text, overrides = []}, progress) => on.ranges(path, text, overrides, progress),
   compare: (on, {path, text, overrides = []}, progress) => on.compare(path, text, overrides, progress),
   assess: (on, {path, text, overrides = [], alternative = '', until = ''}, progress, event) =>
-    on.assess(path, text, overrides, alternative, progress, event, until),
+    on.assessUntil(path, text, overrides, alternative, progress, event, until),
   step: (on, {path, text, overrides = [], breakpoint, event, transaction, every}, progress) =>
     on.step(path, text, overrides, breakpoint, event, transaction, !!every, progress),
   breakpoints: on => on.breakpoints(),

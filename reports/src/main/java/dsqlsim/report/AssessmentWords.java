@@ -61,7 +61,11 @@ final class AssessmentWords {
                             : ".");
         }
         String problem = missed.isEmpty()
-                ? name + " cannot be verified in " + (judged.size() == 1 ? "the " + failure : unknown.size() + " of the " + Figures.counted(judged.size(), failure)) + " that its objectives cover"
+                ? name + " cannot be verified in "
+                        + (judged.size() == 1
+                                ? "the " + failure
+                                : unknown.size() + " of the " + Figures.counted(judged.size(), failure))
+                        + " that its objectives cover"
                 : name + " misses its objectives in "
                         + (judged.size() == 1
                                 ? "the " + failure + " that they cover"

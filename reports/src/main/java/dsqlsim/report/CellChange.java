@@ -40,8 +40,27 @@ final class CellChange {
             return cell;
         }
         Double rto = AssessmentWords.longest(shown);
-        FailureEffect longest = new FailureEffect(rto, rto, null, shown.observed(), AssessmentWords.mostAtRisk(shown), shown.parts(), null, null, shown.detail());
-        return new MatrixCell(cell.failure(), cell.architecture(), cell.disruption(), cell.verdict(), cell.scenario(), cell.target(), cell.targets(), longest, cell.runs(), cell.runsMet());
+        FailureEffect longest = new FailureEffect(
+                rto,
+                rto,
+                null,
+                shown.observed(),
+                AssessmentWords.mostAtRisk(shown),
+                shown.parts(),
+                null,
+                null,
+                shown.detail());
+        return new MatrixCell(
+                cell.failure(),
+                cell.architecture(),
+                cell.disruption(),
+                cell.verdict(),
+                cell.scenario(),
+                cell.target(),
+                cell.targets(),
+                longest,
+                cell.runs(),
+                cell.runsMet());
     }
 
     /** Returns a clause for each figure that grew. {@code sameSeed} is true if both cells come from one seed and one model. */

@@ -185,8 +185,12 @@ final class FirstPage {
                                 AssessmentWords.mostAtRisk(cell.effect()),
                                 finding.effect().rpo())
                         : cell.target().equals(finding.target()));
-        boolean longer = counted && !loss && finding.effect().rto() != null && AssessmentWords.longest(cell.effect()) != null
-                && !AssessmentWords.time(finding.effect().rto()).equals(AssessmentWords.time(AssessmentWords.longest(cell.effect())));
+        boolean longer = counted
+                && !loss
+                && finding.effect().rto() != null
+                && AssessmentWords.longest(cell.effect()) != null
+                && !AssessmentWords.time(finding.effect().rto())
+                        .equals(AssessmentWords.time(AssessmentWords.longest(cell.effect())));
         return harm(finding.failures(), finding.objective(), finding.effect())
                 + (counted ? toll(cell, loss) : "")
                 + (longer ? " The longest of all runs took " + AssessmentWords.downtime(cell.effect()) + "." : "")

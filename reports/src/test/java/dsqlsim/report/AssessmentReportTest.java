@@ -108,9 +108,11 @@ class AssessmentReportTest {
     void whatGetsWorseComparesTheLongestRuns() {
         FailureEffect effect =
                 down(20).with(0.0, null, EffectDetail.NONE.ofCell(null, null, 0.1, new RunExtremes(110.0, 0.0, 30, 1)));
-        MatrixCell after = new MatrixCell("zone", OWN, "zone", Verdict.MET, "c.yaml", "target", List.of(), effect, 30, 29);
+        MatrixCell after =
+                new MatrixCell("zone", OWN, "zone", Verdict.MET, "c.yaml", "target", List.of(), effect, 30, 29);
 
-        assertThat(CellChange.worse(cell("zone", Verdict.MET, 20), after)).containsExactly("downtime 110 s instead of 20 s");
+        assertThat(CellChange.worse(cell("zone", Verdict.MET, 20), after))
+                .containsExactly("downtime 110 s instead of 20 s");
     }
 
     @Test

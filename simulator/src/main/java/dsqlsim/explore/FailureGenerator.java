@@ -110,9 +110,12 @@ final class FailureGenerator {
     String limits() {
         return "A region's links gain at most 300 ms or lose 15 %; a zone's, 50 ms or 5 %."
                 + switch (system.topology().design().family()) {
-                    case AURORA -> " An inbound partition of the writer's zone is not tested: the model never detects it.";
-                    case ACTIVE_ACTIVE -> " A lasting partition of a whole zone is not tested: the model never detects it.";
-                    case DSQL -> " A lasting partition between two zones is not tested: the model may never recover from it.";
+                    case AURORA ->
+                        " An inbound partition of the writer's zone is not tested: the model never detects it.";
+                    case ACTIVE_ACTIVE ->
+                        " A lasting partition of a whole zone is not tested: the model never detects it.";
+                    case DSQL ->
+                        " A lasting partition between two zones is not tested: the model may never recover from it.";
                     default -> "";
                 };
     }

@@ -99,7 +99,8 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
         smaller.addAll(FaultReductions.milder(from));
         for (int i = 0; i < faults.size(); i++) {
             // Only a generated length is free. That of a standard row is part of its objective.
-            if (faults.get(i).get("for") instanceof String length && (!kind.equals(cell.kind()) || kind.equals("flapping"))) {
+            if (faults.get(i).get("for") instanceof String length
+                    && (!kind.equals(cell.kind()) || kind.equals("flapping"))) {
                 for (long millis = 1_000; millis < FaultReductions.millis(length); millis *= 2) {
                     Draft shorter = from.copy();
                     shorter.list("faults").get(i).put("for", FaultReductions.text(millis));
@@ -296,7 +297,9 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
     private static List<String> assumptions(RunResult result, FaultResult fault) {
         Set<String> ids = new TreeSet<>();
         RecoveryTime longest = LongestOutage.of(result, fault, false).longest();
-        if (longest != null && fault.objective().rto() != null && fault.objective().rtoVerdict() != Verdict.MET) {
+        if (longest != null
+                && fault.objective().rto() != null
+                && fault.objective().rtoVerdict() != Verdict.MET) {
             ids.addAll(List.of("measure.served-share", "measure.served-within"));
             double total =
                     longest.parts().values().stream().mapToDouble(each -> each).sum();

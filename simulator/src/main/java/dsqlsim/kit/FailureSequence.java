@@ -40,7 +40,9 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
 
     private static boolean isFirst(long seed) {
         try {
-            return Store.getOrCreate(FailureSequence.class, Lifespan.PROPERTY, () -> seed).get() == seed;
+            return Store.getOrCreate(FailureSequence.class, Lifespan.PROPERTY, () -> seed)
+                            .get()
+                    == seed;
         } catch (JqwikException e) {
             return true; // Outside a property, there is no store.
         }

@@ -69,8 +69,7 @@ public final class LiveRun {
 
     /** Describes a fault for package {@code measure}, with the scenario's rules for a served request. */
     public static FaultEntry measured(Scenario scenario, String id, Fault fault) {
-        return new ScenarioFacts(scenario)
-                .entry(id, fault);
+        return new ScenarioFacts(scenario).entry(id, fault);
     }
 
     private static Scenario bare(Scenario given) {

@@ -2,13 +2,6 @@
 import {$, make, unbroken} from './dom.js';
 import {framed, scrolled, showBadge} from './results.js';
 
-/** What an assessment lacks after each stage. */
-const MISSING = {
-  matrix: 'The verdict is final. Remedies, options, ranges and margins are missing.',
-  advice: 'The verdict is final. The options are only screened, and ranges and margins are missing.',
-  end: '',
-};
-
 export class Assessment {
   #link;
   /** The cells of each column, by its title. */
@@ -52,7 +45,7 @@ export class Assessment {
     options.forEach((option, i) => option.cells.forEach(each => this.add(each, `Option ${i + 1}`)));
     for (const each of cells.filter(one => one.architecture !== own)) this.add(each);
 
-    $('assessment-note').textContent = MISSING[stage];
+    $('assessment-note').textContent = '';
     showBadge($('assessment-badge'), status);
     $('assessment-answer').replaceChildren(...unbroken(answer));
     $('advice').hidden = !options.length;

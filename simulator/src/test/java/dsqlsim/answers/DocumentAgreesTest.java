@@ -45,7 +45,8 @@ class DocumentAgreesTest implements AnswerProperty {
     @Tag("campaign")
     void theAdviceHolds() throws Exception {
         AnswerProperty advice = system -> AdviceChecks.check(
-                system.withoutFaults() + UserSystem.objectives(system.choices.any("rto: 20s, rpo: 0s", "rto: 5m, rpo: 5s")),
+                system.withoutFaults()
+                        + UserSystem.objectives(system.choices.any("rto: 20s, rpo: 0s", "rto: 5m, rpo: 5s")),
                 List.of(system.choices.any("zone", "region", "endpoint", "migration")));
         advice.checkAll(UserSystem.sequence(Campaign.size(1, 6, 60)));
     }

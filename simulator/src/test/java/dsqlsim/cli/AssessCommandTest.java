@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.ResultJson;
 import dsqlsim.testing.Campaign;
 import java.io.IOException;
@@ -137,7 +138,7 @@ class AssessCommandTest {
                 .allMatch(each -> Files.exists(out.resolve(each)));
 
         String title = "The data is only as recent as the last backup";
-        assertThat(printed).contains(title, "aurora-multi-az\n  instance");
+        assertThat(printed).contains(title, "aurora-multi-az\n" + AssessmentReport.header() + "\n  instance");
         assertThat(files.get("assessment.html")).contains(title).doesNotContain("<script>");
         assertThat(files.get("assessment.md")).contains(title, "\\| \\*why\\*").doesNotContain("<script>");
         var junit = DocumentBuilderFactory.newInstance()

@@ -109,8 +109,19 @@ class ExploreObjectivesTest {
         String unplaced = "workload=[{name: api, arrivals: 5/s, timeout: 2s, transactions: {writes: 1}}]";
         List<String> changes = List.of(unplaced, "objectives={failures: {region: {rto: 5s}}}");
         for (String each : changes) {
-            int assessed = execute(List.of("assess", SOUND, "--until", "matrix", "--only", "region", "--set", each,
-                    "--set", "measure.pass-share=75%", "--out", folder.resolve("assessed" + changes.indexOf(each)).toString()));
+            int assessed = execute(List.of(
+                    "assess",
+                    SOUND,
+                    "--until",
+                    "matrix",
+                    "--only",
+                    "region",
+                    "--set",
+                    each,
+                    "--set",
+                    "measure.pass-share=75%",
+                    "--out",
+                    folder.resolve("assessed" + changes.indexOf(each)).toString()));
             assertThat(explore("a" + changes.indexOf(each), "--runs 2 --kinds region", each))
                     .as(printed)
                     .isEqualTo(assessed)

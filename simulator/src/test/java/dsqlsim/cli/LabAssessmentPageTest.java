@@ -57,6 +57,14 @@ class LabAssessmentPageTest {
                     "document.getElementById('assess').click(); document.getElementById('cancel').click()");
             assertThat(element("state").getText()).isEqualTo("Cancelled.");
 
+            driver.findElement(By.cssSelector("#until [value=matrix]")).click();
+            element("assess").click();
+            browser.until("$('state').textContent === 'Done.'");
+            assertThat(element("assessment-badge").getText()).isEqualTo("UNKNOWN");
+            assertThat(element("assessment-answer").getText()).contains("still missing");
+            assertThat(element("advice").isDisplayed()).isFalse();
+
+            driver.findElement(By.cssSelector("#until [value=end]")).click();
             element("assess").click();
             browser.until("$('cancel').hidden && (!$('document').hidden || $('state').textContent !== 'Done.')");
             assertThat(element("state").getText()).isEqualTo("Done.");

@@ -31,7 +31,9 @@ class FailureGeneratorTest {
             VariedFailure failure = generator.generate(1, number);
             Scenario varied = Checked.read(failure.text());
             Set<Long> own = limits.computeIfAbsent(failure.kind(), kind -> new TreeSet<>());
-            varied.faults().forEach(each -> varied.objectiveOf(each).ifPresent(limit -> own.add(limit.rtoNanos() / 1_000_000_000)));
+            varied.faults()
+                    .forEach(each ->
+                            varied.objectiveOf(each).ifPresent(limit -> own.add(limit.rtoNanos() / 1_000_000_000)));
         }
         return limits;
     }

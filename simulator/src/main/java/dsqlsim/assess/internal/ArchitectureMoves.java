@@ -42,12 +42,21 @@ final class ArchitectureMoves {
         String own = system.architecture().name();
         SystemFile listed = NearbyRegions.withSecond(system)
                 .filter(regions -> others.stream().anyMatch(each -> each.span().several()))
-                .flatMap(regions -> system.edited(file -> SystemFile.section(file, "topology").put("architecture", own).put("regions", regions)))
+                .flatMap(regions -> system.edited(file -> SystemFile.section(file, "topology")
+                        .put("architecture", own)
+                        .put("regions", regions)))
                 .orElse(system);
-        List<String> names = others.stream().filter(each -> Refit.to(listed, each).isPresent()).map(Architecture::name).toList();
-        String set = listed.regions().equals(system.regions()) ? ""
-                : "--set topology.architecture=" + own + " --set 'topology.regions=[" + String.join(",", listed.regions()) + "]' ";
-        return names.isEmpty() ? "" : " Add " + set + "--architectures " + String.join(",", names) + " for a comparison.";
+        List<String> names = others.stream()
+                .filter(each -> Refit.to(listed, each).isPresent())
+                .map(Architecture::name)
+                .toList();
+        String set = listed.regions().equals(system.regions())
+                ? ""
+                : "--set topology.architecture=" + own + " --set 'topology.regions=["
+                        + String.join(",", listed.regions()) + "]' ";
+        return names.isEmpty()
+                ? ""
+                : " Add " + set + "--architectures " + String.join(",", names) + " for a comparison.";
     }
 
     private static SystemChange move(SystemFile system, Architecture to, List<String> regions) {

@@ -94,7 +94,9 @@ final class AttainableObjectives {
 
     /** Returns true if the run could not measure the downtime. That does not show that no limit is met. */
     private static boolean isUnmeasured(Symptom symptom) {
-        boolean moving = symptom.effect().rto() == null && symptom.evidence().switched() && !symptom.effect().detail().permanent();
+        boolean moving = symptom.effect().rto() == null
+                && symptom.evidence().switched()
+                && !symptom.effect().detail().permanent();
         return !symptom.losesData() && (moving || UnjudgedRisks.isUnmeasured(symptom.effect()));
     }
 

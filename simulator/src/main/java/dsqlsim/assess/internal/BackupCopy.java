@@ -35,8 +35,7 @@ final class BackupCopy implements Remedy {
                     }
                     file.map("settings").put(id, value);
                 });
-        return List.of(
-                change.withCaveat("An operator must restore the database in " + other + " after a region loss."
- + (selfManaged ? "" : " The cost covers full copies, and falls with a shorter retention.")));
+        return List.of(change.withCaveat("An operator must restore the database in " + other + " after a region loss."
+                + (selfManaged ? "" : " The cost covers full copies, and falls with a shorter retention.")));
     }
 }

@@ -21,7 +21,8 @@ record CauseExperiment(Trials screening, Symptom symptom) {
      */
     FindingCause cause() {
         for (UsualSetting each : UsualSetting.ALL) {
-            if (symptom.part() == ObjectivePart.RTO && each.propose(symptom).stream().anyMatch(this::halvesOutage)) {
+            if (symptom.part() == ObjectivePart.RTO
+                    && each.propose(symptom).stream().anyMatch(this::halvesOutage)) {
                 return new FindingCause(each.id(), each.cause(), List.of(each));
             }
         }
@@ -37,12 +38,15 @@ record CauseExperiment(Trials screening, Symptom symptom) {
     private List<SystemChange> changesOf(FindingCause suspect) {
         return suspect.remedies().stream()
                 .flatMap(each -> each.propose(symptom.undiagnosed()).stream())
-                .filter(each -> SystemChange.changed(symptom.system(), List.of(each)).isPresent())
+                .filter(each ->
+                        SystemChange.changed(symptom.system(), List.of(each)).isPresent())
                 .toList();
     }
 
     private boolean halvesOutage(SystemChange change) {
-        return measure(List.of(change)).filter(after -> 2 * after.outage().seconds() < symptom.harm()).isPresent();
+        return measure(List.of(change))
+                .filter(after -> 2 * after.outage().seconds() < symptom.harm())
+                .isPresent();
     }
 
     /** A second cause can hide the effect of a remedy. These changes remove the other causes. */

@@ -83,7 +83,8 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
 
     private static FindingCause ofLoss(Symptom symptom) {
         if (symptom.followsMistake()) {
-            boolean duringRestore = StopWrites.isMissing(symptom) && symptom.effect().detail().afterMistake();
+            boolean duringRestore =
+                    StopWrites.isMissing(symptom) && symptom.effect().detail().afterMistake();
             return new FindingCause(
                     "restore-point",
                     duringRestore
@@ -127,7 +128,8 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
                 && symptom.system().scenario().workloads().stream().anyMatch(FasterLoadBalancer::isInOneZone)) {
             all.add(new FindingCause("single-zone", "The application runs in only one zone", new FasterLoadBalancer()));
         }
-        if (symptom.followsMistake() && 2 * RecoveryPhase.DECIDE.secondsIn(symptom.effect().parts()) > symptom.harm()) {
+        if (symptom.followsMistake()
+                && 2 * RecoveryPhase.DECIDE.secondsIn(symptom.effect().parts()) > symptom.harm()) {
             all.add(new FindingCause("restore-decision", "The restore waits for an operator", new FasterOperator()));
         }
         if (symptom.followsMistake()) {
@@ -135,7 +137,8 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
         }
         if (BLOCKERS.contains(phase)) {
             all.add(ofPhase(phase, null));
-        } else if (symptom.isUnexplained() && !new ReplicationLagLimit().propose(symptom).isEmpty()) {
+        } else if (symptom.isUnexplained()
+                && !new ReplicationLagLimit().propose(symptom).isEmpty()) {
             FindingCause limit = ofPhase(RecoveryPhase.LAG_LIMIT, null);
             all.add(new FindingCause(limit.kind, limit.title, new ReplicationLagLimit()));
         }
@@ -157,18 +160,25 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
             all.add(new FindingCause(
                     "no-failover-endpoint", "Clients have no failover endpoint", new FailoverEndpoint()));
         }
-        if (symptom.isUnexplained() && symptom.evidence().switched() && !new LargerStandby().propose(symptom).isEmpty()) {
-            all.add(new FindingCause(RecoveryPhase.SCALE_UP.id(), "The standby application is too small", new LargerStandby()));
+        if (symptom.isUnexplained()
+                && symptom.evidence().switched()
+                && !new LargerStandby().propose(symptom).isEmpty()) {
+            all.add(new FindingCause(
+                    RecoveryPhase.SCALE_UP.id(), "The standby application is too small", new LargerStandby()));
         }
         if ((symptom.isUnexplained() || phase == RecoveryPhase.DETECT) && WorkingAlarm.isMissing(symptom)) {
             all.add(new FindingCause(
                     "monitoring",
-                    symptom.evidence().alarmed() ? "The alarm is raised too late" : WorkingAlarm.failsWithItsRegion(symptom)
-                            ? "The alarm fails with the region that it watches"
-                            : "No alarm starts the recovery in time",
+                    symptom.evidence().alarmed()
+                            ? "The alarm is raised too late"
+                            : WorkingAlarm.failsWithItsRegion(symptom)
+                                    ? "The alarm fails with the region that it watches"
+                                    : "No alarm starts the recovery in time",
                     new WorkingAlarm()));
         }
-        if (symptom.isUnexplained() && FasterTrafficSwitch.hasStandby(symptom) && !symptom.evidence().switched()) {
+        if (symptom.isUnexplained()
+                && FasterTrafficSwitch.hasStandby(symptom)
+                && !symptom.evidence().switched()) {
             all.add(new FindingCause(
                     "no-traffic-switch",
                     "Nothing moves the users to the standby application",
@@ -179,7 +189,9 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
             all.add(new FindingCause(
                     "keep-alive", "Open connections keep users on the failed application", new ShorterKeepAlive()));
         }
-        if (symptom.isUnexplained() && FasterTrafficSwitch.hasStandby(symptom) && symptom.evidence().switched()) {
+        if (symptom.isUnexplained()
+                && FasterTrafficSwitch.hasStandby(symptom)
+                && symptom.evidence().switched()) {
             all.add(ofPhase(RecoveryPhase.TRAFFIC_SWITCH, null));
         }
         if (AuroraReader.isMissing(symptom)) {
@@ -273,7 +285,10 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
                     + (trial.share().marginal() ? ", which is too close to call." : "."));
         }
         if (worst.losesData()) {
-            sentences.add(worst.lacksBackup() ? "All data can be lost." : worst.evidence().loss());
+            sentences.add(
+                    worst.lacksBackup()
+                            ? "All data can be lost."
+                            : worst.evidence().loss());
             sentences.add("The RPO objective is " + Figures.duration(trial.row().rpoSeconds()) + ".");
             return String.join(" ", sentences);
         }
@@ -286,7 +301,9 @@ record FindingCause(String kind, String title, List<Remedy> remedies) {
                     "Clients made " + Figures.digits(worst.evidence().attempts()) + " attempts for each transaction.");
         }
         FailureEffect effect = worst.effect();
-        if (effect.rto() == null && FailoverEndpoint.isMissing(worst) && trial.row().name().equals("endpoint")) {
+        if (effect.rto() == null
+                && FailoverEndpoint.isMissing(worst)
+                && trial.row().name().equals("endpoint")) {
             whyUsersStay(worst).ifPresent(sentences::add);
         }
         if (effect.rto() != null && effect.parts().size() > 1) {

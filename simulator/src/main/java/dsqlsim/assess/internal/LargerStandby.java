@@ -8,7 +8,8 @@ import java.util.List;
 final class LargerStandby implements Remedy {
     @Override
     public List<SystemChange> propose(Symptom symptom) {
-        List<WorkloadSpec> moved = symptom.evidence().switched() ? symptom.system().scenario().workloads() : symptom.displaced();
+        List<WorkloadSpec> moved =
+                symptom.evidence().switched() ? symptom.system().scenario().workloads() : symptom.displaced();
         if (symptom.losesData() || moved.stream().noneMatch(LargerStandby::isSmall)) {
             return List.of();
         }

@@ -347,8 +347,14 @@ final class MeasurementReader {
             return "Several outages add up to " + Figures.duration(longest.seconds()) + ".";
         }
         // The two figures of a service can belong to different requests, so their sum is not the downtime.
-        if (missedRto && longest != null && longest.seconds() != null && service.degradation() != null && service.after() != null && service.after() > 0) {
-            return "Service was fully back after " + Figures.duration(longest.seconds()) + ". Before that, " + service.degradation().text() + ".";
+        if (missedRto
+                && longest != null
+                && longest.seconds() != null
+                && service.degradation() != null
+                && service.after() != null
+                && service.after() > 0) {
+            return "Service was fully back after " + Figures.duration(longest.seconds()) + ". Before that, "
+                    + service.degradation().text() + ".";
         }
         return missedRto
                 ? service.sentence()

@@ -113,9 +113,12 @@ final class OptionSearch {
         if (!own.remaining().isEmpty() || symptoms.stream().anyMatch(each -> each.part() != ObjectivePart.PLACEMENT)) {
             ArchitectureMoves.of(system).forEach((name, move) -> {
                 architectures.add(name);
-                SystemChange.apply(system, List.of(move)).flatMap(this::unjudgedMiss).ifPresentOrElse(
-                        key -> obstacles.put(name, " cannot be tested against " + Symptom.objectiveOf(key) + "."),
-                        () -> starts.add(List.of(move)));
+                SystemChange.apply(system, List.of(move))
+                        .flatMap(this::unjudgedMiss)
+                        .ifPresentOrElse(
+                                key -> obstacles.put(
+                                        name, " cannot be tested against " + Symptom.objectiveOf(key) + "."),
+                                () -> starts.add(List.of(move)));
             });
         }
         for (Remedy remedy : List.of(new NearerWitness(), new ThirdPeer())) {
@@ -131,7 +134,9 @@ final class OptionSearch {
     /** Returns the row key of a miss that a moved system would hide, because its row is not judged there. */
     private Optional<String> unjudgedMiss(SystemFile moved) {
         return symptoms.stream()
-                .filter(each -> moved.failures().stream().anyMatch(row -> !row.applies() && row.name().equals(each.trial().row().name())))
+                .filter(each -> moved.failures().stream()
+                        .anyMatch(row -> !row.applies()
+                                && row.name().equals(each.trial().row().name())))
                 .map(Symptom::rowKey)
                 .findFirst();
     }
@@ -201,8 +206,9 @@ final class OptionSearch {
     private void add(ChangeSet set, boolean settled) {
         set.remaining().stream()
                 .findFirst()
-                .ifPresent(
-                        key -> obstacles.putIfAbsent(set.system().architecture().name(), " misses " + Symptom.objectiveOf(key) + " with every tested change."));
+                .ifPresent(key -> obstacles.putIfAbsent(
+                        set.system().architecture().name(),
+                        " misses " + Symptom.objectiveOf(key) + " with every tested change."));
         boolean known = candidates.stream()
                 .anyMatch(each -> each.set.system().text().equals(set.system().text()));
         if (set.changes().isEmpty()
@@ -257,7 +263,11 @@ final class OptionSearch {
 
     /** An excessive least change must not lead to a rewrite while an ordinary change is affordable. */
     private List<OptionCandidate> affordable(List<OptionCandidate> some) {
-        double ordinary = some.stream().filter(each -> !hasUnpricedWork(each)).mapToDouble(OptionCandidate::cost).min().orElse(Double.POSITIVE_INFINITY);
+        double ordinary = some.stream()
+                .filter(each -> !hasUnpricedWork(each))
+                .mapToDouble(OptionCandidate::cost)
+                .min()
+                .orElse(Double.POSITIVE_INFINITY);
         double limit = Math.max(cost(system), COST_RATIO * ordinary) + REWRITE_SAVING;
         return some.stream().filter(each -> each.cost <= limit).toList();
     }
@@ -298,8 +308,8 @@ final class OptionSearch {
             skipped.add(name + " (" + Figures.value(cost(moved), "USD") + " a month)");
         }
         if (!skipped.isEmpty()) {
-            considered.add("Larger changes that cost no less than an option were not searched: " + String.join(", ", skipped) + "."
-                    + ArchitectureMoves.howToAssess(system, others));
+            considered.add("Larger changes that cost no less than an option were not searched: "
+                    + String.join(", ", skipped) + "." + ArchitectureMoves.howToAssess(system, others));
         }
         for (String name : searched) {
             if (winners.keySet().stream()
@@ -316,8 +326,7 @@ final class OptionSearch {
         boolean expensive = now != null
                 && least.cost > now + NOTICEABLE_COST
                 && least.cost > COST_RATIO * cheapest.cost
-                && (!hasUnpricedWork(cheapest)
-                        || least.cost > cheapest.cost + REWRITE_SAVING);
+                && (!hasUnpricedWork(cheapest) || least.cost > cheapest.cost + REWRITE_SAVING);
         OptionCandidate recommended = expensive ? cheapest : least;
         Map<OptionCandidate, List<OptionMerit>> ordered =
                 new LinkedHashMap<>(Map.of(recommended, winners.get(recommended)));
@@ -337,7 +346,8 @@ final class OptionSearch {
 
     private boolean hasUnpricedWork(OptionCandidate option) {
         return SystemChange.effort(option.set.changes()) == ChangeEffort.REWRITE
-                || (option.set.system().architecture().selfOperated() && !system.architecture().selfOperated());
+                || (option.set.system().architecture().selfOperated()
+                        && !system.architecture().selfOperated());
     }
 
     private String whyNot(String architecture) {
@@ -347,7 +357,9 @@ final class OptionSearch {
                 .orElse(0);
         Optional<OptionCandidate> passing = candidates.stream()
                 .filter(each -> each.set.system().architecture().name().equals(architecture)
-                        && each.set.remaining().size() == fewest && !each.set.remaining().containsAll(missed)).findFirst();
+                        && each.set.remaining().size() == fewest
+                        && !each.set.remaining().containsAll(missed))
+                .findFirst();
         if (passing.isPresent()) {
             return " did as well in its screening, at " + Figures.value(passing.get().cost, "USD")
                     + " a month, but leads by no criterion.";

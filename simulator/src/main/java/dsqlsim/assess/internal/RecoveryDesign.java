@@ -47,7 +47,8 @@ final class RecoveryDesign {
         } else if (system.is(Family.AURORA) && region.equals(home)) {
             String readers = Figures.counted(Math.round(settings.number("aurora.readers")), "reader");
             label = "writer, " + readers;
-            text = "The writer runs in " + home + ", with " + (settings.number("aurora.readers") == 0 ? "no reader" : readers) + " that Aurora can promote."
+            text = "The writer runs in " + home + ", with "
+                    + (settings.number("aurora.readers") == 0 ? "no reader" : readers) + " that Aurora can promote."
                     + (settings.text("aurora.driver").equals("proxy") ? " Clients connect through RDS Proxy." : "");
         } else if (system.is(Family.AURORA)) {
             label = settings.on("aurora-global.headless") ? "headless secondary" : "secondary";

@@ -52,7 +52,8 @@ final class Remedies {
 
     /** Returns the remedies that a symptom may need. Only a standby answers the question where the application runs. */
     static List<Remedy> of(Symptom symptom) {
-        return symptom.part() == ObjectivePart.PLACEMENT ? List.of(new ApplicationStandby())
- : Stream.concat(UsualSetting.ALL.stream(), ALL.stream()).toList();
+        return symptom.part() == ObjectivePart.PLACEMENT
+                ? List.of(new ApplicationStandby())
+                : Stream.concat(UsualSetting.ALL.stream(), ALL.stream()).toList();
     }
 }

@@ -90,7 +90,8 @@ final class RemedyCombination {
         if (passing.isPresent()) {
             return passing.get().changes;
         }
-        List<SystemChange> together = new ArrayList<>(probes.stream().map(each -> each.changes.get(0)).toList());
+        List<SystemChange> together =
+                new ArrayList<>(probes.stream().map(each -> each.changes.get(0)).toList());
         if (symptom.system().regions().size() == 1) {
             // A standby fits only after a backup copy has added a region.
             new ApplicationStandby().propose(symptom).stream().findFirst().ifPresent(together::add);
@@ -116,8 +117,11 @@ final class RemedyCombination {
             if (probe.isPresent()) {
                 // A stronger step that gains nothing can have drawbacks, as a synchronous standby has.
                 CellMeasurement after = probe.get().measured;
-                boolean noGain = last.isPresent() && symptom.isReducedIn(last.get().measured) && !symptom.isGoneIn(after)
-                        && after.harm(symptom.part()) > 0.99 * last.get().measured.harm(symptom.part());
+                boolean noGain = last.isPresent()
+                        && symptom.isReducedIn(last.get().measured)
+                        && !symptom.isGoneIn(after)
+                        && after.harm(symptom.part())
+                                > 0.99 * last.get().measured.harm(symptom.part());
                 last = noGain ? last : probe;
                 if (symptom.isGoneIn(after)) {
                     break;

@@ -125,8 +125,12 @@ record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) {
     /** Returns true if a restore has nothing to start from. */
     boolean lacksBackup() {
         String id = system().is(Family.SELF_MANAGED) ? "self-managed.backup-every" : "backup.every";
-        boolean rebuilt = losesData() && system().is(Family.SELF_MANAGED) && (lostOnlyRegion() || system().settings().text("self-managed.standby").equals("none"));
-        return (rebuilt || (followsMistake() && effect().rto() == null)) && system().settings().nanos(id) == Long.MAX_VALUE;
+        boolean rebuilt = losesData()
+                && system().is(Family.SELF_MANAGED)
+                && (lostOnlyRegion()
+                        || system().settings().text("self-managed.standby").equals("none"));
+        return (rebuilt || (followsMistake() && effect().rto() == null))
+                && system().settings().nanos(id) == Long.MAX_VALUE;
     }
 
     boolean lostOnlyRegion() {

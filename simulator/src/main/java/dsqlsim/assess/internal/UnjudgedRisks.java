@@ -58,7 +58,10 @@ final class UnjudgedRisks {
     private static UnjudgedRisk withRemedy(Trials screening, SymptomGroup group, RemedySearch judged) {
         Symptom worst = group.worst();
         // A long restore discards writes even with point-in-time recovery.
-        double limit = 2 * LARGE_SECONDS + (worst.followsMistake() && worst.effect().rto() != null ? worst.effect().rto() : 0);
+        double limit = 2 * LARGE_SECONDS
+                + (worst.followsMistake() && worst.effect().rto() != null
+                        ? worst.effect().rto()
+                        : 0);
         for (SystemChange change : Remedies.of(worst).stream()
                 .flatMap(each -> each.propose(worst).stream())
                 .toList()) {

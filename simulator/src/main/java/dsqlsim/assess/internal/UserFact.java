@@ -80,7 +80,8 @@ record UserFact(
         if (mistake || RecoveryPhase.DECIDE.isIn(effect.parts())) {
             facts.add(operator(trial, mistake));
         }
-        if (RecoveryPhase.TRAFFIC_SWITCH.isIn(effect.parts()) && trial.measured().evidence().switched()) {
+        if (RecoveryPhase.TRAFFIC_SWITCH.isIn(effect.parts())
+                && trial.measured().evidence().switched()) {
             trafficSwitch(trial).ifPresent(facts::add);
         }
         if (outage) {
@@ -235,7 +236,10 @@ record UserFact(
         double plausible = TimerMargins.seconds(
                 trial.system().settings().with(id, Ledger.find(id).orElseThrow().high()), id);
         MarginInput input = new MarginInput(
- id.equals(OperatorPolicy.DECISION_TIME) ? OperatorPolicy.settingName(trial.system().settings()) : id, part,
+                id.equals(OperatorPolicy.DECISION_TIME)
+                        ? OperatorPolicy.settingName(trial.system().settings())
+                        : id,
+                part,
                 seconds,
                 plausible,
                 plausible,

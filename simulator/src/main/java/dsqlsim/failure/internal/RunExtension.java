@@ -3,6 +3,7 @@ package dsqlsim.failure.internal;
 import static dsqlsim.failure.internal.FailureRun.CONFIRMATION_NANOS;
 
 import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.event.EventTypes;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult;
@@ -196,8 +197,14 @@ final class RunExtension {
             return false;
         }
         boolean lasts = scenario.faults().stream().anyMatch(each -> each.lasts() && !FileFault.isOrder(each));
+        // A run that ends just after a step of the recovery has not seen the effect of that step.
+        boolean justMoved = tried.result.events().stream()
+                .anyMatch(each -> each.at() * 1e9 > tried.endNanos() - 3 * CONFIRMATION_NANOS
+                        && List.of(EventTypes.TRAFFIC_SWITCHED, EventTypes.SCALED_UP, EventTypes.ZONE_REMOVED)
+                                .contains(each.type()));
         return tried.run.down()
                 || lasts
+                        && !justMoved
                         && watchedNanos >= MIN_WATCH_NANOS
                         && tried.result.faults().stream()
                                 .filter(RunExtension::isOpen)

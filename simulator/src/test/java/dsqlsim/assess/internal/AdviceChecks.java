@@ -27,13 +27,16 @@ public final class AdviceChecks {
                 .filter(each -> each.verdict() != null && each.verdict() != Verdict.MET)
                 .map(MatrixCell::failure)
                 .toList();
-        assertThat(result.findings().stream().flatMap(each -> each.failures().stream()).distinct())
+        assertThat(result.findings().stream()
+                        .flatMap(each -> each.failures().stream())
+                        .distinct())
                 .containsExactlyInAnyOrderElementsOf(unmet);
         result.findings().forEach(each -> checkRemedies(result, each));
         for (RemedyOption option : result.advice().options()) {
             assertThat(option.changed().cells())
                     .as("an option hides no miss")
-                    .noneMatch(each -> unmet.contains(each.failure()) && each.effect() != null && each.verdict() == null);
+                    .noneMatch(
+                            each -> unmet.contains(each.failure()) && each.effect() != null && each.verdict() == null);
             if (option.screened()) {
                 assertThat(AssessmentReport.status(option)).isNotEqualTo("PASS");
                 assertThat(option.changed().cells()).noneMatch(each -> each.verdict() == Verdict.MET);
@@ -53,18 +56,30 @@ public final class AdviceChecks {
             assertThat(result.margins()).noneMatch(each -> each.parameter().equals("compare.decision-time"));
         }
         assertThat(result.own().facts())
-                .noneMatch(each -> each.name().equals("time to switch traffic") && each.failures().contains("zone"));
-        result.advice().considered().stream().filter(each -> each.contains("--architectures")).forEach(each -> checkArguments(text, each));
+                .noneMatch(each -> each.name().equals("time to switch traffic")
+                        && each.failures().contains("zone"));
+        result.advice().considered().stream()
+                .filter(each -> each.contains("--architectures"))
+                .forEach(each -> checkArguments(text, each));
     }
 
     private static void checkRemedies(AssessmentResult result, AssessmentFinding finding) {
-        MatrixCell cell = result.cells().stream().filter(each -> finding.failures().contains(each.failure())).findFirst().orElseThrow();
+        MatrixCell cell = result.cells().stream()
+                .filter(each -> finding.failures().contains(each.failure()))
+                .findFirst()
+                .orElseThrow();
         Double limit = result.objectives().stream()
                 .filter(each -> each.disruption().equals(cell.disruption()))
-                .findFirst().orElseThrow().rpo();
-        boolean keptData = limit != null && finding.failures().size() == 1 && cell.effect().rpo() != null && cell.effect().rpo() <= limit;
+                .findFirst()
+                .orElseThrow()
+                .rpo();
+        boolean keptData = limit != null
+                && finding.failures().size() == 1
+                && cell.effect().rpo() != null
+                && cell.effect().rpo() <= limit;
         for (TestedRemedy each : finding.remedies()) {
-            assertThat(each.recommended() && (!each.fixes() || result.recommendation() == null)).isFalse();
+            assertThat(each.recommended() && (!each.fixes() || result.recommendation() == null))
+                    .isFalse();
             if (each.fixes()) {
                 assertThat(each.breaks()).isNull();
                 if (keptData && each.effect() != null) {
@@ -76,15 +91,24 @@ public final class AdviceChecks {
 
     /** The arguments that a sentence proposes must be accepted as they are printed. */
     private static void checkArguments(String text, String sentence) {
-        String[] overrides = Pattern.compile("--set '?([^' ]+)").matcher(sentence).results().map(each -> each.group(1)).toArray(String[]::new);
-        List<String> names = List.of(sentence.replaceAll(".*--architectures (\\S+).*", "$1").split(",", -1));
-        List<Architecture> others = Architectures.all().stream().filter(each -> names.contains(each.name())).toList();
+        String[] overrides = Pattern.compile("--set '?([^' ]+)")
+                .matcher(sentence)
+                .results()
+                .map(each -> each.group(1))
+                .toArray(String[]::new);
+        List<String> names =
+                List.of(sentence.replaceAll(".*--architectures (\\S+).*", "$1").split(",", -1));
+        List<Architecture> others = Architectures.all().stream()
+                .filter(each -> names.contains(each.name()))
+                .toList();
         assertThat(others).hasSameSizeAs(names);
-        assertThat(new AssessmentRequest(Assessments.read(text, overrides), 1, others, -1, -1).refusal()).isEmpty();
+        assertThat(new AssessmentRequest(Assessments.read(text, overrides), 1, others, -1, -1).refusal())
+                .isEmpty();
     }
 
     private static AssessmentFiles assess(String text, List<String> rows, AssessmentStage stage) {
-        AssessmentRequest request = new AssessmentRequest(Assessments.read(text, Assessments.FEW_RUNS), 1, List.of(), -1, -1, stage, rows);
+        AssessmentRequest request =
+                new AssessmentRequest(Assessments.read(text, Assessments.FEW_RUNS), 1, List.of(), -1, -1, stage, rows);
         return new Assessor(request, CellRun::simulate, Tasks.IN_TURN, new AssessmentListener() {}).run();
     }
 }

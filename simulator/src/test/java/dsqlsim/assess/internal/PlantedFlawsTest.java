@@ -25,7 +25,9 @@ class PlantedFlawsTest {
         List<SymptomGroup> findings = Assessments.findings(trials, system);
 
         assertThat(findings).extracting(each -> each.cause().kind()).containsExactly("no-backup");
-        assertThat(RemedyTrial.text(Assessments.lightChanges(trials, system, findings).changes())).startsWith("Back up");
+        assertThat(RemedyTrial.text(
+                        Assessments.lightChanges(trials, system, findings).changes()))
+                .startsWith("Back up");
     }
 
     @ParameterizedTest
@@ -44,17 +46,26 @@ class PlantedFlawsTest {
             self-managed | 1 | mistake | 2h | external | self-managed.provision: 3h | restore-time | provision
             """)
     void isNamedAndRemoved(
-            String architecture, int regions, String row, String rto, String application, String settings, String kind, String advice) {
+            String architecture,
+            int regions,
+            String row,
+            String rto,
+            String application,
+            String settings,
+            String kind,
+            String advice) {
         String text = """
                 dsqlsim: 1
                 topology: {architecture: %s, regions: %s}
                 workload: [{arrivals: 3/s, timeout: 2s, transactions: {writes: 1}, application: %s}]
                 settings: {%s}
                 objectives: {failures: {%s: {rto: %s}}}
-                """.formatted(architecture, List.of("us-east-1", "us-east-2").subList(0, regions), application, settings, row, rto);
+                """.formatted(
+                architecture, List.of("us-east-1", "us-east-2").subList(0, regions), application, settings, row, rto);
         SystemFile system = Assessments.system(text, Assessments.FEW_RUNS);
         Trials trials = Assessments.trials();
-        List<Symptom> symptoms = Symptom.ofColumn(List.of(RowTrial.plain(trials, system, Assessments.row(system, row))));
+        List<Symptom> symptoms =
+                Symptom.ofColumn(List.of(RowTrial.plain(trials, system, Assessments.row(system, row))));
 
         List<SymptomGroup> findings = CauseExperiment.findings(trials, symptoms);
         ChangeSet changes = Assessments.lightChanges(trials.screening(symptoms), system, findings);

@@ -66,6 +66,18 @@ public final class WorkerCalls {
             JSArrayReader<JSString> overrides,
             String alternative,
             ProgressCallback progress,
+            EventCallback events)
+            throws InvalidScenario {
+        return assessUntil(path, text, overrides, alternative, progress, events, "");
+    }
+
+    @JSExport
+    public static String assessUntil(
+            String path,
+            String text,
+            JSArrayReader<JSString> overrides,
+            String alternative,
+            ProgressCallback progress,
             EventCallback events,
             String until)
             throws InvalidScenario {
