@@ -42,8 +42,7 @@ public record RunShare(
         long proven = Math.round(100 - 300 * (1 - required));
         return required <= ONE_RUN_SHARE
                 ? "A PASS can rest on one run (measure.pass-share). It does not show how often such failures meet the objective."
-                : "In a PASS, at least " + Figures.share(required)
-                        + " of the simulated runs met the objective. With 95 % confidence, the share in the model is at least "
-                        + proven + " %. Rarer misses can go unseen.";
+                : "A PASS shows that at least " + proven
+                        + " % of such failures meet the objective in the model (95 % confidence). Rarer misses can go unseen.";
     }
 }

@@ -79,7 +79,7 @@ final class Advisor {
         return all;
     }
 
-    /** Measures every row of an option. One with a verdict also gets margins for the rows that it fixes. */
+    /** Measures every row of an option. One with a verdict also gets ranges, and margins for the rows that it fixes. */
     private void addOption(AssessmentDraft draft, OptionCandidate option, List<OptionMerit> merits) {
         SystemFile changed = option.set().system();
         Trials judging = option.settled() ? trials : trials.screening(symptoms);
@@ -87,7 +87,7 @@ final class Advisor {
         List<RowTrial> after = trials.each(
                 changed.failures(),
                 row -> recommended && row.isJudged()
-                        ? RowTrial.of(trials, changed, row)
+                        ? RowTrial.of(trials, changed, row).ranged(trials)
                         : RowTrial.plain(row.isJudged() ? judging : trials, changed, row));
         List<String> passedBefore = column.stream()
                 .filter(RowTrial::passes)
