@@ -124,7 +124,7 @@ class HiddenMissesTest {
                 objectives: {zone: {rto: 24h}}
                 """ + LOAD.formatted(""), "zone");
 
-        assertThat(assumed).contains("operator's time");
+        assertThat(assumed).contains("operator's time to decide");
     }
 
     @Test
