@@ -95,7 +95,7 @@ public final class Assessor {
         return draft.finish(systems, advice, AssessmentStage.MATRIX);
     }
 
-    /** Writes the result of a later stage anew. The trials remember the runs of the earlier stages. */
+    /** Builds the whole result of a later stage. The trials remember the runs of the earlier stages. */
     private AssessmentFiles advice(Advisor advisor, AssessmentStage stage) {
         AssessmentDraft draft = new AssessmentDraft(request, trials);
         for (int i = 0; i < systems.size(); i++) {
