@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Whoever follows docs/contributors/ARCHITECTURE.md through the sources finds every type and method that it names. */
+/** Whoever follows docs/contributors/ARCHITECTURE.md or a package map finds every type and method that it names. */
 class ReadingOrderTest {
     private static final Pattern NAMED = Pattern.compile("`([A-Z][A-Za-z]+)(?:\\.([a-z][A-Za-z]+))?`");
     private static final Pattern TYPE = Pattern.compile("\\b(?:class|record|enum|interface) ([A-Z]\\w*)");
@@ -23,11 +23,15 @@ class ReadingOrderTest {
     void everyTypeAndMethodThatIsNamedExists() throws IOException {
         Map<String, String> sources =
                 new HashMap<>(Map.of("FastMath", "", "Math", "", "StrictMath", "")); // Looked up, never iterated.
+        StringBuilder maps = new StringBuilder(Files.readString(Path.of("../docs/contributors/ARCHITECTURE.md")));
         for (String module : List.of(".", "../reports", "../scenarios")) {
             try (Stream<Path> files = Files.walk(Path.of(module))) {
                 for (Path file :
                         files.filter(each -> each.toString().endsWith(".java")).toList()) {
                     String text = Files.readString(file);
+                    if (file.endsWith("package-info.java")) {
+                        maps.append(text.replaceAll("\\{@code ([A-Z][a-z][\\w.]*)}", "`$1`"));
+                    }
                     Matcher type = TYPE.matcher(text);
                     while (type.find()) {
                         sources.merge(type.group(1), text, String::concat);
@@ -37,7 +41,7 @@ class ReadingOrderTest {
         }
         List<String> missing = new ArrayList<>();
         int named = 0;
-        Matcher name = NAMED.matcher(Files.readString(Path.of("../docs/contributors/ARCHITECTURE.md")));
+        Matcher name = NAMED.matcher(maps);
         while (name.find()) {
             String source = sources.get(name.group(1));
             boolean there =

@@ -1,6 +1,7 @@
 /**
  * Translates a PostgreSQL schema and pgbench scripts or a statement log into a scenario. {@link dsqlsim.pgbench.PgbenchImport} is the
- * entry point for scripts.
+ * entry point for scripts. Despite its name, this package holds every import of SQL. {@code dsqlsim.infrastructure} imports Terraform
+ * and CloudFormation.
  *
  * <ol>
  *   <li>{@code SourceSplitter} cuts the files into items, each of which gets a fate.

@@ -1,6 +1,7 @@
 /**
  * The engine behind {@code assess}, {@code compare}, {@code decide} and {@code risk}. It answers one question: what happens when a system
  * suffers a failure? Each command adds only its choice of failures and its statistics.
+ * Despite its name, this package holds verdicts over many runs. {@code dsqlsim.fault} injects the faults.
  *
  * <ol>
  *   <li>{@code ArchitectureChange} moves a system to another architecture.
