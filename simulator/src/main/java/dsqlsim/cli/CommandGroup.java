@@ -18,6 +18,7 @@ record CommandGroup(String task, List<ListedCommand> commands) {
             group(
                     "Assess a system",
                     new ListedCommand("assess", "Run each standard failure, and test remedies for every miss."),
+                    new ListedCommand("explore", "Search for missed objectives (--objectives) or violations."),
                     new ListedCommand("decide", "Recommend an architecture for a load and objectives."),
                     new ListedCommand("compare", "Run one scenario on several architectures."),
                     new ListedCommand("risk", "Estimate annual downtime and data loss."),
@@ -48,7 +49,6 @@ record CommandGroup(String task, List<ListedCommand> commands) {
                     new ListedCommand("help", "Show the options of a command.")),
             group(
                     "Develop the simulator",
-                    new ListedCommand("explore", "Search random scenarios for protocol violations."),
                     new ListedCommand("replay", "Explain a violation that 'explore' found."),
                     new ListedCommand("validate", "Compare the model with theory and published results."),
                     new ListedCommand("sample", "Sample a distribution.")));
