@@ -35,7 +35,9 @@ class ManualLinksTest {
         links(readme).forEach(each -> linked.add(ROOT.resolve(each.split("#", 2)[0])));
         Path reference = ROOT.resolve("docs/reference/README.md");
         assertThat(linked).contains(reference);
-        links(reference).forEach(each -> linked.add(reference.resolveSibling(each.split("#", 2)[0])));
+        links(reference)
+                .forEach(each -> linked.add(
+                        reference.resolveSibling(each.split("#", 2)[0]).normalize()));
         assertThat(linked).containsAll(pages());
     }
 

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The defaults of a client library, selected with {@code client: NAME} or {@code client: NAME@VERSION}. docs/CLIENTS.md lists them.
+ * The defaults of a client library, selected with {@code client: NAME} or {@code client: NAME@VERSION}.
+ * docs/reference/clients.md lists them.
  *
  * @param retry its retry policy; null if it has none
  * @param pool its changes to the pool

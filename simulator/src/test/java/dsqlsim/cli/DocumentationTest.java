@@ -34,10 +34,15 @@ class DocumentationTest {
 
     private static final Path README = Path.of("../README.md");
     private static final int README_WORDS_MAX = 850;
-    private static final int GUIDE_WORDS_MAX = 24_000;
+    private static final int GUIDE_WORDS_MAX = 1_200;
+    private static final int ALL_GUIDES_WORDS_MAX = 15_000;
+    private static final int HAND_WRITTEN_WORDS_MAX = 66_000;
     private static final int CELL_WORDS_MAX = 50;
     private static final Pattern WORD = Pattern.compile("\\S+");
     private static final Pattern TEST_CLASS = Pattern.compile("`[A-Z]\\w+Test`");
+
+    private static final Set<String> GENERATED_PAGES =
+            Set.of("commands.md", "faults.md", "metrics.md", "parameters.md", "KILL-TABLE.md", "VALIDATION.md");
 
     @TempDir
     private static Path folder;
@@ -47,7 +52,9 @@ class DocumentationTest {
     @Test
     void everyCommandIsUnderstood() throws IOException {
         List<DocumentedCommand> all = helpTexts();
-        DocumentedPage.all().forEach(page -> all.addAll(page.commands));
+        for (Path page : handWrittenPages()) {
+            all.addAll(new DocumentedPage(page).commands);
+        }
         assertThat(all).hasSizeGreaterThan(100);
         List<String> problems = new ArrayList<>();
         CommandLine parser = commandLine(Writer.nullWriter());
@@ -180,12 +187,11 @@ class DocumentationTest {
     @Test
     void theReadmeShowsATestedProperty() throws IOException {
         String tested = Files.readString(Path.of("src/test/java/dsqlsim/kit/ReadmePropertyTest.java"))
-                .replace("MINE", "\"mine.yaml\"");
-        String seed = ", seed = \"1\"";
-        assertThat(tested.replace(seed, "")).containsIgnoringWhitespaces(firstReadmeBlock("java"));
+                .replace("MINE", "\"mine.yaml\"")
+                .replace("seed = \"1\"", "shrinking = ShrinkingMode.FULL");
+        assertThat(tested).containsIgnoringWhitespaces(firstReadmeBlock("java"));
         assertThat(Files.readString(Path.of("../docs/JAVA-API.md")))
-                .containsIgnoringWhitespaces(
-                        tested.substring(tested.indexOf("@Provide")).replace(seed, ", shrinking = ShrinkingMode.FULL"));
+                .containsIgnoringWhitespaces(tested.substring(tested.indexOf("@Provide")));
     }
 
     @Test
@@ -205,11 +211,24 @@ class DocumentationTest {
     void theGuidesStayWithinTheirWordLimit() throws IOException {
         long words = 0;
         for (Path guide : guides()) {
-            words += words(Files.readString(guide));
+            long guideWords = words(Files.readString(guide));
+            assertThat(guideWords).as("words in %s", guide.getFileName()).isLessThanOrEqualTo(GUIDE_WORDS_MAX);
+            words += guideWords;
         }
         assertThat(words)
                 .as("words in README.md and the pages directly in docs; move rules to docs/reference")
-                .isLessThanOrEqualTo(GUIDE_WORDS_MAX);
+                .isLessThanOrEqualTo(ALL_GUIDES_WORDS_MAX);
+    }
+
+    @Test
+    void theHandWrittenPagesStayWithinTheirWordLimit() throws IOException {
+        long words = 0;
+        for (Path page : handWrittenPages()) {
+            words += words(Files.readString(page));
+        }
+        assertThat(words)
+                .as("words in all hand-written pages; give each subject one home, and link to it")
+                .isLessThanOrEqualTo(HAND_WRITTEN_WORDS_MAX);
     }
 
     @Test
@@ -232,6 +251,17 @@ class DocumentationTest {
                 .map(page -> page.file)
                 .filter(file -> !file.getParent().endsWith("contributors"))
                 .toList();
+    }
+
+    private static List<Path> handWrittenPages() throws IOException {
+        try (Stream<Path> top = Files.list(README.getParent());
+                Stream<Path> docs = Files.walk(README.resolveSibling("docs"))) {
+            return Stream.concat(top, docs)
+                    .filter(file -> file.toString().endsWith(".md"))
+                    .filter(file -> !GENERATED_PAGES.contains(file.getFileName().toString()))
+                    .sorted()
+                    .toList();
+        }
     }
 
     /** Counts as {@code wc -w} does. */

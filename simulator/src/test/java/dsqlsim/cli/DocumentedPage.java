@@ -41,7 +41,7 @@ final class DocumentedPage {
         return all;
     }
 
-    private DocumentedPage(Path file) throws IOException {
+    DocumentedPage(Path file) throws IOException {
         this.file = file;
         lines = new ArrayList<>(Files.readAllLines(file));
         String head = "";

@@ -26,7 +26,8 @@ import picocli.CommandLine.Parameters;
 /** Measures this build against its speed targets, side by side with a baseline build. */
 @Command(
         name = "SpeedTargets",
-        description = "Compare the CPU time of whole processes with a baseline build.",
+        description = "Compare the CPU time of whole processes with a baseline build. The targets of assess and"
+                + " of the search refer to release 0.3.0, and the others to 0.2.0.",
         footer = "Exit status: 0 all targets met; 1 a target missed or a command failed; 2 invalid arguments.")
 public final class SpeedTargets implements Callable<Integer> {
     private static final String DECIDE = "decide --regions us-east-1,us-east-2 --rto 60s --rpo 0s --load ";

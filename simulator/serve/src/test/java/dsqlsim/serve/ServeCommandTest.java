@@ -98,9 +98,9 @@ class ServeCommandTest {
     void theManualUsesExistingOptions() throws IOException {
         CommandLine command = new CommandLine(new ServeFlags());
         assertThat(Pattern.compile("(?<= |`)--[a-z-]+")
-                        .matcher(
-                                Files.readString(Path.of("../../docs/SERVE.md")).replace("docker run --rm", "")
-                                        + Files.readString(Path.of("../../docs/reference/serve.md")))
+                        .matcher(Files.readString(Path.of("../../docs/SERVE.md"))
+                                + Files.readString(Path.of("../../docs/reference/serve.md"))
+                                        .replace("docker run --rm", ""))
                         .results())
                 .isNotEmpty()
                 .allMatch(option -> command.getCommandSpec().findOption(option.group()) != null);
