@@ -11,8 +11,9 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  * @param notCompleted a lower-case clause that says how and why an operation was rejected or rolled back
  * @param failingLoad present if too many requests failed before the first fault to verify an RTO
  * @param application the recovery of the service beside that of the database; present if a workload's application can fail
+ * @param settled the state before and after the fault; present for a simulated fault that is no response to another
  */
-@JsonPropertyOrder({"exposure", "not-completed", "failing-load", "application"})
+@JsonPropertyOrder({"exposure", "not-completed", "failing-load", "application", "settled"})
 public record FaultDetail(
         @JsonInclude(JsonInclude.Include.NON_NULL) RpoExposure exposure,
 
@@ -22,7 +23,8 @@ public record FaultDetail(
         @JsonProperty("failing-load") @JsonInclude(JsonInclude.Include.NON_NULL)
         FailingLoad failingLoad,
 
-        @JsonInclude(JsonInclude.Include.NON_NULL) ServiceRecovery application) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) ServiceRecovery application,
+        @JsonInclude(JsonInclude.Include.NON_NULL) SettledState settled) {
     /** The detail of a fault without findings. */
     public static final FaultDetail NONE = new FaultDetail(null, null, null);
 
@@ -31,9 +33,20 @@ public record FaultDetail(
         this(exposure, notCompleted, failingLoad, null);
     }
 
+    /** The findings without a settled state. */
+    public FaultDetail(
+            RpoExposure exposure, String notCompleted, FailingLoad failingLoad, ServiceRecovery application) {
+        this(exposure, notCompleted, failingLoad, application, null);
+    }
+
+    /** The same with the state before and after the fault. */
+    public FaultDetail withSettled(SettledState state) {
+        return new FaultDetail(exposure, notCompleted, failingLoad, application, state);
+    }
+
     /** The same with the two recovery times. */
     public FaultDetail withApplication(ServiceRecovery recovery) {
-        return new FaultDetail(exposure, notCompleted, failingLoad, recovery);
+        return new FaultDetail(exposure, notCompleted, failingLoad, recovery, settled);
     }
 
     /** Returns the reason why the fault verifies no RTO, as a clause; null if there is none. */

@@ -292,7 +292,8 @@ public record FaultResult(
                 findings().exposure(),
                 reason,
                 findings().failingLoad(),
-                findings().application());
+                findings().application(),
+                findings().settled());
         return Judge.qualified(toBuilder().rtoUnknown(reason).detail(rejected).build());
     }
 

@@ -19,7 +19,9 @@ final class ClientCounts implements Observer {
     private final Phases phases;
     private final RequestRouter router;
     private final TimelineCounts timeline;
-    private final Tally[][] tallies;
+    /** By workload. */
+    private final List<ByPhase<Tally>> tallies = new ArrayList<>();
+
     private final OpenTransactions open;
     private final AvailabilityByTime byTime;
     /** By workload: the search for an outage without a fault, and its result when the run is over. */
@@ -33,6 +35,8 @@ final class ClientCounts implements Observer {
 
     private final Duplicates duplicates = new Duplicates();
     private long runEnd;
+
+    final StateSlices slices;
 
     /** Null at the real load. */
     RealUsage realUsage;
@@ -49,16 +53,15 @@ final class ClientCounts implements Observer {
         this.withoutFault = new ServiceOutage[beforeFaults.length];
         this.lastFailed = new boolean[plan.workloads().size()][2];
         this.longestUsualNanos = new long[plan.workloads().size()];
-        this.tallies = new Tally[phases.count()][plan.workloads().size()];
-        for (int phase = 0; phase < tallies.length; phase++) {
-            clearTallies(phase);
-        }
+        plan.workloads().forEach(each -> tallies.add(new ByPhase<>(phases, Tally::new, Tally::add)));
+        this.slices = new StateSlices(plan, phases);
     }
 
     @Override
     public void offered(int workload, int region, long transaction, Plan wanted, long now) {
+        slices.offered(wanted, now);
         for (int phase : phases.at(now)) {
-            tallies[phase][workload].offered++;
+            of(workload, phase).offered++;
         }
         open.add(workload, transaction, now, router.offered(region, transaction, wanted, now));
         timeline.of(workload).offered(now);
@@ -68,7 +71,7 @@ final class ClientCounts implements Observer {
     @Override
     public void started(Attempt attempt) {
         for (int phase : phases.at(attempt.startedAt)) {
-            tallies[phase][attempt.plan.workload].attempts++;
+            of(attempt.plan.workload, phase).attempts++;
         }
         duplicates.started(attempt);
     }
@@ -84,13 +87,14 @@ final class ClientCounts implements Observer {
         boolean readOnlyCommit = operation == Operation.COMMIT && !attempt.plan.claimsRows();
         for (int phase : phases.timedAt(from)) {
             if (readOnlyCommit) {
-                tallies[phase][workload].readOnlyCommits().record(now - from);
+                of(workload, phase).readOnlyCommits().record(now - from);
             } else {
-                tallies[phase][workload].record(operation, now - from);
+                of(workload, phase).record(operation, now - from);
             }
         }
         if (operation == Operation.COMMIT && !readOnlyCommit) {
             timeline.of(workload).commitAnswered(now - from, now);
+            slices.commitAnswered(workload, from, now);
         }
     }
 
@@ -98,17 +102,18 @@ final class ClientCounts implements Observer {
     public void ended(Attempt attempt) {
         int workload = attempt.plan.workload;
         for (int phase : phases.at(attempt.startedAt)) {
-            tallies[phase][workload].ended(attempt.outcome, attempt.plan.writes());
-            tallies[phase][workload].sizes.add(attempt, 1);
+            of(workload, phase).ended(attempt.outcome, attempt.plan.writes());
+            of(workload, phase).sizes.add(attempt, 1);
             if (realUsage != null) {
                 realUsage.ended(phase, attempt);
             }
             if (attempt.isReadOnlyError(attempt.outcome)) {
-                tallies[phase][workload].readOnlyAttempts[attempt.outcome.ordinal()]++;
+                of(workload, phase).readOnlyAttempts[attempt.outcome.ordinal()]++;
             }
         }
         timeline.of(workload).ended(attempt.outcome, attempt.endedAt);
         duplicates.ended(attempt);
+        slices.ended(attempt);
         if (attempt.outcome.aborted()) {
             beforeFaults[workload].answered(open.oldest(workload), attempt.endedAt);
         }
@@ -123,11 +128,12 @@ final class ClientCounts implements Observer {
     public void finished(long transaction, Attempt last, boolean succeeded, int attempts) {
         boolean served = succeeded && !last.wrongData;
         router.finished(last, served);
+        slices.released(last);
         if (!succeeded) {
             for (int phase : phases.at(last.offeredAt)) {
-                tallies[phase][last.plan.workload].gaveUp(last.outcome);
+                of(last.plan.workload, phase).gaveUp(last.outcome);
                 if (last.isReadOnlyError(last.outcome)) {
-                    tallies[phase][last.plan.workload].readOnlyTransactions[last.outcome.ordinal()]++;
+                    of(last.plan.workload, phase).readOnlyTransactions[last.outcome.ordinal()]++;
                 }
             }
         }
@@ -136,7 +142,7 @@ final class ClientCounts implements Observer {
         finish(transaction, last.plan, last.region, last.offeredAt, last.endedAt, succeeded, served);
         if (duplicates.finished(last, succeeded) > 0) {
             for (int phase : phases.at(last.offeredAt)) {
-                tallies[phase][last.plan.workload].duplicates++;
+                of(last.plan.workload, phase).duplicates++;
             }
         }
     }
@@ -151,7 +157,7 @@ final class ClientCounts implements Observer {
     @Override
     public void abandoned(long attempt, int workload, long now) {
         for (int phase : phases.at(now)) {
-            tallies[phase][workload].abandoned++;
+            of(workload, phase).abandoned++;
         }
     }
 
@@ -160,7 +166,7 @@ final class ClientCounts implements Observer {
         long now = outages.runEnd();
         for (int w = 0; w < plan.workloads().size(); w++) {
             int workload = w;
-            tallies[Phases.WHOLE][w].addTimes(tallies[Phases.BEFORE][w]);
+            of(w, Phases.WHOLE).addTimes(of(w, Phases.BEFORE));
             open.each(w, offeredAt -> settle(workload, offeredAt, now));
             withoutFault[w] = beforeFaults[w].finish(open.oldest(w), now);
         }
@@ -187,23 +193,16 @@ final class ClientCounts implements Observer {
         return all;
     }
 
-    void clear(int phase) {
-        if (realUsage != null) {
-            realUsage.clear(phase);
-        }
-        clearTallies(phase);
-    }
-
     Tally of(int workload, int phase) {
-        return tallies[phase][workload];
+        return tallies.get(workload).get(phase);
     }
 
     /** The sum over all workloads of a scope. */
     Tally of(Scope scope, int phase) {
         Tally sum = new Tally();
-        for (int w = 0; w < tallies[phase].length; w++) {
+        for (int w = 0; w < tallies.size(); w++) {
             if (scope.contains(w, plan.workloads().get(w).region())) {
-                sum.add(tallies[phase][w]);
+                sum.add(of(w, phase));
             }
         }
         return sum;
@@ -228,8 +227,8 @@ final class ClientCounts implements Observer {
             downtime += byTime.downtime(scope, period[0], period[1]);
         }
         long offered = 0;
-        for (int w = 0; w < tallies[phase].length; w++) {
-            offered += scope.contains(w, plan.workloads().get(w).region()) ? tallies[phase][w].offered : 0;
+        for (int w = 0; w < tallies.size(); w++) {
+            offered += scope.contains(w, plan.workloads().get(w).region()) ? of(w, phase).offered : 0;
         }
         long length = phases.lengthNanos(phase, runEnd);
         return length == 0 || (offered == 0 && downtime == 0)
@@ -252,14 +251,15 @@ final class ClientCounts implements Observer {
         }
         boolean inTime = succeeded && nanos <= plan.workloads().get(workload).deadlineNanos();
         for (int phase : phases.at(offeredAt)) {
-            tallies[phase][workload].finished(succeeded, inTime);
+            of(workload, phase).finished(succeeded, inTime);
         }
         router.finished(region, transaction, wanted, open.remove(workload, transaction), offeredAt, now, served);
         byTime.finished(workload, offeredAt, inTime && served);
+        slices.finished(wanted, offeredAt, now, inTime && served);
         timeline.of(workload).finished(offeredAt, inTime);
         if (succeeded) {
             for (int phase : phases.timedAt(offeredAt)) {
-                tallies[phase][workload].record(Operation.TRANSACTION, nanos);
+                of(workload, phase).record(Operation.TRANSACTION, nanos);
             }
             timeline.of(workload).succeeded(nanos, now);
         }
@@ -270,20 +270,14 @@ final class ClientCounts implements Observer {
         beforeFaults[workload].unfinished(offeredAt, now);
         boolean overdue = now - offeredAt >= (deadline == MeasurePlan.NONE ? OVERDUE_NANOS : deadline);
         for (int phase : phases.at(offeredAt)) {
-            tallies[phase][workload].open++;
+            of(workload, phase).open++;
             if (overdue) {
-                tallies[phase][workload].overdue++;
+                of(workload, phase).overdue++;
             }
         }
         if (overdue) {
             byTime.finished(workload, offeredAt, false);
             timeline.of(workload).finished(offeredAt, false);
-        }
-    }
-
-    private void clearTallies(int phase) {
-        for (int w = 0; w < tallies[phase].length; w++) {
-            tallies[phase][w] = new Tally();
         }
     }
 

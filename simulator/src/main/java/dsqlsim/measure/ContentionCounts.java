@@ -36,10 +36,10 @@ final class ContentionCounts {
     private final List<String> tables;
     private final int[] owners;
 
-    /** By phase, then by transaction and outcome; null until a phase has an attempt. */
-    private final long[][] outcomes;
-    /** By phase and table; null until a phase has an abort. */
-    private final long[][] abortsOn;
+    /** By transaction and outcome. */
+    private final ByPhase<long[]> outcomes;
+    /** By table. */
+    private final ByPhase<long[]> abortsOn;
 
     private final long[] gaveUp;
     private final long[] writes;
@@ -68,8 +68,8 @@ final class ContentionCounts {
         for (int table = 0; table < owners.length; table++) {
             owners[table] = subjects.ownerOf(table);
         }
-        outcomes = new long[phases.count()][];
-        abortsOn = new long[phases.count()][];
+        outcomes = ByPhase.counters(phases, numbers.size() * OUTCOMES.length);
+        abortsOn = ByPhase.counters(phases, owners.length);
         gaveUp = new long[numbers.size()];
         writes = new long[owners.length];
     }
@@ -116,15 +116,9 @@ final class ContentionCounts {
     }
 
     private void count(int phase, int transaction, Outcome outcome, int table) {
-        if (outcomes[phase] == null) {
-            outcomes[phase] = new long[numbers.size() * OUTCOMES.length];
-        }
-        outcomes[phase][transaction * OUTCOMES.length + outcome.ordinal()]++;
+        outcomes.get(phase)[transaction * OUTCOMES.length + outcome.ordinal()]++;
         if (table != UNKNOWN) {
-            if (abortsOn[phase] == null) {
-                abortsOn[phase] = new long[owners.length];
-            }
-            abortsOn[phase][table]++;
+            abortsOn.get(phase)[table]++;
         }
     }
 
@@ -132,11 +126,6 @@ final class ContentionCounts {
         if (now >= warmupNanos) {
             gaveUp[numberOfKind[plan.workload][plan.kind]]++;
         }
-    }
-
-    void clear(int phase) {
-        outcomes[phase] = null;
-        abortsOn[phase] = null;
     }
 
     // ---- metrics
@@ -168,11 +157,11 @@ final class ContentionCounts {
     }
 
     long abortsOn(String table, int phase) {
-        return abortsOn[phase] == null ? 0 : abortsOn[phase][tables.indexOf(table)];
+        return abortsOn.get(phase)[tables.indexOf(table)];
     }
 
     private long attempts(int phase, int transaction, Outcome outcome) {
-        return outcomes[phase] == null ? 0 : outcomes[phase][transaction * OUTCOMES.length + outcome.ordinal()];
+        return outcomes.get(phase)[transaction * OUTCOMES.length + outcome.ordinal()];
     }
 
     // ---- the result

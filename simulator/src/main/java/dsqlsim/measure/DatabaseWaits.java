@@ -1,6 +1,7 @@
 package dsqlsim.measure;
 
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Waits inside the database, per phase and, where they have one, region. */
 final class DatabaseWaits {
@@ -25,12 +26,15 @@ final class DatabaseWaits {
 
     private final Phases phases;
     private final int regions;
-    private final Latency[][] waits;
+    /** By kind and region. */
+    private final List<ByPhase<Latency>> waits = new ArrayList<>();
 
     DatabaseWaits(Phases phases, int regions) {
         this.phases = phases;
         this.regions = Math.max(1, regions);
-        this.waits = new Latency[phases.count()][WaitKind.values().length * this.regions];
+        for (int i = 0; i < WaitKind.values().length * this.regions; i++) {
+            waits.add(new ByPhase<>(phases, Latency::new, Latency::add));
+        }
     }
 
     void record(WaitKind kind, int region, long nanos, long now) {
@@ -48,10 +52,6 @@ final class DatabaseWaits {
         }
     }
 
-    void clear(int phase) {
-        Arrays.fill(waits[phase], null);
-    }
-
     /** Of one region, or of all when it is -1. */
     Latency get(int phase, WaitKind kind, int region) {
         if (region >= 0) {
@@ -65,10 +65,6 @@ final class DatabaseWaits {
     }
 
     private Latency latency(int phase, WaitKind kind, int region) {
-        int index = kind.index * regions + region;
-        if (waits[phase][index] == null) {
-            waits[phase][index] = new Latency();
-        }
-        return waits[phase][index];
+        return waits.get(kind.index * regions + region).get(phase);
     }
 }

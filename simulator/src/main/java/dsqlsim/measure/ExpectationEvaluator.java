@@ -29,6 +29,10 @@ public final class ExpectationEvaluator {
         if (expected.metric().equals("safety")) {
             return safety(expected);
         }
+        String unsettled = measures.whyUnsettled(expected.phase());
+        if (!unsettled.isEmpty()) {
+            return result(expected, null, Verdict.UNKNOWN, "no settled state: " + unsettled);
+        }
         Double value = measures.value(expected.metric(), expected.arguments(), expected.phase());
         if (value != null && value.isInfinite()) {
             return result(

@@ -29,7 +29,7 @@ public final class Measures {
      * recovery that never came.
      *
      * @param arguments region or workload, and operation, as {@link Metric#arguments} says
-     * @param phase {@code whole}, {@code before}, a fault's id, {@code recovery} and that id, or {@code after}
+     * @param phase {@code whole}, {@code before}, a fault's id, {@code recovery} or {@code settled} and that id, or {@code after}
      */
     public Double value(String metric, List<String> arguments, String phase) {
         int index = recorder.phases.find(phase);
@@ -64,6 +64,12 @@ public final class Measures {
             }
         }
         return null;
+    }
+
+    /** The reason why a settled phase does not exist; empty if it does, and for other phases. */
+    String whyUnsettled(String phase) {
+        int fault = recorder.phases.faultSettled(recorder.phases.find(phase));
+        return fault < 0 ? "" : new SettledStates(recorder).whyUnsettled(fault);
     }
 
     /** The ids of the scenario's faults, and of the operations that were measured like faults. */

@@ -1,40 +1,34 @@
 package dsqlsim.measure;
 
-import java.util.Arrays;
-
 /** Counts of some kinds of event, per phase and region. */
 final class PhaseCounts {
     private final Phases phases;
     /** The regions, and one place for events that belong to none. */
     private final int places;
 
-    private final long[][] counts;
+    private final ByPhase<long[]> counts;
 
     PhaseCounts(Phases phases, int kinds, int regions) {
         this.phases = phases;
         this.places = regions + 1;
-        this.counts = new long[phases.count()][kinds * places];
+        this.counts = ByPhase.counters(phases, kinds * places);
     }
 
     /** Counts an event. Its region is -1 if it has none. */
     void counted(int kind, int region, long now) {
         for (int phase : phases.at(now)) {
-            counts[phase][kind * places + region + 1]++;
+            counts.get(phase)[kind * places + region + 1]++;
         }
-    }
-
-    void clear(int phase) {
-        Arrays.fill(counts[phase], 0);
     }
 
     /** Returns the count in a region, or everywhere if that is -1. */
     long count(int kind, int region, int phase) {
         if (region >= 0) {
-            return counts[phase][kind * places + region + 1];
+            return counts.get(phase)[kind * places + region + 1];
         }
         long sum = 0;
         for (int place = 0; place < places; place++) {
-            sum += counts[phase][kind * places + place];
+            sum += counts.get(phase)[kind * places + place];
         }
         return sum;
     }

@@ -11,6 +11,9 @@ import java.util.TreeSet;
  *
  * <p>The answer is a step function of time. Each injection and healing replaces what was foreseen from then on, and never
  * changes the past, but for {@link #after}: that begins anew with each last healing.
+ *
+ * <p>The start of a settled phase is known only after the run. Until then, short slices are counted as phases of their own, and
+ * {@link #settle} adds them up.
  */
 final class Phases {
     static final int WHOLE = 0;
@@ -22,6 +25,10 @@ final class Phases {
     private final MeasurePlan plan;
     private final int[] open;
     private final long[] recoveryUntil;
+    private final List<ByPhase<?>> accumulators = new ArrayList<>();
+    /** The phase of the current slice; -1 before the first. */
+    private int slice = -1;
+
     private int openFaults;
     private int orders;
     private boolean injected;
@@ -40,6 +47,11 @@ final class Phases {
         replaceFrom(0);
     }
 
+    void register(ByPhase<?> accumulator) {
+        accumulators.add(accumulator);
+    }
+
+    /** The number of phases, without the settled ones and the slices, which follow them. */
     int count() {
         return 3 + 2 * open.length;
     }
@@ -62,7 +74,39 @@ final class Phases {
         return 3 + 2 * fault;
     }
 
+    /** The fault whose settled phase this is; negative for an earlier phase. */
+    int faultSettled(int phase) {
+        return phase - count();
+    }
+
+    /** Ends the current slice and begins the next. */
+    void slice(long now) {
+        slice = Math.max(slice + 1, count() + open.length);
+        replaceFrom(now);
+    }
+
+    /** Makes the slices of a period the settled phase of a fault, once the run is over. */
+    void settle(int fault, Period period) {
+        int settled = count() + fault;
+        int added = -1;
+        for (int i = 0; i < size; i++) {
+            if (starts[i] >= period.from() && starts[i] < period.to()) {
+                int part = sets[i][sets[i].length - 1];
+                if (part != added) {
+                    accumulators.forEach(each -> each.add(settled, part));
+                    added = part;
+                }
+                sets[i] = Arrays.copyOf(sets[i], sets[i].length + 1);
+                sets[i][sets[i].length - 1] = settled;
+                Arrays.sort(sets[i]);
+            }
+        }
+    }
+
     String name(int phase) {
+        if (faultSettled(phase) >= 0) {
+            return "settled " + plan.faults().get(faultSettled(phase)).id();
+        }
         if (phase == WHOLE || phase == BEFORE) {
             return phase == WHOLE ? "whole" : "before";
         }
@@ -75,7 +119,7 @@ final class Phases {
 
     /** The phase of a name, or -1. */
     int find(String name) {
-        for (int phase = 0; phase < count(); phase++) {
+        for (int phase = 0; phase < count() + open.length; phase++) {
             if (name(phase).equals(name)) {
                 return phase;
             }
@@ -96,12 +140,13 @@ final class Phases {
     /** The same for times, which are dear to count: those of {@link #BEFORE} are added to {@link #WHOLE} in the end. */
     int[] timedAt(long time) {
         int[] all = at(time);
-        return all.length == 2 && all[1] == BEFORE ? ONLY_BEFORE : all;
+        return all.length >= 2 && all[1] == BEFORE ? ONLY_BEFORE : all;
     }
 
-    /** A fault begins. What was counted for {@link #after} until now must be cleared by its owners. */
+    /** A fault begins. What was counted for {@link #after} until now is cleared. */
     void injected(int fault, long now) {
         injected = true;
+        accumulators.forEach(each -> each.clear(after()));
         open[fault]++;
         openFaults++;
         for (int i = 0; i < recoveryUntil.length; i++) {
@@ -205,7 +250,7 @@ final class Phases {
     }
 
     private int[] setAt(long time) {
-        int[] set = new int[count()];
+        int[] set = new int[count() + 1];
         int n = 0;
         if (time >= warmupNanos) {
             set[n++] = WHOLE;
@@ -223,12 +268,14 @@ final class Phases {
             if (healed && openFaults == 0) {
                 set[n++] = after();
             }
+            if (slice >= 0) {
+                set[n++] = slice;
+            }
         }
         return Arrays.copyOf(set, n);
     }
 
     private static int[] without(int[] set, int phase) {
-        int last = set.length - 1;
-        return last >= 0 && set[last] == phase ? Arrays.copyOf(set, last) : set;
+        return contains(set, phase) ? Arrays.stream(set).filter(each -> each != phase).toArray() : set;
     }
 }

@@ -24,11 +24,15 @@ final class RealUsage {
     RealUsage(LoadScale scale, Phases phases) {
         this.scale = scale;
         this.phases = phases;
-        byPhase = new PhaseUsage[phases.count()];
+        byPhase = new PhaseUsage[Phases.BEFORE + 1];
         Arrays.setAll(byPhase, phase -> new PhaseUsage());
     }
 
+    /** Only the whole run and the time before the first fault are billed. */
     void ended(int phase, Attempt attempt) {
+        if (phase >= byPhase.length) {
+            return;
+        }
         PhaseUsage usage = byPhase[phase];
         Plan plan = attempt.plan;
         long weight = scale.weight(plan.workload, plan.kind);
@@ -42,10 +46,6 @@ final class RealUsage {
         } else if (attempt.outcome.aborted() || attempt.outcome == Outcome.UNKNOWN) {
             usage.fruitless += weight;
         }
-    }
-
-    void clear(int phase) {
-        byPhase[phase] = new PhaseUsage();
     }
 
     Usage of(int phase, long endNanos) {

@@ -137,6 +137,16 @@ public final class Recorder implements Observer {
         blockers.sample(now);
     }
 
+    /** Records every metric for the phases {@code settled <id>}, which are otherwise empty. Call it before the run. */
+    public void measureSettledPhases() {
+        clients.slices.arePhases = true;
+    }
+
+    /** Notes that a shortened run has reduced or restored the load. A reduced load is no part of a settled state. */
+    public void loadChanged(boolean reduced, long now) {
+        clients.slices.loadChanged(reduced, now);
+    }
+
     /** Sets the source of control runs. Without one, outages that several faults share stay uncertain. */
     public void controlWith(ControlRunner runner) {
         this.runner = runner;
@@ -344,6 +354,7 @@ public final class Recorder implements Observer {
                 windows.injected(ordered, now);
                 router.injected(now);
                 audit.injected(ordered, now);
+                clients.slices.faultsChanged(now);
             }
         } else if (type.equals(EventTypes.OPERATION_REFUSED) && ordered >= 0 && orderedAt == now) {
             phases.retracted(ordered, now);
@@ -357,18 +368,12 @@ public final class Recorder implements Observer {
     @Override
     public void injected(int fault, long now) {
         phases.injected(fault, now);
-        clients.clear(phases.after());
-        waits.clear(phases.after());
-        cacheReads.clear(phases.after());
-        incidents.clear(phases.after());
-        if (contention != null) {
-            contention.clear(phases.after());
-        }
         actions.injected(fault, now);
         marks.injected(fault, now);
         router.injected(now);
         if (!windows.answers(fault)) {
             audit.injected(fault, now);
+            clients.slices.faultsChanged(now);
         }
     }
 
@@ -379,6 +384,9 @@ public final class Recorder implements Observer {
         marks.healed(fault, now);
         explains(EventTypes.FAULT_HEALED, now);
         audit.healed(fault);
+        if (!windows.answers(fault)) {
+            clients.slices.faultsChanged(now);
+        }
     }
 
     /** The run is over at {@code now}: settles what is open. To be called once, while the architecture can still be asked. */
@@ -389,6 +397,10 @@ public final class Recorder implements Observer {
         recoveries = new FaultExperiments(router.finish(now, evidence), runner);
         clients.finish(recoveries.outages());
         waits.finish();
+        clients.slices.finish(now);
+        if (clients.slices.arePhases) {
+            new SettledStates(this).definePhases();
+        }
         if (growth != null) {
             growth.finish(now);
         }
@@ -497,6 +509,7 @@ public final class Recorder implements Observer {
     public void weighWith(LoadScale scale) {
         audit.weighWith(scale.weightOf(TypeScale::writes));
         this.scale = scale;
+        clients.slices.scale = scale;
         clients.realUsage = new RealUsage(scale, phases);
     }
 }

@@ -28,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
+import java.util.function.IntFunction;
 
 /** The measurements of a run, as the parts of its result. */
 public final class ResultBuilder {
@@ -124,6 +125,17 @@ public final class ResultBuilder {
             }
         }
         return all;
+    }
+
+    /** Adds the settled state to each fault. {@code pools} gives the size of a workload's pool, or null if it has no limit. */
+    public List<FaultResult> withSettledStates(List<FaultResult> faults, IntFunction<Integer> pools) {
+        SettledStates states = new SettledStates(recorder);
+        List<String> ids = plan.faults().stream().map(MeasurePlan.FaultEntry::id).toList();
+        return faults.stream()
+                .map(each -> each.toBuilder()
+                        .detail(each.findings().withSettled(states.of(ids.indexOf(each.id()), pools)))
+                        .build())
+                .toList();
     }
 
     /** The operations that would have been measured like faults, but were always rejected. A rejected deletion is no failed test. */

@@ -128,6 +128,9 @@ public final class Experiment {
             listeners.recorder.explainWith(facts.traits(keyspace, architecture));
             listeners.recorder.watchBlockers(
                     new BlockerLog(() -> Blockers.find(world, architecture.family(), deployment)));
+            if (scenario.expectations().stream().anyMatch(each -> each.phase().startsWith("settled "))) {
+                listeners.recorder.measureSettledPhases();
+            }
             if (options.controlRuns()) {
                 listeners.recorder.controlWith(new ScenarioControls(this, given));
             }

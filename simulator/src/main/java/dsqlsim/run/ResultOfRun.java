@@ -116,7 +116,7 @@ final class ResultOfRun {
                         .incidents(builder.incidents())
                         .hotKeys(builder.hotKeys())
                         .phases(builder.phases())
-                        .faults(new ServiceFigures(of).addTo(faults))
+                        .faults(builder.withSettledStates(new ServiceFigures(of).addTo(faults), this::pool))
                         .failoverGaps(builder.failoverGaps())
                         .events(builder.events())
                         .safety(safety)
@@ -128,6 +128,11 @@ final class ResultOfRun {
                         .contention(builder.contention())
                         .scaling(builder.scaling())
                         .build());
+    }
+
+    private Integer pool(int workload) {
+        int size = scenario.workloads().get(workload).connections().pool();
+        return size == WorkloadSpec.ConnectionsSpec.POOL_MAX ? null : (Integer) size;
     }
 
     private static Expected expected(Expectation each) {

@@ -190,6 +190,7 @@ final class SettleDetector implements Experiment.EarlyEnd {
             rate = perSecond;
             firstReducedNanos = firstReducedNanos < 0 ? now : firstReducedNanos;
             run.clients.throttle(perSecond);
+            run.listeners.recorder.loadChanged(perSecond != FULL_RATE, now);
         }
     }
 

@@ -50,6 +50,7 @@ final class ExpectationParser {
         for (Fault fault : faults) {
             phases.add(fault.id());
             phases.add("recovery " + fault.id());
+            phases.add("settled " + fault.id());
         }
     }
 

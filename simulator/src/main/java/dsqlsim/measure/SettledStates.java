@@ -1,0 +1,246 @@
+package dsqlsim.measure;
+
+import dsqlsim.event.EventTypes;
+import dsqlsim.measure.FaultWindows.Injection;
+import dsqlsim.measure.StateSlices.TimeSlice;
+import dsqlsim.report.SettledState;
+import dsqlsim.report.SettledState.Settling;
+import dsqlsim.report.SettledState.StateChange;
+import dsqlsim.report.SettledState.StateFigures;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Finds the steady state after each fault of a finished run. It begins after the last outage and the reconfigurations, once the latency
+ * of every workload has reached its final level. The rest must be long enough, and without a trend.
+ */
+final class SettledStates {
+    /** The shortest steady state. A trend needs three slices, and the last slice has unfinished transactions. */
+    private static final int MIN_SLICES = 5;
+    /** Fewer attempts than this measure no share. */
+    private static final int MIN_ATTEMPTS = 20;
+    /** Latencies that differ by less than this share are at the same level. */
+    private static final double LEVEL_TOLERANCE = 0.15;
+    /** An outage can begin this long before its fault, with the requests that were in flight. */
+    private static final double IN_FLIGHT_SECONDS = 1;
+
+    /** Events that change the state, even without an outage. Only the first of each type counts, because probation can repeat them. */
+    private static final List<String> RECONFIGURATIONS = List.of(
+            EventTypes.PART_DRAINED,
+            EventTypes.EVICTION_DECIDED,
+            EventTypes.READMITTED,
+            EventTypes.WRITER_PROMOTED,
+            EventTypes.TRAFFIC_SWITCHED,
+            EventTypes.SCALED_UP);
+
+    /** The status of a fault, and the slices behind its figures. */
+    private record Selection(Settling status, List<TimeSlice> slices) {}
+
+    private final Recorder recorder;
+    private final StateSlices slices;
+    private final int workloads;
+    private final List<UsersAway> outages;
+    private final List<Injection> injections;
+
+    SettledStates(Recorder recorder) {
+        this.recorder = recorder;
+        this.slices = recorder.clients.slices;
+        this.workloads = recorder.plan.workloads().size();
+        this.outages = AwayPeriods.of(recorder.recoveries.outages());
+        this.injections = recorder.windows.injections();
+    }
+
+    /** Gives each fault that settled its phase. */
+    void definePhases() {
+        for (int fault = 0; fault < recorder.plan.faults().size(); fault++) {
+            Selection found = select(fault);
+            if (found != null && found.status == Settling.SETTLED) {
+                recorder.phases.settle(fault, period(found.slices));
+            }
+        }
+    }
+
+    /** Returns the reason why a fault has no settled phase, as a clause; empty if it has one. */
+    String whyUnsettled(int fault) {
+        Selection found = select(fault);
+        return found == null ? "the fault was not injected, or responds to another" : found.status.reason();
+    }
+
+    /** Returns the state around a fault; null for a response. {@code pools} gives each workload's simulated pool, or null. */
+    SettledState of(int fault, IntFunction<Integer> pools) {
+        Selection found = select(fault);
+        if (found == null) {
+            return null;
+        }
+        List<TimeSlice> before = within(0, injections.get(0).at());
+        List<StateChange> changes = new ArrayList<>();
+        for (int w = 0; w < workloads; w++) {
+            Integer pool = pools.apply(w);
+            if (pool != null && w < slices.scale.workloads().size()) {
+                pool = (int) Math.round(pool * slices.scale.workloads().get(w).connections());
+            }
+            changes.add(new StateChange(
+                    recorder.plan.workloads().get(w).name(),
+                    pool,
+                    figures(before, w, true),
+                    figures(found.slices, w, found.status.isSteady())));
+        }
+        Period period = period(found.slices);
+        return new SettledState(found.status, period.from() / 1e9, period.to() / 1e9, changes);
+    }
+
+    /** Examines the first occurrence of a fault, and if that ends too early, the time after its repair. Null without an injection. */
+    private Selection select(int fault) {
+        List<Injection> own =
+                injections.stream().filter(each -> each.fault() == fault).toList();
+        if (own.isEmpty()) {
+            return null;
+        }
+        Injection first = own.get(0);
+        Selection during = select(first.at(), Math.min(first.healed(), recorder.windows.next(first.at() + 1)));
+        long repair = own.get(own.size() - 1).healed();
+        if (during.status == Settling.SETTLED || repair >= recorder.endNanos()) {
+            return during;
+        }
+        Selection after = select(repair, recorder.windows.next(Math.max(repair, first.at() + 1)));
+        return after.status == Settling.SETTLED ? new Selection(Settling.REPAIRED, after.slices) : after;
+    }
+
+    /** Returns the first series of an interval that settles, or else the finding for the last. */
+    private Selection select(long from, long to) {
+        double recovered = 0;
+        for (UsersAway each : outages) {
+            if (each.from() < to / 1e9 - IN_FLIGHT_SECONDS) {
+                recovered = Math.max(recovered, each.to());
+            }
+        }
+        boolean recovers = recovered < Math.min(to, recorder.endNanos()) / 1e9;
+        List<String> awaited = new ArrayList<>(RECONFIGURATIONS);
+        for (NotedEvents.Mark each : recorder.marks.all()) {
+            if (each.at() >= from && each.at() < to && awaited.remove(each.type())) {
+                recovered = Math.max(recovered, each.at() / 1e9);
+            }
+        }
+        Settling otherwise = recovers ? Settling.TOO_SHORT : Settling.NOT_RECOVERED;
+        Selection found = new Selection(otherwise, List.of());
+        List<TimeSlice> all = within(from, to);
+        int start = 0;
+        for (int end = 1; end <= all.size() && found.status != Settling.SETTLED; end++) {
+            if (end == all.size() || all.get(end).origin != all.get(start).origin) {
+                found = judge(all.subList(start, end), recovered, otherwise);
+                start = end;
+            }
+        }
+        return found;
+    }
+
+    private Selection judge(List<TimeSlice> series, double recoveredSeconds, Settling otherwise) {
+        List<TimeSlice> served = series.stream()
+                .filter(each -> each.from / 1e9 >= recoveredSeconds)
+                .toList();
+        List<TimeSlice> observed = served.isEmpty() ? series : served;
+        List<TimeSlice> latest = lastHalf(observed);
+        int start = 0;
+        for (int w = 0; w < workloads; w++) {
+            if (sum(latest, w).committed > 0 && (backlogTrend(observed, w) > 0 || backlogTrend(latest, w) > 0)) {
+                return new Selection(Settling.QUEUE_GROWS, latest);
+            }
+            start = Math.max(start, firstAtFinalLevel(served, w));
+        }
+        // The first slice at the final level can still hold retries of the backlog.
+        List<TimeSlice> rest = served.subList(Math.min(start + 1, served.size()), served.size());
+        boolean steady = rest.size() >= MIN_SLICES;
+        long attempts = 0;
+        for (int w = 0; w < workloads && steady; w++) {
+            steady = backlogTrend(rest, w) == 0 && !latencyShifts(rest, w);
+            attempts += sum(rest, w).attempts;
+        }
+        return steady && attempts >= MIN_ATTEMPTS
+                ? new Selection(Settling.SETTLED, rest)
+                : new Selection(otherwise, latest);
+    }
+
+    /** Returns the index of the first of two successive slices whose latencies are usual for the last half of a series. */
+    private static int firstAtFinalLevel(List<TimeSlice> series, int workload) {
+        double[] last = sorted(lastHalf(series), workload, StateCounts::meanLatency);
+        double level = quantile(last, 0.5);
+        double tolerance = Math.max(LEVEL_TOLERANCE * level, 2 * (quantile(last, 0.75) - quantile(last, 0.25)));
+        int first = 0;
+        for (int i = 0; i < series.size() && i < first + 2; i++) {
+            if (Math.abs(series.get(i).of(workload).meanLatency() - level) > tolerance) {
+                first = i + 1;
+            }
+        }
+        return first;
+    }
+
+    /** Returns 1 if the backlog rises from each third of a series to the next by more than Poisson noise, -1 if it falls, or else 0. */
+    private static int backlogTrend(List<TimeSlice> series, int workload) {
+        double[] levels = new double[3];
+        Arrays.setAll(levels, i -> quantile(sorted(third(series, i), workload, StateCounts::meanBacklog), 0.5));
+        double noise = 1 + Math.sqrt(levels[1]);
+        if (levels[1] - levels[0] > noise && levels[2] - levels[1] > noise) {
+            return 1;
+        }
+        return levels[0] - levels[1] > noise && levels[1] - levels[2] > noise ? -1 : 0;
+    }
+
+    /** True if all latencies of the first third of a series are clearly above, or below, all of the last third. */
+    private static boolean latencyShifts(List<TimeSlice> series, int workload) {
+        double[] early = sorted(third(series, 0), workload, StateCounts::meanLatency);
+        double[] late = sorted(third(series, 2), workload, StateCounts::meanLatency);
+        double gap = Math.max(quantile(early, 0) / quantile(late, 1), quantile(late, 0) / quantile(early, 1));
+        return early.length + late.length >= MIN_SLICES && gap > 1 + LEVEL_TOLERANCE;
+    }
+
+    /** Returns a third of a series without its last slice, whose transactions may be unfinished or delayed by the next fault. */
+    private static List<TimeSlice> third(List<TimeSlice> series, int index) {
+        int size = Math.max(0, series.size() - 1);
+        return series.subList(index * size / 3, (index + 1) * size / 3);
+    }
+
+    /** Returns the slices that reach into the last half of a series' time. */
+    private static List<TimeSlice> lastHalf(List<TimeSlice> series) {
+        Period whole = period(series);
+        return series.stream()
+                .filter(each -> each.to > whole.from() + whole.nanos() / 2)
+                .toList();
+    }
+
+    private static double[] sorted(List<TimeSlice> series, int workload, ToDoubleFunction<StateCounts> figure) {
+        double[] values = series.stream()
+                .mapToDouble(each -> figure.applyAsDouble(each.of(workload)))
+                .filter(each -> !Double.isNaN(each))
+                .toArray();
+        Arrays.sort(values);
+        return values;
+    }
+
+    /** NaN without values, so that an idle workload fails every comparison. */
+    private static double quantile(double[] sorted, double share) {
+        return sorted.length == 0 ? Double.NaN : sorted[(int) (share * (sorted.length - 1))];
+    }
+
+    private List<TimeSlice> within(long from, long to) {
+        return slices.all.stream()
+                .filter(each -> each.representative && each.from >= from && each.from < Math.min(to, each.to))
+                .toList();
+    }
+
+    private static Period period(List<TimeSlice> series) {
+        return series.isEmpty() ? new Period(0, 0) : new Period(series.get(0).from, series.get(series.size() - 1).to);
+    }
+
+    private static StateFigures figures(List<TimeSlice> series, int workload, boolean steady) {
+        return sum(series, workload).figures(period(series).nanos(), steady);
+    }
+
+    private static StateCounts sum(List<TimeSlice> series, int workload) {
+        StateCounts sum = new StateCounts();
+        series.forEach(each -> sum.add(each.of(workload)));
+        return sum;
+    }
+}

@@ -1,0 +1,66 @@
+package dsqlsim.measure;
+
+import dsqlsim.report.SettledState.StateFigures;
+
+/** The counts of one workload in a slice of time. In a scale model, each transaction counts with its weight. */
+final class StateCounts {
+    long offered;
+    long finished;
+    long served;
+    long committed;
+    long aborted;
+    /** The sum of the latencies of the finished transactions. */
+    double latencyNanos;
+
+    /** The time for which attempts held a connection. It counts where they end, so that a later outage adds nothing. */
+    double heldNanos;
+    /** The transactions that ended in this slice after their last attempt had a connection. */
+    long released;
+
+    /** The committed and aborted attempts, without weights. */
+    long attempts;
+    /** The offered transactions, without weights. */
+    long arrivals;
+    /** The sum over the arrivals of the transactions that were open at that time, without weights. */
+    long backlog;
+
+    final Latency commits = new Latency();
+
+    void add(StateCounts other) {
+        offered += other.offered;
+        finished += other.finished;
+        served += other.served;
+        committed += other.committed;
+        aborted += other.aborted;
+        latencyNanos += other.latencyNanos;
+        heldNanos += other.heldNanos;
+        released += other.released;
+        attempts += other.attempts;
+        arrivals += other.arrivals;
+        backlog += other.backlog;
+        commits.add(other.commits);
+    }
+
+    /** The mean latency in nanoseconds; NaN without a sample. */
+    double meanLatency() {
+        return latencyNanos / finished;
+    }
+
+    /** The mean number of open transactions; NaN without a sample. */
+    double meanBacklog() {
+        return (double) backlog / arrivals;
+    }
+
+    /** Unfinished transactions are in flight in a steady state, and unserved in any other. */
+    StateFigures figures(long nanos, boolean steady) {
+        return new StateFigures(
+                attempts,
+                Tally.share(aborted, committed + aborted),
+                commits.quantile(50),
+                commits.quantile(99),
+                Tally.share(served, steady ? finished : offered),
+                released == 0 || committed == 0 || nanos <= 0
+                        ? null
+                        : (Double) (heldNanos / released * offered / nanos));
+    }
+}

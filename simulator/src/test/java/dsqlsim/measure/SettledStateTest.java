@@ -1,0 +1,128 @@
+package dsqlsim.measure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import dsqlsim.kit.Dsqlsim;
+import dsqlsim.report.ExpectationResult;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.SettledState;
+import dsqlsim.report.SettledState.Settling;
+import dsqlsim.report.SettledState.StateChange;
+import dsqlsim.report.SettledState.StateFigures;
+import dsqlsim.report.Verdict;
+import dsqlsim.testing.Campaign;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class SettledStateTest {
+    private static Dsqlsim regionLoss(int seconds, String load, String timing) {
+        return Dsqlsim.yaml("""
+                dsqlsim: 1
+                duration: %ds
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2, shards: 1}
+                workload: [{name: orders, region: us-east-1, transactions: {reads: 2, writes: 2}, %s}]
+                faults: [{id: dark, region-outage: us-east-2, %s}]
+                objectives: {region: {rto: 30s, served: 70%%}}
+                expect: ['aborted.occ >= 0 during settled dark']
+                """.formatted(seconds, load, timing));
+    }
+
+    private static SettledState state(RunResult result) {
+        return result.faults().get(0).findings().settled();
+    }
+
+    @Test
+    @Tag("campaign")
+    void theAbortRateFollowsFirstCommitterWinsAtAnyLength() {
+        long first = Long.getLong("dsqlsim.property-seed", 1);
+        for (long seed = first; seed < first + Campaign.size(1, 12); seed++) {
+            Campaign.running("seed " + seed);
+            SplittableRandom random = new SplittableRandom(seed);
+            int rate = random.nextInt(60, 160);
+            int rows = rate * random.nextInt(3, 9);
+            String load = "arrivals: " + rate + "/s, keys: {space: " + rows + "}, retry: {attempts: 1}";
+            SettledState shorter = state(regionLoss(38, load, "at: 20s").seed(seed).run().result());
+            SettledState longer = state(regionLoss(80, load, "at: 20s").seed(seed).run().result());
+            assertThat(shorter.from()).isCloseTo(longer.from(), within(1.5));
+            for (SettledState each : List.of(shorter, longer)) {
+                assertThat(each.status()).isEqualTo(Settling.SETTLED);
+                StateChange change = each.workloads().get(0);
+                assertThat(change.after().commitP50()).isGreaterThan(2 * change.before().commitP50());
+                assertTheory(change.before(), rate, rows);
+                assertTheory(change.after(), rate, rows);
+            }
+        }
+    }
+
+    /** Each winner occupies two rows for about one commit, and an attempt needs two free rows. Thus p = x (1 - p). */
+    private static void assertTheory(StateFigures found, int rate, int rows) {
+        double x = 2 * 2 * rate * found.commitP50() / rows;
+        double expected = x / (1 + x);
+        double noise = Math.sqrt(expected / found.attempts());
+        assertThat(found.abortRate()).isCloseTo(expected, within(0.1 * expected + 3 * noise));
+        assertThat(found.connections() / (rate * found.commitP50())).isBetween(0.85, 1.25);
+    }
+
+    @Test
+    void expectationsSeeTheSameStateAsTheReport() {
+        Dsqlsim scenario = regionLoss(20, "arrivals: 100/s, keys: {space: 1000}", "at: 5s");
+        List<String> lines = List.of(
+                "abort-rate < 5%",
+                "latency.commit.p50 > 60ms",
+                "latency.transaction.p90 < 100ms",
+                "throughput > 90/s",
+                "availability-time > 99%",
+                "quorum-wait.p50 > 60ms",
+                "aborts-on(main) > 0",
+                "events(eviction-decided) == 0");
+        String expect = lines.stream().map(each -> each + " during settled dark").toList().toString();
+        RunResult result = scenario.set("expect", expect).run().meetsExpectations().result();
+        StateFigures after = state(result).workloads().get(0).after();
+        assertThat(result.expectations()).extracting(ExpectationResult::value).startsWith(after.abortRate(), after.commitP50());
+        assertThat(result.phases()).extracting(RunResult.PhaseResult::name).containsExactly("before", "dark");
+        assertThat(state(scenario.set("expect", "[]").run().result())).isEqualTo(state(result));
+    }
+
+    @Test
+    void aGrowingQueueIsNoSettledState() {
+        RunResult result = unsettled(regionLoss(30, "arrivals: 50/s, connections: {pool: 3}", "at: 5s"), Settling.QUEUE_GROWS);
+        StateChange change = state(result).workloads().get(0);
+        assertThat(change.pool()).isEqualTo(3);
+        assertThat(change.before().connections()).isLessThan(2);
+        assertThat(change.after().connections()).isGreaterThan(3);
+    }
+
+    @Test
+    void aRunThatEndsTooEarlyPassesNothing() {
+        Dsqlsim scenario = regionLoss(13, "arrivals: 50/s", "at: 5s");
+        unsettled(scenario, Settling.TOO_SHORT);
+        assertThatThrownBy(() -> scenario.run().meets("gave-up == 0 during settled dark")).hasMessageContaining("too little time");
+    }
+
+    @Test
+    void aFaultThatIsRepairedEarlyShowsTheStateAfterIt() {
+        SettledState state = state(unsettled(regionLoss(20, "arrivals: 50/s", "at: 5s, for: 1s"), Settling.REPAIRED));
+        assertThat(state.from()).isGreaterThan(6);
+    }
+
+    @Test
+    void thePhaseEndsAtTheRepairOrTheNextFault() {
+        Dsqlsim repaired = regionLoss(24, "arrivals: 50/s", "at: 5s, for: 15s");
+        assertThat(state(repaired.run().result()).to()).isEqualTo(20);
+        SettledState cut = state(repaired.with("{at: 18s, region-outage: us-west-2}").run().result());
+        assertThat(cut.status()).isEqualTo(Settling.SETTLED);
+        assertThat(cut.to()).isEqualTo(18);
+    }
+
+    private static RunResult unsettled(Dsqlsim scenario, Settling status) {
+        RunResult result = scenario.run().result();
+        assertThat(state(result).status()).isEqualTo(status);
+        assertThat(result.expectations().get(0).verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(result.expectations().get(0).found()).endsWith(status.reason());
+        return result;
+    }
+}
