@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 @JsonPropertyOrder({"status", "from", "to", "workloads"})
 public record SettledState(
-        @JsonProperty(required = true) Settling status,
+        @JsonProperty(required = true) SettledStatus status,
         @JsonProperty(required = true) double from,
         @JsonProperty(required = true) double to,
         @JsonProperty(required = true) List<StateChange> workloads) {
@@ -28,8 +28,8 @@ public record SettledState(
         return workloads.stream().filter(each -> each.workload.equals(workload)).findFirst();
     }
 
-    /** Whether the system settled, or why it did not. Only {@link #SETTLED} has the phase {@code settled <id>}. */
-    public enum Settling {
+    /** The finding that the system settled, or the reason why it did not. Only {@link #SETTLED} has the phase {@code settled <id>}. */
+    public enum SettledStatus {
         @JsonProperty("settled")
         SETTLED(""),
         /** The figures are those of the steady state after the repair. */
@@ -44,7 +44,7 @@ public record SettledState(
 
         private final String reason;
 
-        Settling(String reason) {
+        SettledStatus(String reason) {
             this.reason = reason;
         }
 

@@ -4,7 +4,7 @@ import dsqlsim.event.EventTypes;
 import dsqlsim.measure.FaultWindows.Injection;
 import dsqlsim.measure.StateSlices.TimeSlice;
 import dsqlsim.report.SettledState;
-import dsqlsim.report.SettledState.Settling;
+import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.SettledState.StateFigures;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class SettledStates {
             EventTypes.SCALED_UP);
 
     /** The status of a fault, and the slices behind its figures. */
-    private record Selection(Settling status, List<TimeSlice> slices) {}
+    private record Selection(SettledStatus status, List<TimeSlice> slices) {}
 
     private final Recorder recorder;
     private final StateSlices slices;
@@ -57,7 +57,7 @@ final class SettledStates {
     void definePhases() {
         for (int fault = 0; fault < recorder.plan.faults().size(); fault++) {
             Selection found = select(fault);
-            if (found != null && found.status == Settling.SETTLED) {
+            if (found != null && found.status == SettledStatus.SETTLED) {
                 recorder.phases.settle(fault, period(found.slices));
             }
         }
@@ -102,11 +102,11 @@ final class SettledStates {
         Injection first = own.get(0);
         Selection during = select(first.at(), Math.min(first.healed(), recorder.windows.next(first.at() + 1)));
         long repair = own.get(own.size() - 1).healed();
-        if (during.status == Settling.SETTLED || repair >= recorder.endNanos()) {
+        if (during.status == SettledStatus.SETTLED || repair >= recorder.endNanos()) {
             return during;
         }
         Selection after = select(repair, recorder.windows.next(Math.max(repair, first.at() + 1)));
-        return after.status == Settling.SETTLED ? new Selection(Settling.REPAIRED, after.slices) : after;
+        return after.status == SettledStatus.SETTLED ? new Selection(SettledStatus.REPAIRED, after.slices) : after;
     }
 
     /** Returns the first series of an interval that settles, or else the finding for the last. */
@@ -124,11 +124,11 @@ final class SettledStates {
                 recovered = Math.max(recovered, each.at() / 1e9);
             }
         }
-        Settling otherwise = recovers ? Settling.TOO_SHORT : Settling.NOT_RECOVERED;
+        SettledStatus otherwise = recovers ? SettledStatus.TOO_SHORT : SettledStatus.NOT_RECOVERED;
         Selection found = new Selection(otherwise, List.of());
         List<TimeSlice> all = within(from, to);
         int start = 0;
-        for (int end = 1; end <= all.size() && found.status != Settling.SETTLED; end++) {
+        for (int end = 1; end <= all.size() && found.status != SettledStatus.SETTLED; end++) {
             if (end == all.size() || all.get(end).origin != all.get(start).origin) {
                 found = judge(all.subList(start, end), recovered, otherwise);
                 start = end;
@@ -137,7 +137,7 @@ final class SettledStates {
         return found;
     }
 
-    private Selection judge(List<TimeSlice> series, double recoveredSeconds, Settling otherwise) {
+    private Selection judge(List<TimeSlice> series, double recoveredSeconds, SettledStatus otherwise) {
         List<TimeSlice> served = series.stream()
                 .filter(each -> each.from / 1e9 >= recoveredSeconds)
                 .toList();
@@ -146,7 +146,7 @@ final class SettledStates {
         int start = 0;
         for (int w = 0; w < workloads; w++) {
             if (sum(latest, w).committed > 0 && (backlogTrend(observed, w) > 0 || backlogTrend(latest, w) > 0)) {
-                return new Selection(Settling.QUEUE_GROWS, latest);
+                return new Selection(SettledStatus.QUEUE_GROWS, latest);
             }
             start = Math.max(start, firstAtFinalLevel(served, w));
         }
@@ -159,7 +159,7 @@ final class SettledStates {
             attempts += sum(rest, w).attempts;
         }
         return steady && attempts >= MIN_ATTEMPTS
-                ? new Selection(Settling.SETTLED, rest)
+                ? new Selection(SettledStatus.SETTLED, rest)
                 : new Selection(otherwise, latest);
     }
 

@@ -8,7 +8,7 @@ import dsqlsim.kit.Dsqlsim;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SettledState;
-import dsqlsim.report.SettledState.Settling;
+import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.Verdict;
@@ -49,7 +49,7 @@ class SettledStateTest {
             SettledState longer = state(regionLoss(80, load, "at: 20s").seed(seed).run().result());
             assertThat(shorter.from()).isCloseTo(longer.from(), within(1.5));
             for (SettledState each : List.of(shorter, longer)) {
-                assertThat(each.status()).isEqualTo(Settling.SETTLED);
+                assertThat(each.status()).isEqualTo(SettledStatus.SETTLED);
                 StateChange change = each.workloads().get(0);
                 assertThat(change.after().commitP50()).isGreaterThan(2 * change.before().commitP50());
                 assertTheory(change.before(), rate, rows);
@@ -89,7 +89,7 @@ class SettledStateTest {
 
     @Test
     void aGrowingQueueIsNoSettledState() {
-        RunResult result = unsettled(regionLoss(30, "arrivals: 50/s, connections: {pool: 3}", "at: 5s"), Settling.QUEUE_GROWS);
+        RunResult result = unsettled(regionLoss(30, "arrivals: 50/s, connections: {pool: 3}", "at: 5s"), SettledStatus.QUEUE_GROWS);
         StateChange change = state(result).workloads().get(0);
         assertThat(change.pool()).isEqualTo(3);
         assertThat(change.before().connections()).isLessThan(2);
@@ -99,13 +99,13 @@ class SettledStateTest {
     @Test
     void aRunThatEndsTooEarlyPassesNothing() {
         Dsqlsim scenario = regionLoss(13, "arrivals: 50/s", "at: 5s");
-        unsettled(scenario, Settling.TOO_SHORT);
+        unsettled(scenario, SettledStatus.TOO_SHORT);
         assertThatThrownBy(() -> scenario.run().meets("gave-up == 0 during settled dark")).hasMessageContaining("too little time");
     }
 
     @Test
     void aFaultThatIsRepairedEarlyShowsTheStateAfterIt() {
-        SettledState state = state(unsettled(regionLoss(20, "arrivals: 50/s", "at: 5s, for: 1s"), Settling.REPAIRED));
+        SettledState state = state(unsettled(regionLoss(20, "arrivals: 50/s", "at: 5s, for: 1s"), SettledStatus.REPAIRED));
         assertThat(state.from()).isGreaterThan(6);
     }
 
@@ -113,12 +113,12 @@ class SettledStateTest {
     void thePhaseEndsAtTheRepairOrTheNextFault() {
         Dsqlsim repaired = regionLoss(24, "arrivals: 50/s", "at: 5s, for: 15s");
         assertThat(state(repaired.run().result()).to()).isEqualTo(20);
-        SettledState cut = state(repaired.with("{at: 18s, region-outage: us-west-2}").run().result());
-        assertThat(cut.status()).isEqualTo(Settling.SETTLED);
+        SettledState cut = state(regionLoss(24, "arrivals: 50/s", "at: 5s}, {at: 18s, region-outage: us-west-2").run().result());
+        assertThat(cut.status()).isEqualTo(SettledStatus.SETTLED);
         assertThat(cut.to()).isEqualTo(18);
     }
 
-    private static RunResult unsettled(Dsqlsim scenario, Settling status) {
+    private static RunResult unsettled(Dsqlsim scenario, SettledStatus status) {
         RunResult result = scenario.run().result();
         assertThat(state(result).status()).isEqualTo(status);
         assertThat(result.expectations().get(0).verdict()).isEqualTo(Verdict.UNKNOWN);
