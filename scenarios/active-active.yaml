@@ -25,7 +25,6 @@ workload:
 
 settings:
   application.health-check: uniform(7s, 12s)  # the load balancer checks every 5 s
-  route53.interval: 10s
   adjudicator.promise-interval: 50ms # fewer heartbeats make the run cheap, and reads slower
 
 faults:

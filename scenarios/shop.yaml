@@ -43,7 +43,6 @@ workload:
 
 settings:
   application.health-check: uniform(7s, 12s)  # the load balancer checks every 5 s
-  route53.interval: 10s
 
 objectives:
   infrastructure: {rto: 60s, rpo: 0s}

@@ -17,8 +17,22 @@ public record CostEstimate(
         @JsonProperty(required = true) String basis,
         @JsonProperty(required = true) double total,
         @JsonProperty(required = true) List<Item> items) {
+    /** The end of {@link Item#from} if the item's price is not published. */
+    public static final String ASSUMED = ", at an assumed price";
+
     public CostEstimate {
         items = Frozen.list(items);
+    }
+
+    /** Returns the part of the total whose prices are assumed. Only backups have such prices. */
+    public double assumedAmount() {
+        double sum = 0;
+        for (Item each : items) {
+            if (each.from().endsWith(ASSUMED)) {
+                sum += each.amount();
+            }
+        }
+        return sum;
     }
 
     /** Names the prices, such as {@code us-east-1 list prices}. The region of the largest item stands for all. */
@@ -29,9 +43,8 @@ public record CostEstimate(
                 largest = each;
             }
         }
-        return largest == null || largest.priceRegion() == null
-                ? "list prices"
-                : largest.priceRegion() + " list prices";
+        return (largest == null || largest.priceRegion() == null ? "" : largest.priceRegion() + " ") + "list prices"
+                + (assumedAmount() > 0.05 * total ? " and an assumed price for backups" : "");
     }
 
     /**

@@ -65,6 +65,7 @@ final class ServiceGenerator {
         settings.put("application.keep-alive", dice.pick("keep-alive", "0ms", "500ms"));
         settings.putIfAbsent("routing.dns-ttl", dice.pick("ttl", "100ms", "500ms"));
         settings.putIfAbsent("route53.interval", "300ms");
+        settings.put("application.accelerator-delay", "900ms");
         settings.putIfAbsent("route53.checkers", "3");
         settings.putIfAbsent("route53.failure-threshold", dice.pick("threshold", "1", "2"));
         settings.putIfAbsent("route53.response-timeout", "500ms");

@@ -90,6 +90,7 @@ public final class SettingBounds {
                 "aurora-global.resend",
                 "routing.retry-home-after",
                 "route53.interval",
+                "application.accelerator-delay",
                 "lifecycle.waiter-every",
                 "monitoring.period",
                 "monitoring.evaluation-every");

@@ -5,12 +5,13 @@ import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.internal.DataSize;
 import dsqlsim.measure.Usage;
 import dsqlsim.report.CostEstimate;
+import dsqlsim.report.Figures;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * A month of what a run did in normal operation, at list prices: its rates go on for a month, its data are stored for a month.
- * Free tiers, discounts, backups within the region and the clients' own machines are left out.
+ * Free tiers, discounts and the clients' own machines are left out.
  */
 public final class Bill {
     private static final double HOUR = 3600;
@@ -61,6 +62,7 @@ public final class Bill {
             case INSTANCES -> bill.instances();
         }
         bill.transfer();
+        bill.backups();
         bill.backupCopies();
         double total = 0; // A stream's sum is rounded in another way in browsers.
         for (CostEstimate.Item each : bill.items) {
@@ -199,6 +201,44 @@ public final class Bill {
                 "rows written");
     }
 
+    /** DSQL and own machines keep full backups. Aurora bills only those that outlive its continuous backup. */
+    private void backups() {
+        boolean aurora = footprint.compute() == Footprint.Compute.CAPACITY;
+        boolean server = footprint.compute() == Footprint.Compute.INSTANCES && footprint.sentTo() == 0;
+        long every = settings.nanos(server ? "self-managed.backup-every" : "backup.every");
+        double kept = every == Long.MAX_VALUE ? 0 : server ? settings.number("self-managed.backups-kept") : kept(0);
+        double logNanos = 0;
+        if (server) {
+            logNanos = settings.nanos("self-managed.log-every") == Long.MAX_VALUE ? 0 : kept * every;
+        } else if (aurora || settings.on("backup.point-in-time")) {
+            logNanos = Math.min(MAX_RETENTION_NANOS, (double) settings.nanos("backup.point-in-time-window"));
+        }
+        if (aurora && kept > 0) {
+            kept = settings.overridden("backup.retention") ? kept(logNanos) : 0;
+        }
+        double size = data.billedGigabytes();
+        addBackups("retained backups", size * kept, Figures.counted((long) kept, "full backup"));
+        // Aurora bills at most one full copy for each day. The same limit is assumed for the others.
+        double daily = Math.min(size, usage.rowsWritten() * rowSize() / usage.seconds() * 86_400 / GB);
+        addBackups("continuous backup", daily * logNanos / 86_400e9, "the rows written within its window");
+    }
+
+    /** Returns the number of retained backups that are older than some time. */
+    private double kept(double ageNanos) {
+        double retention = Math.min(MAX_RETENTION_NANOS, (double) settings.nanos("backup.retention"));
+        return Math.ceil(Math.max(0, retention - ageNanos) / settings.nanos("backup.every"));
+    }
+
+    private void addBackups(String name, double gigabytes, String from) {
+        String price = switch (footprint.compute()) {
+            case REQUESTS -> "cost.dsql-backup-price";
+            case CAPACITY -> "cost.aurora-backup-price";
+            case INSTANCES -> "cost.archive-price";
+        };
+        boolean assumed = footprint.compute() != Footprint.Compute.CAPACITY && !settings.stated(price);
+        add(name, gigabytes, "GB month", prices.of(price), price, from + (assumed ? CostEstimate.ASSUMED : ""));
+    }
+
     /** Each copy is a full backup. Only a managed service in one region recovers from such copies. */
     private void backupCopies() {
         if (!settings.overridden("backup.copy-to")
@@ -210,18 +250,8 @@ public final class Bill {
         }
         double size = data.billedGigabytes();
         double everyNanos = (double) settings.nanos("backup.every");
-        double kept =
-                Math.ceil(Math.min(MAX_RETENTION_NANOS, (double) settings.nanos("backup.retention")) / everyNanos);
-        String price = footprint.compute() == Footprint.Compute.REQUESTS
-                ? "cost.dsql-backup-price"
-                : "cost.aurora-backup-price";
-        add(
-                "backup copies",
-                size * kept,
-                "GB month",
-                prices.of(price),
-                price,
-                (long) kept + " full copies in " + settings.text("backup.copy-to"));
+        addBackups(
+                "backup copies", size * kept(0), (long) kept(0) + " full copies in " + settings.text("backup.copy-to"));
         add(
                 "backup copy transfer",
                 size * month * 1e9 / everyNanos,

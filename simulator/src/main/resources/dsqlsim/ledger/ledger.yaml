@@ -1656,11 +1656,17 @@ connections.wait:
   documented: "HikariCP README: connectionTimeout, 30 seconds"
 
 application.health-check:
-  note: Time from the failure of a zone's application instances until the load balancer stops using them. An accelerator's own checks follow this time.
+  note: Time from the failure of a zone's application instances until the load balancer stops using them. An accelerator adds application.accelerator-delay.
   distribution: uniform(35s, 65s)
   ideal: 0ms
   plausible: 7s to 120s
   inferred: "the defaults of an Application Load Balancer: two failed checks, 30 s apart, with a timeout of 5 s"
+
+application.accelerator-delay:
+  note: Time that Global Accelerator adds to the health check of a load balancer. No AWS setting changes it, and route53.interval does not apply.
+  duration: 40s
+  plausible: 15s to 90s
+  inferred: unpublished; one public drill moved its users after 58 s, of which the load balancer's checks took about 20 s
 
 application.keep-alive:
   note: Lifetime of a user's connection to the application. While the old region answers, a user follows a traffic switch only with the next connection. Use 0s for a probe that connects for each request.
@@ -1925,6 +1931,13 @@ cost.instance-price:
   plausible: 0.096 to 0.768
   unit: USD
   documented: <ec2-prices>
+
+cost.archive-price:
+  note: Price per GB-month of the backups of a database on your own machines.
+  number: 0.023
+  plausible: 0.01 to 0.05
+  unit: USD
+  inferred: uncompressed full backups in S3 Standard
 
 cost.disk-price:
   note: Price per GB-month of a machine's disk (gp3).

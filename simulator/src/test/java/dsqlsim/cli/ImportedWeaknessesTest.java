@@ -149,17 +149,15 @@ class ImportedWeaknessesTest {
     }
 
     @Test
-    void anAcceleratorGivesTheSwitchAndItsTimers() throws IOException {
+    void anAcceleratorGivesTheSwitchButNoTimersOfRoute53() throws IOException {
         String group = "'endpoint_group_region': '%s', 'health_check_interval_seconds': 10, 'threshold_count': %d";
         InfrastructureRun run = terraform(
                 PEERED,
                 resource("globalaccelerator_endpoint_group.a", group.formatted("us-east-1", 2)),
                 resource("globalaccelerator_endpoint_group.b", group.formatted("us-east-2", 4)));
         assertThat(run.settings())
-                .contains(
-                        "application: {standby: us-east-2, switch: accelerator, probe: shallow}",
-                        "route53.interval: 10s",
-                        "route53.failure-threshold: 4");
+                .contains("application: {standby: us-east-2, switch: accelerator, probe: shallow}")
+                .doesNotContain("route53.interval", "route53.failure-threshold");
     }
 
     @Test

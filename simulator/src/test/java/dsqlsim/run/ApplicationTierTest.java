@@ -30,7 +30,8 @@ class ApplicationTierTest {
             topology: {architecture: aurora-multi-az, regions: [us-east-2, us-east-1]}
             workload:
               - {name: web, region: us-east-1, arrivals: 20/s, transactions: {reads: 1, writes: 1}, timeout: 2s}
-            settings: {route53.interval: 5s, routing.dns-ttl: 10s, application.keep-alive: 0s, application.health-check: 8s}
+            settings: {route53.interval: 5s, routing.dns-ttl: 10s, application.keep-alive: 0s, application.health-check: 8s,
+                       application.accelerator-delay: 15s}
             faults: [{id: lost, at: 20s, region-outage: us-east-1}]
             """;
     private static final List<String> SWITCHES = List.of("dns", "accelerator", "operator");
@@ -79,7 +80,7 @@ class ApplicationTierTest {
     private static void agrees(String strategy, String kind, int seed) throws InvalidScenario {
         Random random = new Random(31L * seed * seed + 7919L * seed);
         int interval = 2 + random.nextInt(5);
-        int threshold = 1 + random.nextInt(3);
+        int threshold = Math.max(1 + random.nextInt(3), kind.equals("accelerator") ? 3 : 1);
         int ttl = 5 + random.nextInt(30);
         int decision = kind.equals("operator") ? random.nextInt(40) : 0;
         int scaleUp = strategy.equals("active/active") ? 0 : 5 + random.nextInt(60);
@@ -91,7 +92,9 @@ class ApplicationTierTest {
                 "seed=" + seed,
                 "duration=200s",
                 "topology.regions=[us-east-1, us-east-2]",
-                "route53.interval=" + interval + "s",
+                // Each kind of switch must ignore the timer of the other.
+                "route53.interval=" + (kind.equals("accelerator") ? 30 : interval) + "s",
+                "application.accelerator-delay=" + (kind.equals("accelerator") ? 3 * interval : 90) + "s",
                 "route53.failure-threshold=" + threshold,
                 "routing.dns-ttl=" + ttl + "s",
                 "aurora.driver=wrapper"));

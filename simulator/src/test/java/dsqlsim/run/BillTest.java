@@ -97,4 +97,29 @@ class BillTest {
         assertThat(own.price()).isCloseTo(7e-6, within(1e-12));
         assertThat(own.priceRegion()).isNull();
     }
+
+    @Test
+    void everyArchitectureBillsItsRetainedBackups() {
+        Settings daily = SETTINGS.with("backup.data-size", "800GB").with("backup.point-in-time-window", "7d");
+        Footprint aurora = new Footprint(Compute.CAPACITY, 2, 1, 1, 0);
+        Footprint server = new Footprint(Compute.INSTANCES, 1, 1, 1, 0);
+
+        assertThat(Bill.of(ONE_REGION, HUNDRED_WRITES, 0, daily).assumedAmount())
+                .isCloseTo(2_800, within(0.01));
+        assertThat(backups(ONE_REGION, daily.with("backup.every", "1h"))).isCloseTo(67_200, within(0.01));
+        assertThat(backups(ONE_REGION, daily.with("backup.every", "never"))).isZero();
+        assertThat(backups(server, daily)).isCloseTo(7 * 800 * 0.023, within(0.01));
+        assertThat(backups(aurora, daily)).isZero();
+        assertThat(backups(aurora, daily.with("backup.retention", "10d"))).isCloseTo(3 * 800 * 0.021, within(0.01));
+        assertThat(item(Bill.of(aurora, HUNDRED_WRITES, 0, daily), "continuous backup")
+                        .quantity())
+                .isCloseTo(7 * 86_400 * 100.0 / (1 << 20), within(0.01));
+    }
+
+    private static double backups(Footprint footprint, Settings settings) {
+        return Bill.of(footprint, HUNDRED_WRITES, 0, settings).items().stream()
+                .filter(each -> each.name().equals("retained backups"))
+                .mapToDouble(CostEstimate.Item::amount)
+                .sum();
+    }
 }

@@ -115,6 +115,7 @@ public enum RecoveryPhase {
             "traffic-switch",
             "traffic switch",
             "application.health-check",
+            "application.accelerator-delay",
             "route53.propagation",
             "application.keep-alive",
             "aurora-global.completion-time"),

@@ -57,10 +57,18 @@ final class HealthChecks {
             pages[fleet.region] = new HealthPage(world, fleet.region, database, prefix, each);
             checked[fleet.region] = true;
         }
-        route53 = new Route53(world, settings, pages, checked, prefix, this::published);
-        reactionNanos = (long) ((settings.number("route53.failure-threshold") + EXTRA_PROBES)
-                        * settings.nanos("route53.interval"))
-                + settings.distribution("route53.propagation").quantile(BOUND);
+        Settings checks =
+                spec.application().switchKind() == SwitchKind.ACCELERATOR ? ofAccelerator(settings) : settings;
+        route53 = new Route53(world, checks, pages, checked, prefix, this::published);
+        reactionNanos =
+                (long) ((checks.number("route53.failure-threshold") + EXTRA_PROBES) * checks.nanos("route53.interval"))
+                        + settings.distribution("route53.propagation").quantile(BOUND);
+    }
+
+    /** An accelerator's check options do not apply to a load balancer. Its delay is simulated as three probes. */
+    private static Settings ofAccelerator(Settings settings) {
+        long millis = Math.max(1, settings.nanos("application.accelerator-delay") / 3_000_000);
+        return settings.with("route53.interval", millis + "ms").with("route53.failure-threshold", "3");
     }
 
     /** Starts the checks. The action runs whenever the published health of a region changes. */

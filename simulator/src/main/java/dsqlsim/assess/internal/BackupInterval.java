@@ -28,11 +28,10 @@ final class BackupInterval implements Remedy {
                 .filter(hours ->
                         hours * HOUR < system.settings().nanos(id) && (hours == 1 || hours * 3_600 < objective))
                 .map(hours -> SystemChange.ofSetting(
-                                hours == 1 ? "Back up every hour" : "Back up every " + hours + " hours",
-                                ChangeEffort.CONFIGURATION,
-                                id,
-                                hours + "h")
-                        .withCaveat("The cost of backups within the region is not included."))
+                        hours == 1 ? "Back up every hour" : "Back up every " + hours + " hours",
+                        ChangeEffort.CONFIGURATION,
+                        id,
+                        hours + "h"))
                 .toList();
     }
 }

@@ -38,7 +38,7 @@ record DrillMethod(String advice, List<FisStep> steps) {
         Fault fault = scenario.faults().get(0);
         if (fault.kind().equals("bad-write") || fault.kind().equals("drop-table")) {
             return manual(
-                    "Restore a backup into a new cluster, and time it by hand. A drill cannot tell wrong data from right.");
+                    "Restore a backup into a new database, and time it by hand. A drill cannot tell wrong data from right.");
         }
         if (fault.action() instanceof Load surge) {
             return manual("Raise the load to " + Figures.digits(surge.factor()) + " times its usual rate"
@@ -68,12 +68,18 @@ record DrillMethod(String advice, List<FisStep> steps) {
                             List.of(blocked(fault, "the application's subnets")))
                     : dsql(fault, home);
         }
-        DrillMethod method =
-                family == Family.AURORA ? aurora(fault, home, RdsInstance.isIn(scenario)) : ownMachines(fault);
+        DrillMethod method = family == Family.AURORA ? aurora(fault, home, isRds(scenario)) : ownMachines(fault);
         return fault.kind().equals("region-outage") && !fault.lasts()
                 ? method.and("The region returns after " + length(fault)
                         + ". Keep the drill running until the service has moved back.")
                 : method;
+    }
+
+    /** Earlier imports describe an RDS instance only by a standby without reads, which Aurora does not have. */
+    static boolean isRds(Scenario scenario) {
+        return RdsInstance.isIn(scenario)
+                || (scenario.topology().design().settings().contains("rds")
+                        && !scenario.settings().on("aurora.standby-reads"));
     }
 
     private static String length(Fault fault) {
@@ -127,8 +133,8 @@ record DrillMethod(String advice, List<FisStep> steps) {
         }
         if (fault.kind().equals("zone-outage")) {
             return fis(blocked(fault, "the database's subnets"), failover(home, rds))
-                    .and(
-                            "The writer must be in that zone. The drill omits the time in which Aurora detects the failure.");
+                    .and("The writer must be in that zone. The drill omits the time in which "
+                            + (rds ? "RDS" : "Aurora") + " detects the failure.");
         }
         if (fault.kind().equals("region-outage")) {
             return fis(blocked(fault, "the database's subnets"))
@@ -142,11 +148,13 @@ record DrillMethod(String advice, List<FisStep> steps) {
                     case "connection-failure" ->
                         "Block the clients' route to the endpoint, and close their connections.";
                     case "slow" ->
-                        "No drill exists for a slow instance, but aurora_inject_disk_congestion() slows its storage. Delaying the clients' packets tests their timeouts.";
+                        "No drill exists for a slow instance"
+                                + (rds ? "" : ", but aurora_inject_disk_congestion() slows its storage")
+                                + ". Delaying the clients' packets tests their timeouts.";
                     case "blue-green" ->
-                        "Run the same operation on a copy of the cluster. DDL can break the deployment, so first create"
+                        "Run the same operation on a copy of the database. DDL can break the deployment, so first create"
                                 + " the tables of 'drill --print-sql', and drill with --schema.";
-                    case "upgrade", "switchover" -> "Run the same operation on a copy of the cluster.";
+                    case "upgrade", "switchover" -> "Run the same operation on a copy of the database.";
                     default -> "No drill is known for this fault.";
                 });
     }

@@ -161,13 +161,13 @@ final class EverydayFailures {
 
     /** Returns the usual time until all users have moved, in whole seconds. */
     private long switchNanos(ApplicationSpec application) {
-        double nanos = (settings.number("route53.failure-threshold") + 1) * settings.nanos("route53.interval")
-                + (application.switchKind() == SwitchKind.OPERATOR
+        double nanos = (application.switchKind() == SwitchKind.OPERATOR
                         ? application.decision().quantile(0.99)
                         : 0)
                 + (application.switchKind() == SwitchKind.ACCELERATOR
                         ? settings.distribution("application.health-check").quantile(0.99)
-                        : 0)
+                                + 2.0 * settings.nanos("application.accelerator-delay")
+                        : (settings.number("route53.failure-threshold") + 1) * settings.nanos("route53.interval"))
                 + (application.scaleFirst() ? settings.nanos("routing.dns-ttl") : 0)
                 + Math.max(
                         application.switchKind() == SwitchKind.ACCELERATOR ? 0 : settings.nanos("routing.dns-ttl"),

@@ -81,7 +81,6 @@ final class FasterTrafficSwitch implements Remedy {
 
     /** An accelerator also waits for the checks of the load balancer. */
     static void speedUpAccelerator(YamlMap file, SystemFile system) {
-        speedUpChecks(file, system);
         if (FasterLoadBalancer.isSlow(system)) {
             file.map("settings").put(FasterLoadBalancer.ID, FasterLoadBalancer.FASTEST);
         }

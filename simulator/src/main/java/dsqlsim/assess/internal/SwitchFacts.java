@@ -35,11 +35,12 @@ final class SwitchFacts {
         List<YamlMap> standbys = standbys(system.file());
         boolean byDns = system.scenario().workloads().stream()
                 .anyMatch(each -> each.routing().by() == RoutingSpec.By.DNS);
-        if (byDns || !standbys.isEmpty()) {
-            facts.add(ofSetting(system, "health check interval", INTERVAL));
-            facts.add(ofSetting(system, "health check threshold", "route53.failure-threshold"));
+        if (standbys.stream().anyMatch(each -> "accelerator".equalsIgnoreCase(each.text("switch")))) {
+            facts.add(ofSetting(system, "accelerator's delay", "application.accelerator-delay"));
         }
         if (byDns || standbys.stream().anyMatch(each -> !"accelerator".equalsIgnoreCase(each.text("switch")))) {
+            facts.add(ofSetting(system, "health check interval", INTERVAL));
+            facts.add(ofSetting(system, "health check threshold", "route53.failure-threshold"));
             facts.add(ofSetting(system, "DNS TTL", TTL));
         }
         if (!standbys.isEmpty()) {

@@ -104,12 +104,10 @@ final class ApplicationResources {
         shallow = groups.stream()
                 .map(each -> each.get("protocol"))
                 .anyMatch(each -> !each.is("HTTP") && !each.is("HTTPS"));
-        sketch.set("route53.interval", interval(source) + "s", source);
-        sketch.set("route53.failure-threshold", threshold(source), source);
-        groups.forEach(
-                each -> sketch.approximate(
-                        each,
-                        "the accelerator is simulated with the health check of its slowest endpoint group; a load balancer behind it has its own"));
+        groups.forEach(each -> sketch.approximate(
+                each,
+                "its check options do not apply to a load balancer, so the accelerator's delay is assumed; for other endpoints, set application.accelerator-delay to "
+                        + interval(each) * threshold(each) + "s"));
     }
 
     private static String regionOf(CloudResource group) {

@@ -11,6 +11,7 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.scenario.internal.RdsInstance;
+import dsqlsim.workload.ApplicationSpec.SwitchKind;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
@@ -100,6 +101,10 @@ public record Variation(Map<String, String> values) {
     private static boolean applies(String id, Scenario scenario) {
         Architecture architecture = scenario.topology().design();
         boolean dsql = architecture.family() == Architecture.Family.DSQL;
+        if (id.equals("application.accelerator-delay")) {
+            return scenario.workloads().stream()
+                    .anyMatch(each -> each.hosted() && each.application().switchKind() == SwitchKind.ACCELERATOR);
+        }
         String group = id.substring(0, id.indexOf('.'));
         return !scenario.settings().text(id).equals("never")
                 && switch (group) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class LateSwitchTest {
-    /** The default health checks move the users at about the end of the first try. */
+    /** These health checks move the users at about the end of the first try. */
     @Test
     void aSwitchNearTheEndOfATryIsFollowed() {
         SystemFile system = Assessments.system("""
@@ -18,6 +18,7 @@ class LateSwitchTest {
                   - {name: web, arrivals: 5/s, timeout: 3s, routing: {home: us-east-1, failover: [us-east-2]},
                      transactions: [{name: view, weight: 3, reads: 2}, {name: save, weight: 2, reads: 1, writes: 1}],
                      application: {standby: us-east-2, switch: accelerator}}
+                settings: {application.accelerator-delay: 90s}
                 objectives: {region: {rto: 10m}}
                 """);
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.report.AssessmentResult.DesignPart;
 import dsqlsim.scenario.Library;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecoveryDesignTest {
     @Test
@@ -27,5 +29,27 @@ class RecoveryDesignTest {
         assertThat(DrillMethod.of(Assessments.read(shop.replace("%s", "us-east-2a")))
                         .text("zone"))
                 .startsWith("No drill exists");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rds.multi-az-instance=on", "aurora.standby-reads=off"})
+    void theDrillsOfAnRdsInstanceAreThoseOfRds(String setting) {
+        SystemFile system = Assessments.system(Assessments.resource("no-copy"), setting);
+        for (FailureRow row : system.failures()) {
+            for (FailureTarget target : row.targets()) {
+                DrillMethod method =
+                        DrillMethod.of(CellScenario.of(system, row, target, 0).read());
+
+                assertThat(method.text(row.name()) + method.template(row.name()))
+                        .doesNotContainIgnoringCase("aurora", "cluster");
+                if (row.name().equals("zone")
+                        || target.label().equals("writer crashed")
+                        || target.fault().kind().equals("failover")) {
+                    assertThat(method.template(row.name()))
+                            .as(target.label())
+                            .contains("reboot-db-instances", "forceFailover");
+                }
+            }
+        }
     }
 }
