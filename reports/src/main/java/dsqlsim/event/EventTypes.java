@@ -252,6 +252,9 @@ public final class EventTypes {
 
     // ---- Clients, DNS, alarms, operators and caches
 
+    /** An application that uses write forwarding was reconfigured for a new primary region. */
+    public static final String CLIENTS_RECONFIGURED = "clients-reconfigured";
+
     /** Clients or a DNS name moved to another endpoint. */
     public static final String REROUTED = "rerouted";
 
@@ -418,6 +421,7 @@ public final class EventTypes {
             RESTORE_INTERRUPTED,
             CLUSTER_RESTORED,
             CLIENTS_REPOINTED,
+            CLIENTS_RECONFIGURED,
             REROUTED,
             DEAD_CONNECTION_CLOSED,
             READ_ONLY_CONNECTION_CLOSED,

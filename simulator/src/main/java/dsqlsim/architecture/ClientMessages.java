@@ -40,6 +40,11 @@ public final class ClientMessages {
         }
 
         @Override
+        protected Object flow() {
+            return connection;
+        }
+
+        @Override
         protected final int kind() {
             return kind;
         }
@@ -109,6 +114,11 @@ public final class ClientMessages {
             this.session = session;
             this.attempt = attempt;
             this.statement = statement;
+        }
+
+        @Override
+        protected Object flow() {
+            return session.connection();
         }
 
         @Override
@@ -242,6 +252,7 @@ public final class ClientMessages {
                     connection.client.answered(connection, attempt, statement);
                 }
                 case COMMITTED -> {
+                    attempt.answeredBy = sender().id;
                     attempt.commit = commit;
                     attempt.journal = journal;
                     attempt.sequence = sequence;

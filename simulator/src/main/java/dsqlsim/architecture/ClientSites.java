@@ -74,6 +74,12 @@ public final class ClientSites {
             return runsApplication;
         }
 
+        /** Begins the handshake of a connection that a server accepts, and returns the nanoseconds that its further round trips add. */
+        public long handshake(Connection connection, Node server) {
+            connection.handshakeNanos = connection.ofProxy ? 0 : world.handshakeNanos(this, server, connection.id);
+            return connection.handshakeNanos;
+        }
+
         /** True if this is the place of a connection's client. */
         public boolean hosts(Connection connection) {
             if (instance || connection.instance != null) {

@@ -24,7 +24,7 @@ public interface Deployment {
         return Waiting.NOBODY;
     }
 
-    /** Warnings about a stall at this moment that the system does not end soon by itself. */
+    /** Warnings about a stall at this moment that the system does not end soon by itself, and about limits that failed requests. */
     default List<String> stoppedForGood() {
         return List.of();
     }

@@ -77,7 +77,8 @@ public final class SqlGateway extends SessionGateway {
         ClientSite site = site(connection);
         Instance to = target(connection, end.reading);
         if (to != null && to.up()) {
-            world.send(site, to, new SqlOpen(connection, connection.attempt, end, site));
+            long readyAt = world.now() + site.handshake(connection, to);
+            world.send(site, to, new SqlOpen(connection, connection.attempt, end, site), readyAt);
         } else {
             long after =
                     to == null ? AT_ONCE : to.lostPower() ? to.silence(connection) : 2 * world.nominalDelay(site, to);

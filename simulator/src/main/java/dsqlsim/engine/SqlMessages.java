@@ -59,7 +59,7 @@ public final class SqlMessages {
         @Override
         protected void deliver() {
             SqlSession session = to.accept(connection, site, null);
-            long work = session == null ? 0 : to.connectWork(connection);
+            long work = session == null ? 0 : to.connectWork(connection) + site.handshake(connection, to);
             boolean full = session == null && to.accepts();
             to.answer(site, new SqlConnected(connection, session, reading, full), work);
         }
@@ -152,6 +152,11 @@ public final class SqlMessages {
         }
 
         @Override
+        protected Object flow() {
+            return connection;
+        }
+
+        @Override
         protected void brokeOff() {
             to.afterSilence(connection, new ConnectionRefused(connection, attempt, site.id));
         }
@@ -191,6 +196,11 @@ public final class SqlMessages {
         NotTaken(Connection connection, Attempt attempt) {
             this.connection = connection;
             this.attempt = attempt;
+        }
+
+        @Override
+        protected Object flow() {
+            return connection;
         }
 
         @Override

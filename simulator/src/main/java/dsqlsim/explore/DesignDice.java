@@ -55,7 +55,7 @@ final class DesignDice {
         FaultScope scope = new FaultScope(topology, List.of(WorkloadDice.FIRST));
         FaultDice faults = new FaultDice(dice.of("faults"), scope, request.budget(), span.healedMs(), Bias.NONE);
         List<Map<String, Object>> drawn = faults.draw();
-        settings(design.family());
+        settings(design.family(), serializable);
         if (maintenanceBug
                 || (design.family() == Family.AURORA
                         && !engineBug
@@ -75,11 +75,11 @@ final class DesignDice {
         return draft.put("settings", settings);
     }
 
-    private void settings(Family family) {
+    private void settings(Family family, boolean serializable) {
         switch (family) {
             case ACTIVE_ACTIVE -> lww();
             case SELF_MANAGED -> selfManaged();
-            default -> aurora();
+            default -> aurora(serializable);
         }
         if (family != Family.ACTIVE_ACTIVE) {
             perhaps("engine.isolation", "repeatable-read");
@@ -88,7 +88,7 @@ final class DesignDice {
         }
     }
 
-    private void aurora() {
+    private void aurora(boolean serializable) {
         set("aurora.failover-detect", "500ms", "1s");
         set("aurora.heartbeat", "100ms", "200ms");
         set("aurora.promotion-time", "100ms", "exponential(500ms)");
@@ -107,10 +107,13 @@ final class DesignDice {
         perhaps("aurora.standby-reads", "off");
         perhaps("aurora.reader-restart", "secondary-regions", "all");
         perhaps("aurora-global.db-rpo", "20s");
-        perhaps("aurora-global.write-forwarding", "session", "global");
+        if (!serializable) { // Write forwarding rejects serializable transactions.
+            perhaps("aurora-global.write-forwarding", "session", "global");
+        }
         if (settings.containsKey(
                 "aurora-global.write-forwarding")) { // Otherwise a secondary's writes would rightly fail.
             perhaps("aurora-global.endpoint", "regional");
+            set("aurora-global.repoint", "0ms", "300ms");
         }
     }
 

@@ -241,10 +241,6 @@ final class FailureGenerator {
             String count = String.valueOf(Math.max(3, 150 / every));
             return Draft.entries("for", down + "s", "every", every + "s", "count", count, "partition", sides);
         });
-        Family family = system.topology().design().family();
-        if (zonal && family == Family.ACTIVE_ACTIVE && sides.containsKey("isolate")) {
-            return; // This model lacks a recovery inside the database, which is no flaw of the user's system.
-        }
         // The operator responds as to the complete isolation of a region, or to the loss of a zone.
         FailureCell complete = standard.stream()
                 .filter(each -> List.of("partition", "zone").contains(each.kind()))
@@ -254,12 +250,11 @@ final class FailureGenerator {
                         .equals(cut.fault().action().targets()))
                 .findFirst()
                 .orElse(cut);
-        // The model never replaces an Aurora writer whose heartbeats still arrive, so no configuration could pass.
-        boolean undetected = family == Family.AURORA && name.equals(places.zoneName(0, 0));
-        if (isDsql() && zonal && sides.containsKey("between")) {
+        // The operator of a self-managed database replaces only a failed machine.
+        if (!system.topology().design().selfOperated() && zonal && sides.containsKey("between")) {
             add("cut-link", name, cut, false, dice -> Map.of("partition", sides));
         }
-        for (String direction : undetected ? List.of("outbound") : List.of("outbound", "inbound")) {
+        for (String direction : List.of("outbound", "inbound")) {
             Map<String, Object> fault = Map.of("partition", plus(sides, "direction", direction));
             add("one-way", name + ", " + direction, complete, true, dice -> fault);
         }

@@ -254,6 +254,7 @@ final class RecoveryParts {
             database();
             step(SCALE, marks.grewUnderLoad(end));
             step(RecoveryPhase.PROXY, marks.lastUpTo(end, EventTypes.PROXY_MARKED_UP));
+            step(REPOINT, marks.lastUpTo(end, EventTypes.CLIENTS_RECONFIGURED));
             step(DNS, Math.max(marks.renamed(), chosen));
             application();
             stale(DEAD_CONNECTION, marks.closedStale(EventTypes.DEAD_CONNECTION_CLOSED));

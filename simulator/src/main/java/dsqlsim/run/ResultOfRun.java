@@ -27,6 +27,7 @@ import dsqlsim.report.ScalingResult;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
+import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -270,7 +271,12 @@ final class ResultOfRun {
         for (int i = 0; i < scenario.workloads().size(); i++) {
             WorkloadSpec load = scenario.workloads().get(i);
             double waited = builder.waitForConnection(i);
+            boolean oneForEach = !load.hosted()
+                    && load.arrivals() instanceof ArrivalsSpec.Closed closed
+                    && closed.count() <= load.connections().pool()
+                    && of.world.loadRises() == 0;
             if (waited > 0
+                    && !oneForEach
                     && !of.clients.hangs(load.name())
                     && of.clients.connections(load.name()) >= load.connections().pool()) {
                 found.add(load.name() + ": at the end of the run, transactions wait " + Figures.duration(waited)

@@ -18,6 +18,8 @@ public final class Attempt {
 
     /** Index of the region whose endpoint this attempt goes to; -1 until its client has chosen one. Set before it is reported. */
     public int endpoint = -1;
+    /** The id of the node that acknowledged the commit to the client; -1 if none did. */
+    public int answeredBy = -1;
 
     /** The id of the connection that carries it, once BEGIN has been sent. Only architectures that can report OC001 must set it. */
     public long connection;

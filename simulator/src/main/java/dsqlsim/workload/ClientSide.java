@@ -47,21 +47,13 @@ record ClientSide(
         return fleet == null ? region : places.regionIndex(spec.region());
     }
 
-    /** True unless all instances that run these clients have failed. */
-    boolean isAlive() {
-        return fleet == null || fleet.isAlive();
-    }
-
     /** How many zones the clients are spread over. */
     int zones() {
         return spec.zone() == null ? places.zones(clientRegion()) : 1;
     }
 
-    /** The index of the zone of the client that uses a slot of the pool. */
+    /** The index of the zone of the external client that uses a slot of the pool. */
     int zoneOf(int slot) {
-        if (fleet != null) {
-            return fleet.zoneOf(slot);
-        }
         return spec.zone() == null
                 ? slot % zones()
                 : places.zoneNames(spec.region()).indexOf(spec.zone());

@@ -235,7 +235,7 @@ public final class Clients {
     public List<String> assumptions() {
         Map<String, String> affected = new LinkedHashMap<>();
         for (int i = 0; i < workloads.size(); i++) {
-            for (String assumption : workloads.get(i).pool().stale().assumptions()) {
+            for (String assumption : workloads.get(i).pool().stale.assumptions()) {
                 affected.merge(assumption, names.get(i), (earlier, name) -> earlier + ", " + name);
             }
         }
@@ -281,12 +281,12 @@ public final class Clients {
 
     /** True if a transaction of a workload has been waiting on a dead connection for long. */
     public boolean hangs(String workload) {
-        return find(workload).pool().stale().hangs();
+        return find(workload).pool().stale.hangs();
     }
 
     /** How many connections the pool of a workload has, those that are being opened included. */
     public int connections(String workload) {
-        return find(workload).pool().size();
+        return find(workload).pool().slots.inUse();
     }
 
     /**

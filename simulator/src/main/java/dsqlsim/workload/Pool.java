@@ -9,21 +9,23 @@ import dsqlsim.txn.Outcome;
 import dsqlsim.workload.PoolSlots.Chain;
 import dsqlsim.workload.PoolSlots.Slot;
 import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
+import dsqlsim.workload.internal.Hosting.ZoneInstances;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * The connections of a workload, and the transactions that wait for one, first come first served. It starts with one
+ * The connections of an application's zone or of external clients, and the transactions that wait for one, first come first served. It starts with one
  * connection in each zone and opens more when a transaction waits, up to its size. Idle connections are used in turn, unless the policy is LIFO.
  *
  * <p>A connection that is refused is an error to whom it was meant for: the one who waits longest, unless others that are
  * under way suffice for all. A pool that is kept full opens its connections in the background instead, and a refusal fails no transaction.
  */
 final class Pool {
-    private static final long START_NANOS = 1_000_000_000L;
-
     private final ClientSide at;
+    private final RegionalPools region;
+    /** Null for external clients. */
+    private final ZoneInstances zone;
+
     private final ConnectionsSpec spec;
     private final TimerLane connectTimeouts;
     private final long ageKey;
@@ -41,12 +43,11 @@ final class Pool {
     /** False until a standby gets its first request. */
     private boolean started;
 
-    /** The number of closed-loop clients whose first transaction is still to come. It is 0 on a standby, and once a connection has failed. */
-    private int newClients;
+    /** The connections that are open or being opened. */
+    private int size;
 
-    /** The end of the pool's initial growth, which only the start of the run causes. */
-    private long initialUntilNanos;
-
+    private int trials;
+    private int reroutes;
     private int opening;
     private int endpoint;
     /** The endpoint that was last turned to and answered. */
@@ -54,33 +55,27 @@ final class Pool {
     /** True if a name has led elsewhere since. */
     private boolean ledAway;
 
-    Pool(ClientSide at, Router router) {
+    Pool(ClientSide at, RegionalPools region, ZoneInstances zone, Router router) {
+        this.region = region;
+        this.zone = zone;
         this.at = at;
         this.spec = at.spec().connections();
         this.connectTimeouts =
                 at.lane(Math.min(spec.connectTimeoutNanos(), at.spec().timeoutNanos()));
         this.ageKey = Randomness.key(at.key(), "age");
         this.router = router;
-        this.slots = new PoolSlots(this, at.workload(), spec.pool(), at.clientRegion() != at.region());
+        this.slots = region.slots;
         this.answers = new Answers(this, slots);
-        this.stale = new StaleConnections(at, slots);
+        this.stale = region.stale;
         this.refill = new Refill(at, this::serve);
         this.endpoint = router.home();
         this.servedBy = endpoint;
-        if (at.fleet() != null) {
-            at.fleet().onChange(this::instancesChanged);
-        }
     }
 
     void start() {
-        newClients = at.spec().arrivals() instanceof ArrivalsSpec.Closed closed ? closed.count() : 0;
-        initialUntilNanos = at.now() + START_NANOS;
         started = true;
-        if (spec.policy().keptFull()) {
-            open(endpoint, false);
-            return;
-        }
-        for (int i = 0; i < at.zones() && !slots.full(); i++) {
+        int initial = spec.policy().keptFull() || zone != null ? 1 : at.zones();
+        for (int i = 0; i < initial && size < limit(); i++) {
             open(endpoint, false);
         }
     }
@@ -90,10 +85,7 @@ final class Pool {
     /** Gives the transaction a connection, now or later. */
     void acquire(Transaction transaction) {
         started = true;
-        if (newClients > 0) {
-            newClients--;
-            initialUntilNanos = at.now() + START_NANOS;
-        }
+        region.connectionRequested();
         waiting.addLast(transaction);
         if (router.triesHome(at.now())) {
             open(router.home(), true);
@@ -124,7 +116,9 @@ final class Pool {
         slot.idleSince = at.now();
         slot.transaction = null;
         slot.connection.attempt = null;
-        slot.trial &= !served;
+        if (served) {
+            endTrial(slot);
+        }
         if (slot.trial) {
             close(slot);
         } else if (old(slot)) {
@@ -140,7 +134,7 @@ final class Pool {
         if ((by != servedBy || ledAway) && by == router.endpoint(at.now())) {
             servedBy = by;
             ledAway = false;
-            at.rerouted(by);
+            region.rerouted(by, ++reroutes);
         }
     }
 
@@ -170,26 +164,23 @@ final class Pool {
         return router.endpoint(at.now());
     }
 
-    StaleConnections stale() {
-        return stale;
-    }
-
-    int size() {
-        return slots.inUse();
-    }
-
     // ---- opening and closing
 
     boolean isAlive() {
-        return at.isAlive();
+        return zone == null || zone.isReachable();
     }
 
-    /** Drops the connections and transactions of failed instances. The remaining instances take over their share of the pool. */
-    private void instancesChanged() {
+    /** The most connections now. A zone that has lost its share may use one to finish its requests. */
+    private int limit() {
+        return zone == null ? spec.pool() : Math.max(zone.connections(), Math.min(1, waiting.size()));
+    }
+
+    /** Drops the connections of failed instances, and fails the requests whose answers can no longer reach their users. */
+    void instancesChanged() {
         List<Transaction> failed = new ArrayList<>();
         for (int i = 0; i < slots.count(); i++) {
             Slot slot = slots.get(i);
-            if (slot.connection != null && !at.fleet().isAlive(slot.connection)) {
+            if (holds(slot) && (!at.fleet().isAlive(slot.connection) || (!isAlive() && slot.transaction != null))) {
                 if (!slot.open) {
                     connected(slot, false);
                 }
@@ -210,11 +201,16 @@ final class Pool {
         serve();
     }
 
+    private boolean holds(Slot slot) {
+        return slot.pool == this && slot.connection != null;
+    }
+
     private void serve() {
         if (!started || !isAlive()) {
             return;
         }
         follow();
+        shrink();
         while (waiting.size() > 0) {
             Slot slot = usable();
             if (slot == null) {
@@ -224,8 +220,15 @@ final class Pool {
             slot.grantedAt = at.now();
             slot.transaction.granted(slot);
         }
-        while (wantsConnection() && !slots.full()) {
+        while (wantsConnection() && size < limit()) {
             open(endpoint, false);
+        }
+    }
+
+    /** Gives connections back after the zone's share has fallen. Connections that try the home endpoint do not count. */
+    private void shrink() {
+        while (zone != null && size - trials > limit() && idle.size() > 0 && !idle.peek().trial) {
+            close(idle.peek());
         }
     }
 
@@ -243,10 +246,7 @@ final class Pool {
         ledAway |= now != servedBy && at.spec().routing().by() == RoutingSpec.By.DNS;
         for (int i = 0; i < slots.count(); i++) {
             Slot slot = slots.get(i);
-            if (slot.connection != null
-                    && !slot.open
-                    && slot.connection.endpoint != endpointOf(slot, now)
-                    && !slot.trial) {
+            if (holds(slot) && !slot.open && slot.connection.endpoint != endpointOf(slot, now) && !slot.trial) {
                 connected(slot, false);
                 close(slot);
             }
@@ -269,7 +269,7 @@ final class Pool {
     /** A connection that tries home is at the front, and is used first under either policy. */
     private Slot nextIdle() {
         Slot preferred = waiting.peek().takePreferredSlot();
-        if (preferred != null && preferred.connection != null && preferred.open && preferred.transaction == null) {
+        if (preferred != null && holds(preferred) && preferred.open && preferred.transaction == null) {
             idle.remove(preferred);
             return preferred;
         }
@@ -280,12 +280,6 @@ final class Pool {
         return router instanceof WeightedName weighted ? weighted.endpointOf(slot.index, at.now()) : preferred;
     }
 
-    Optional<String> dnsWarning() {
-        return router instanceof WeightedName weighted
-                ? weighted.warning(at.spec().name())
-                : Optional.empty();
-    }
-
     private boolean idledOut(Slot slot) {
         return !spec.policy().keptFull()
                 && at.now() - slot.idleSince >= spec.policy().idleNanos();
@@ -293,25 +287,31 @@ final class Pool {
 
     private void open(int preferred, boolean trial) {
         Slot slot = slots.take();
+        slot.pool = this;
+        size++;
         int to = trial ? preferred : endpointOf(slot, preferred);
         slot.connection = new Connection(
                 slots.nextId(slot),
                 at.workload(),
                 at.clientRegion(),
-                at.zoneOf(slot.index),
+                zone == null ? at.zoneOf(slot.index) : zone.index(),
                 to,
                 at.spec().routing().reads() == RoutingSpec.Reads.READER,
                 answers);
-        if (at.fleet() != null) {
-            at.fleet().attach(slot.connection);
+        if (zone != null) {
+            zone.attach(slot.connection);
         }
         slot.connection.deadAfterNanos = spec.policy().deadAfterNanos();
         slot.connection.keptWhenReadOnly = spec.policy().keepsReadOnly();
-        slot.connection.initialUntilNanos = initialUntilNanos;
+        slot.connection.initialUntilNanos = region.initialUntilNanos();
         slot.askedAt = at.now();
         slot.trial = trial;
         slot.open = false;
-        opening += trial ? 0 : 1;
+        if (trial) {
+            trials++;
+        } else {
+            opening++;
+        }
         if (connectTimeouts != null) {
             connectTimeouts.start(slot.connectTimer);
         }
@@ -346,7 +346,7 @@ final class Pool {
     /** Closes a connection that is too old and opens another, whether or not somebody waits for it. */
     private void replace(Slot slot) {
         close(slot);
-        if (!slots.full() && !spec.policy().keptFull()) {
+        if (size < limit() && !spec.policy().keptFull()) {
             open(router.endpoint(at.now()), false);
         }
     }
@@ -364,6 +364,15 @@ final class Pool {
         slot.connection = null;
         slot.transaction = null;
         slots.give(slot);
+        size--;
+        endTrial(slot);
+    }
+
+    private void endTrial(Slot slot) {
+        if (slot.trial) {
+            slot.trial = false;
+            trials--;
+        }
     }
 
     private long lifetime(Connection connection) {
@@ -374,7 +383,14 @@ final class Pool {
         return Math.round(spec.maxAgeNanos() * (1 - spec.maxAgeJitter() * u));
     }
 
+    /** The workload's timeout limits the wait for a silent server. Only the connect timeout also covers the handshake's round trips. */
     void connectTimedOut(Slot slot) {
+        long handshake = slot.connection.handshakeNanos;
+        long limit = Math.min(spec.connectTimeoutNanos() - handshake, at.spec().timeoutNanos()) + handshake;
+        if (at.now() - slot.askedAt < limit) {
+            at.simulation().at(slot.askedAt + limit, slot.connectTimer);
+            return;
+        }
         at.gateway().close(slot.connection);
         failedToOpen(slot);
     }
@@ -397,7 +413,7 @@ final class Pool {
     }
 
     void failedToOpen(Slot slot) {
-        newClients = 0;
+        region.connectionFailed();
         router.failed(slot.connection.endpoint, at.now());
         turnedAway(slot);
     }
@@ -417,7 +433,7 @@ final class Pool {
 
     /** An open connection is gone. An attempt that cannot have committed ends with {@code outcome}. */
     void lost(Slot slot, Outcome outcome) {
-        newClients = 0;
+        region.connectionFailed();
         Transaction transaction = slot.transaction;
         stale.broken(slot);
         slot.connection.attempt = null;

@@ -12,9 +12,7 @@ final class PoolSlots {
 
     private static final int SLOT_BITS = 19;
 
-    private final Pool pool;
     private final int workload;
-    private final int max;
 
     /** Keeps the ids of a standby's connections apart from those of the home region. */
     private final int firstOpening;
@@ -24,19 +22,13 @@ final class PoolSlots {
     private int count;
     private int freeCount;
 
-    PoolSlots(Pool pool, int workload, int max, boolean standby) {
+    PoolSlots(int workload, boolean standby) {
         this.firstOpening = standby ? 1 << (OPENING_BITS - 2) : 0;
-        this.pool = pool;
         this.workload = workload;
-        this.max = max;
     }
 
     int inUse() {
         return count - freeCount;
-    }
-
-    boolean full() {
-        return inUse() >= max;
     }
 
     int count() {
@@ -56,7 +48,7 @@ final class PoolSlots {
             all = Arrays.copyOf(all, count * 2);
             free = Arrays.copyOf(free, count * 2);
         }
-        Slot slot = new Slot(count, pool);
+        Slot slot = new Slot(count);
         slot.openings = firstOpening;
         all[count++] = slot;
         return slot;
@@ -81,6 +73,8 @@ final class PoolSlots {
     static final class Slot extends Chain.ChainLink<Slot> {
         final int index;
         final Event connectTimer;
+        /** The pool that took this slot last. */
+        Pool pool;
         /** How often a connection was opened here. */
         int openings;
         /** Null while the slot is free. */
@@ -103,7 +97,7 @@ final class PoolSlots {
         /** The transaction that is using the connection, or null. */
         Transaction transaction;
 
-        Slot(int index, Pool pool) {
+        Slot(int index) {
             this.index = index;
             this.connectTimer = new Event() {
                 @Override

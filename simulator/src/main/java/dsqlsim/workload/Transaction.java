@@ -12,7 +12,8 @@ import dsqlsim.txn.Plan;
 import dsqlsim.workload.ClientSide.EventKinds;
 import dsqlsim.workload.PoolSlots.Chain;
 import dsqlsim.workload.PoolSlots.Slot;
-import dsqlsim.workload.internal.Hosting.Admission;
+import dsqlsim.workload.internal.Hosting.RequestRoute;
+import dsqlsim.workload.internal.Hosting.ZoneInstances;
 
 /** One transaction and its client, from the offer to the end, retries included. The object then serves the next one. */
 final class Transaction extends Chain.ChainLink<Transaction> {
@@ -27,7 +28,9 @@ final class Transaction extends Chain.ChainLink<Transaction> {
 
     private Arrivals.User user;
 
-    /** The pool of the region that took the request. */
+    /** The zone that took the request; null for external clients. */
+    private ZoneInstances zone;
+    /** The pool that the request uses; null if no instance took it. */
     private Pool pool;
 
     /** The outcome of a request that no instance runs; null for all others. */
@@ -57,13 +60,14 @@ final class Transaction extends Chain.ChainLink<Transaction> {
         this.at = workload.at();
     }
 
-    void offer(long newSerial, Plan newPlan, Arrivals.User newUser, Admission admission) {
-        pool = workload.pool();
-        rejection = switch (admission) {
+    void offer(long newSerial, Plan newPlan, Arrivals.User newUser, RequestRoute route) {
+        zone = route.zone();
+        rejection = switch (route.admission()) {
             case HOME, STANDBY -> null;
             case UNREACHABLE -> Outcome.FAILED_CONNECTION;
             case OVER_CAPACITY -> Outcome.FAILED_UNAVAILABLE;
         };
+        pool = rejection == null ? workload.pool().of(zone) : null;
         user = newUser;
         serial = newSerial;
         id = Ids.transaction(at.workload(), newSerial);
@@ -239,7 +243,7 @@ final class Transaction extends Chain.ChainLink<Transaction> {
         decide();
     }
 
-    /** The instance that ran the transaction has failed, so nothing retries it. */
+    /** The instance that ran the transaction has failed or is cut off from its users, so nothing retries it. */
     void instanceFailed() {
         close(attempt.beganAt >= 0 && mayHaveCommitted() ? Outcome.UNKNOWN : Outcome.FAILED_CONNECTION);
         finish(false);
@@ -302,6 +306,9 @@ final class Transaction extends Chain.ChainLink<Transaction> {
 
     private void decide() {
         if (attempt.outcome == Outcome.COMMITTED) {
+            if (zone != null) {
+                zone.checkPath(attempt);
+            }
             finish(true);
         } else if (!workload.retries(attempt) || !backsOff()) {
             finish(false);

@@ -20,6 +20,7 @@ import dsqlsim.workload.RowDraws.Ranks;
 import dsqlsim.workload.WorkloadSpec.KeysSpec;
 import dsqlsim.workload.internal.Hosting;
 import dsqlsim.workload.internal.Hosting.Admission;
+import dsqlsim.workload.internal.Hosting.RequestRoute;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -31,16 +32,16 @@ final class Workload {
     private final Plans plans;
     private final ScriptPlans scripts;
     private final Arrivals arrivals;
-    private final Pool pool;
+    private final RegionalPools pool;
 
     /** Null for external clients. */
     private final Hosting hosting;
 
     /** Null without a standby. It is empty until its first request. */
-    private final Pool standbyPool;
+    private final RegionalPools standbyPool;
 
-    /** The pool that took the latest request. */
-    private Pool current;
+    /** The pools of the region that took the latest request. */
+    private RegionalPools current;
 
     private final Backoff backoff;
     private final RetryBudget budget;
@@ -80,13 +81,13 @@ final class Workload {
                         table == null ? null : new RowDraws(table, spec, laws.apply(spec.keys()), hotKeys, shardOfRow),
                         scripts);
         this.arrivals = arrivals(spec.arrivals());
-        this.pool = new Pool(at, routers.apply(at));
+        this.pool = new RegionalPools(at, routers);
         this.current = pool;
         this.hosting = hosting;
         ClientSide standby = hosting == null || hosting.fleets().size() < 2
                 ? null
                 : at.on(hosting.fleets().get(1));
-        this.standbyPool = standby == null ? null : new Pool(standby, routers.apply(standby));
+        this.standbyPool = standby == null ? null : new RegionalPools(standby, routers);
         this.backoff = new Backoff(spec.retry().backoff());
         this.budget = new RetryBudget(spec.retry().bucket());
         this.retryKey = Randomness.key(at.key(), "retry");
@@ -164,10 +165,10 @@ final class Workload {
 
     List<String> warnings() {
         List<String> warnings = new ArrayList<>(scripts.warnings());
-        warnings.addAll(pool.stale().warnings());
+        warnings.addAll(pool.stale.warnings());
         pool.dnsWarning().ifPresent(warnings::add);
         if (standbyPool != null) {
-            warnings.addAll(standbyPool.stale().warnings());
+            warnings.addAll(standbyPool.stale.warnings());
         }
         return warnings;
     }
@@ -194,16 +195,16 @@ final class Workload {
             }
             transaction = new Transaction(this);
         }
-        Admission admission = hosting == null ? Admission.HOME : hosting.admit(serial);
-        if (admission == Admission.HOME || admission == Admission.STANDBY) {
-            current = admission == Admission.HOME ? pool : standbyPool;
+        RequestRoute route = hosting == null ? RequestRoute.EXTERNAL : hosting.admit(serial);
+        if (route.zone() != null) {
+            current = route.admission() == Admission.HOME ? pool : standbyPool;
         }
-        transaction.offer(serial, plan, user, admission);
+        transaction.offer(serial, plan, user, route);
     }
 
     /** True if a pool holds a dead or read-only connection that one of its timers will remove. */
     boolean holdsStaleConnections() {
-        return current.stale().expirePending();
+        return current.stale.expirePending();
     }
 
     // ---- what transactions need
@@ -212,8 +213,8 @@ final class Workload {
         return at;
     }
 
-    /** The pool that took the latest request. */
-    Pool pool() {
+    /** The pools of the region that took the latest request. */
+    RegionalPools pool() {
         return current;
     }
 

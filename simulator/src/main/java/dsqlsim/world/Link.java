@@ -5,14 +5,17 @@ import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Event.Deferred;
 import dsqlsim.kernel.Randomness;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * One direction of the connection between two nodes, with the behaviour of TCP. Messages stay in order, a lost packet becomes a
  * delay, and duplicates are dropped. During a partition messages wait, and they are lost after the connection timeout.
  *
  * <p>Only a fault that asks for datagrams causes raw loss, duplication and reordering. Heartbeats can use a separate connection, so
- * that a late heartbeat delays no commit.
+ * that a late heartbeat delays no commit. Each connection of a client has its own retransmission timer.
  */
 final class Link {
     private static final long MINIMUM_RETRANSMIT = 200_000_000L;
@@ -40,6 +43,8 @@ final class Link {
 
     private final Sequence ordinary = new Sequence();
     private final Sequence heartbeats;
+    /** Null until a fault delays a connection of a client. */
+    private DelayedFlows flows;
 
     private int version = -1;
     private boolean cut;
@@ -49,6 +54,8 @@ final class Link {
 
     private int departed;
     private final List<Message<?>> stalled = new ArrayList<>();
+    /** By connection of a client, the time of its first stalled message. */
+    private final Map<Object, Long> flowStalledSince = new HashMap<>(); // Looked up, never iterated.
     /** Messages lost with their connection whose endpoints have not been notified yet. */
     private final List<Message<?>> broken = new ArrayList<>();
 
@@ -90,6 +97,23 @@ final class Link {
             refresh();
         }
         return cut;
+    }
+
+    boolean dropsAll() {
+        return isCut() || (impairments.length > 0 && Arrays.stream(impairments).anyMatch(rule -> rule.loss() >= 1));
+    }
+
+    /** Samples the delay that the active impairments add to a single packet. */
+    long impairmentNanos(long packet, long departAt) {
+        long nanos = 0;
+        for (int i = 0; !isCut() && i < impairments.length; i++) {
+            LinkRule rule = impairments[i];
+            long own = Randomness.key(Randomness.key(key, packet), rule.flowKey());
+            if (departAt < rule.endsAt()) {
+                nanos += rule.addedDelay(own) + retransmissions(rule, own, departAt, retransmitTimeout());
+            }
+        }
+        return nanos;
     }
 
     boolean isImpaired() {
@@ -180,7 +204,8 @@ final class Link {
     }
 
     private long inOrder(Message<?> message, long departAt, long arrival) {
-        return (message.ephemeral() ? heartbeats : ordinary).arrival(world.now(), departAt, arrival);
+        long at = (message.ephemeral() ? heartbeats : ordinary).arrival(world.now(), departAt, arrival);
+        return flows == null ? at : flows.behind(message.flow(), at);
     }
 
     /** The arrival under the active impairments, or -1 when a datagram is lost. */
@@ -203,31 +228,44 @@ final class Link {
                             .at(at + rule.addedDelay(Randomness.mix(packet + 2)), new Message.Duplicate(message));
                 }
             } else {
-                long resent = retransmissions(rule, own, departAt, at - departAt);
+                long resent = retransmissions(rule, own, departAt, firstResendNanos(message, departAt, at - departAt));
                 message.retransmitted |= resent > 0;
                 at += resent;
             }
         }
         departures[departed++ % FAST_RETRANSMIT_PACKETS] = departAt;
-        return datagrams ? at : late(inOrder(message, departAt, at));
+        return datagrams ? at : late(message, departAt, at);
     }
 
-    /** Records a delayed arrival. Later messages queue behind it even after the fault heals. */
-    private long late(long arrival) {
-        world.delayedUntil(arrival);
-        return arrival;
+    /** Returns the in-order time of a delayed arrival. Later messages of its connection queue behind it even after the fault heals. */
+    private long late(Message<?> message, long departAt, long arrival) {
+        if (flows == null && message.flow() != null) {
+            flows = new DelayedFlows();
+        }
+        long at = message.flow() == null
+                ? inOrder(message, departAt, arrival)
+                : flows.delay(message.flow(), world.now(), Math.max(arrival, inOrder(message, departAt, departAt)));
+        world.delayedUntil(at);
+        return at;
+    }
+
+    /** The time until a lost packet is first resent. A client awaits each answer, so no later packets trigger a fast retransmit. */
+    private long firstResendNanos(Message<?> message, long departAt, long travel) {
+        if (message.flow() != null || departed < FAST_RETRANSMIT_PACKETS) {
+            return retransmitTimeout();
+        }
+        long gap = Math.max(0, departAt - departures[departed % FAST_RETRANSMIT_PACKETS]); // Others may leave later.
+        return Math.min(retransmitTimeout(), gap + 2 * travel);
     }
 
     /**
      * The delay that packet loss adds to a TCP stream. A fast retransmit or a timeout, whichever is sooner, repairs the first loss.
      * Each further loss costs a timeout, which doubles. A retransmission after the fault heals succeeds.
      */
-    private long retransmissions(LinkRule rule, long own, long departAt, long travel) {
+    private long retransmissions(LinkRule rule, long own, long departAt, long firstResendNanos) {
         long cost = 0;
         long timeout = retransmitTimeout();
-        long told = Math.max(0, departAt - departures[departed % FAST_RETRANSMIT_PACKETS])
-                + 2 * travel; // Others may leave later.
-        long wait = departed < FAST_RETRANSMIT_PACKETS ? timeout : Math.min(timeout, told);
+        long wait = firstResendNanos;
         for (int i = 0; i < TRIES && departAt + cost < rule.endsAt(); i++) {
             if (Randomness.uniform(Randomness.mix(own + 16 + i)) >= rule.loss()) {
                 break;
@@ -257,6 +295,9 @@ final class Link {
         }
         if (world.now() - stalledSince < world.latency().connectionTimeout() && stalled.size() < STALLED_MAX) {
             stalled.add(message);
+            if (message.flow() != null) {
+                flowStalledSince.putIfAbsent(message.flow(), world.now());
+            }
             held(message);
         } else {
             lost(message);
@@ -289,25 +330,31 @@ final class Link {
             return false;
         }
         stalls = false;
-        long waited = world.now() - stalledSince;
-        if (!stalled.isEmpty()) {
-            long next = retransmitTimeout();
-            long step = next;
-            while (next < waited) {
-                step *= 2;
-                next += step;
-            }
-            for (Message<?> message : stalled) {
-                if (!message.pending()) { // A duplicated datagram waited twice, and comes once.
-                    long departAt =
-                            Math.max(world.now(), message.departAt()); // It may wait for its sender's disk still.
-                    long arrival = Math.max(stalledSince + next, departAt) + delay.median();
-                    world.simulation().at(late(inOrder(message, departAt, arrival)), message);
-                }
+        for (Message<?> message : stalled) {
+            if (!message.pending()) { // A duplicated datagram waited twice, and comes once.
+                retransmit(message, flowStalledSince.getOrDefault(message.flow(), stalledSince));
             }
         }
         stalled.clear();
+        flowStalledSince.clear();
         return true;
+    }
+
+    /** If the connection times out before its next retransmission, a client loses it, and a server resends on a new one. */
+    private void retransmit(Message<?> message, long since) {
+        long next = retransmitTimeout();
+        for (long step = 2 * next; next < world.now() - since; step *= 2) {
+            next += step;
+        }
+        long departAt = Math.max(world.now(), message.departAt()); // It may wait for its sender's disk still.
+        long resentAt = Math.max(since + Math.min(next, world.connectionTimeout()), departAt);
+        long arrival = late(message, departAt, resentAt + delay.median());
+        if (next > world.connectionTimeout() && message.flow() != null) {
+            lost(message);
+            world.simulation().at(arrival, new Deferred(BREAKS, message::brokeOff));
+        } else {
+            world.simulation().at(arrival, message);
+        }
     }
 
     // ---- tracing

@@ -54,6 +54,11 @@ public abstract class Message<N extends Node> extends Event {
         return false;
     }
 
+    /** Identifies the TCP connection that carries this message; null for the one that two servers share. */
+    protected Object flow() {
+        return null;
+    }
+
     /** Its connection broke before it arrived: for good, so neither end may count on the other any more. */
     protected void brokeOff() {}
 

@@ -17,4 +17,14 @@ public interface NetworkLatency {
     default boolean heartbeatsApart() {
         return false;
     }
+
+    /** The round trips that open a connection. */
+    default int connectRoundTrips() {
+        return 1;
+    }
+
+    /** The part of a client's one-way delay to a server that connection times measured within a region do not include. */
+    default long distanceNanos(Node client, Node server) {
+        return 0;
+    }
 }

@@ -2,6 +2,7 @@ package dsqlsim.world;
 
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Invariant;
+import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.Recycler;
 import dsqlsim.kernel.Simulation;
 import dsqlsim.txn.Observer;
@@ -46,6 +47,7 @@ public final class World {
     private int holds;
 
     private int faultChanges;
+    private long faultChangedAtNanos = -1;
     private int loadRises;
 
     private long nextFault;
@@ -132,6 +134,27 @@ public final class World {
             }
         }
         return false;
+    }
+
+    /** True if packets pass in both directions. TCP needs both, because a sender stops without acknowledgements. */
+    public boolean connects(Node one, Node other) {
+        return rules.isEmpty() || !(link(one, other).dropsAll() || link(other, one).dropsAll());
+    }
+
+    /** Samples the time that distance and impairments add to the opening of a connection after its first round trip. */
+    public long handshakeNanos(Node client, Node server, long connection) {
+        long distance = latency.distanceNanos(client, server);
+        if (distance == 0 && !impairs) {
+            return 0;
+        }
+        long nanos = 0;
+        for (int trip = latency.connectRoundTrips(); trip > 1; trip--) {
+            long packet = Randomness.key(connection, trip);
+            nanos += distance + link(server, client).impairmentNanos(packet, now() + nanos);
+            nanos += distance + link(client, server).impairmentNanos(packet, now() + nanos);
+            nanos = Math.min(nanos, Distribution.MAX_NANOS);
+        }
+        return nanos;
     }
 
     int add(Node node) {
@@ -278,6 +301,11 @@ public final class World {
         return faultChanges;
     }
 
+    /** Returns the last time at which a fault of a node or a link began or ended; -1 before the first. */
+    public long faultChangedAtNanos() {
+        return faultChangedAtNanos;
+    }
+
     /** Records that a fault has raised the load of a workload. */
     public void noteLoadRise() {
         loadRises++;
@@ -331,6 +359,7 @@ public final class World {
     private void disturb(int moreHolds) {
         holds += moreHolds;
         faultChanges++;
+        faultChangedAtNanos = now();
         Invariant.check(now() > simulation.aheadUntil(), "a fault came before a message that had run ahead");
     }
 

@@ -96,6 +96,19 @@ network.client-delay:
   duration: 0ms
   plausible: 0ms to 5ms
 
+network.connect-round-trips:
+  note: Round trips that open a connection. SCRAM and TLS 1.2 each add one. Within a region, the connect times already include them.
+  number: 5
+  ideal: 1
+  plausible: 4 to 7
+  inferred: "PostgreSQL's protocol: TCP, the request for TLS, TLS 1.3, start-up and password"
+
+network.nearby-clients:
+  note: One-way delay of clients that the connect times already include. Only a longer delay counts in each round trip of a new connection.
+  duration: 2ms
+  plausible: 0ms to 5ms
+  inferred: round trips between zones reach 3.4 ms in <zones>
+
 network.region:
   note: One-way delay between regions. With 'table', it is lognormal and fitted to half of the pair's median and p99 round trip.
   distribution: table
@@ -1637,6 +1650,19 @@ aurora-global.write-forwarding:
   note: "Whether secondaries forward writes to the primary, and what their reads wait for: nothing (eventual), the session's own writes (session), or all earlier commits (global)."
   choice: off, eventual, session, global
   documented: <aurora-guide>, global databases, write forwarding
+
+aurora-global.forwarding-share:
+  note: Share of the writer's engine.max-connections that forwarded sessions may use. A write that needs a further session fails.
+  share: 25%
+  plausible: 10% to 100%
+  documented: <aurora-guide>, apg_write_forward.max_forwarding_connections_percent
+
+aurora-global.repoint:
+  note: Time from a change of the primary region until the application is reconfigured. It applies to write forwarding with regional endpoints.
+  distribution: 5m
+  ideal: 0ms
+  plausible: 10s to 2h
+  inferred: a configuration change and a deployment, which <aurora-guide> requires
 
 aurora-global.forwarding-idle:
   note: Time after which the primary closes a forwarded session whose secondary is unreachable, and releases its locks. Aurora MySQL uses 60 s.

@@ -145,7 +145,7 @@ class CorrectedVerdictsTest {
     void aFailoverRespondsToTheOutageOfAHealedFault() throws InvalidScenario {
         RunResult result = new LoggedRun(
                         GLOBAL + """
-                settings: {aurora-global.endpoint: regional, aurora-global.write-forwarding: session,
+                settings: {aurora-global.endpoint: regional, aurora-global.write-forwarding: session, aurora-global.repoint: 2s,
                   aurora-global.failover-time: 5s, aurora-global.rebuild-time: 10s}
                 faults:
                   - {at: 15s, for: 7s, partition: {between: [eu-west-1, eu-west-2]}}

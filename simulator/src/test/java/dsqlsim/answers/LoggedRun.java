@@ -13,6 +13,8 @@ import dsqlsim.txn.Plan;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** A run with the log of its transactions. The log shares no code with the package {@code measure}. Times are in seconds. */
 final class LoggedRun implements Observer {
@@ -32,6 +34,8 @@ final class LoggedRun implements Observer {
 
     final RunResult result;
     final double duration;
+    /** The names of the invariants that the model found violated. */
+    final Set<String> violated = new TreeSet<>();
 
     /** The starts of the connection attempts that failed, hang, or took over a second, by connection. */
     private final Map<Long, Double> badConnections = new LinkedHashMap<>();
@@ -98,6 +102,11 @@ final class LoggedRun implements Observer {
         if (succeeded && now - from < 1e9) {
             badConnections.remove(connection);
         }
+    }
+
+    @Override
+    public void broke(String rule, String node, long found, long limit, long now) {
+        violated.add(rule);
     }
 
     private void end(long transaction, long now, boolean succeeded, boolean conflict, int endpoint) {

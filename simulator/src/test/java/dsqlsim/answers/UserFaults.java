@@ -7,6 +7,7 @@ import static dsqlsim.answers.UserSystem.OTHER;
 import dsqlsim.architecture.Architectures;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Generates the faults of a {@link UserSystem}. */
 public final class UserFaults {
@@ -46,6 +47,15 @@ public final class UserFaults {
         String kind = choices.any(kinds.length == 0 ? kinds() : kinds);
         boolean endless = ONCE.contains(kind) || choices.between(0, 4) == 0;
         return entries(id, atMillis, endless ? "" : ", for: " + choices.between(2, 25) + "s", kind);
+    }
+
+    /** Returns the list entry of a fault that is repaired after some seconds. It destroys no data, and no operator responds. */
+    String repaired(String id, int at, int seconds) {
+        String kind = choices.any(Stream.of(kinds())
+                .filter(each -> !ONCE.contains(each) && !List.of("upgrade", "blue-green").contains(each))
+                .toArray(String[]::new));
+        String argument = argument(kind).replace("lose: true", "stall: true");
+        return "  - {id: %s, at: %ds, for: %ds, %s: %s}\n".formatted(id, at, seconds, kind, argument);
     }
 
     /** Returns faults that each stop every server, or cut every client off from them. */

@@ -25,7 +25,7 @@ public final class UserSystem {
     private static final String QUICK_RECOVERY = """
             adjudicator.promise-interval: 200ms, membership.stable-time: 10s, lifecycle.peer-time: 0s, routing.dns-ttl: 10s,
               route53.interval: 10s, aurora.instance-creation: 5s, aurora.blue-green-time: 4s, aurora-global.blue-green-time: 4s,
-              aurora-global.failover-time: 5s, aurora-global.switchover-time: 2s, aurora-global.rebuild-time: 5s,
+              aurora-global.failover-time: 5s, aurora-global.switchover-time: 2s, aurora-global.rebuild-time: 5s, aurora-global.repoint: 3s,
               backup.duration: 1s, backup.restore-time: 2s, backup.repoint: 1s, backup.copy-time: 0s,
               self-managed.backup-phase: 0s, self-managed.backup-duration: 1s, self-managed.backup-failure: 0%,
               self-managed.check-every: 1s, self-managed.detect: 10s, self-managed.decide: 5s, self-managed.provision: 1s,
@@ -76,19 +76,23 @@ public final class UserSystem {
                         QUICK_RECOVERY,
                         design() + choices.any("", ", application.keep-alive: 10s"),
                         new UserWorkloads(choices, architecture, twoRegions).text());
+        if (choices.get("forwarding").equals("session")) { // AWS does not forward serializable transactions.
+            text = text.replace("isolation: serializable", "isolation: snapshot");
+        }
         withoutFaults = (seed % 3 == 2 ? variant(text) : text).replace("\nsettings: {", "\nsettings: {" + runbook());
         fault = faults().featured();
     }
 
     /**
-     * Returns settings of the operator and of restores, from a random stream of their own. The operator takes longer than the objectives
+     * Returns settings of the operator, of restores and of connections, from a random stream of their own. The operator takes longer than the objectives
      * of the properties allow.
      */
     private String runbook() {
         FeatureChoices own = new FeatureChoices(~seed, Map.of());
         return own.any("", "", "backup.stop-writes: on, ")
                 + own.any("", "", "", "backup.assumed-size: 200MB, ")
-                + (seed % 7 < 5 ? "" : "operator.decision-time: " + own.any("70s, ", "3m, "));
+                + (seed % 7 < 5 ? "" : "operator.decision-time: " + own.any("70s, ", "3m, "))
+                + own.any("", "", "", "network.connect-round-trips: 7, ", "aurora-global.forwarding-share: 10%, ");
     }
 
     /** Moves DSQL's peers further apart than the witness, or gives a global database regional endpoints that do not forward. */

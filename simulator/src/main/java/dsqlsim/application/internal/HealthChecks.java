@@ -12,6 +12,7 @@ import dsqlsim.surroundings.Route53;
 import dsqlsim.workload.ApplicationSpec.SwitchKind;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.internal.Hosting.ZoneInstances;
 import dsqlsim.world.Geography;
 import dsqlsim.world.World;
 import java.util.ArrayList;
@@ -150,9 +151,10 @@ final class HealthChecks {
             if (!spec.application().deepProbe()) {
                 return null;
             }
-            Connection connection = new Connection(
-                    ~(firstId + number), workload, fleet.region, fleet.zoneOf((int) number), endpoint, client);
-            fleet.attach(connection);
+            ZoneInstances zone = fleet.probed(number);
+            Connection connection =
+                    new Connection(~(firstId + number), workload, fleet.region, zone.index(), endpoint, client);
+            zone.attach(connection);
             return connection;
         }
 

@@ -60,25 +60,26 @@ final class HostedWorkload implements Hosting {
     }
 
     @Override
-    public Admission admit(long serial) {
+    public RequestRoute admit(long serial) {
         long requestKey = Randomness.key(key, serial);
         credit = Math.min(credit, 1) + application.capacity();
         boolean moved = traffic != null && traffic.sendsToStandby(Randomness.key(requestKey, 0));
-        if (!fleets.get(moved ? 1 : 0).takes(Randomness.key(requestKey, 1))) {
-            return Admission.UNREACHABLE;
+        ZoneInstances zone = fleets.get(moved ? 1 : 0).next();
+        if (zone == null) {
+            return new RequestRoute(Admission.UNREACHABLE, null);
         }
         if (!moved) {
-            return Admission.HOME;
+            return new RequestRoute(Admission.HOME, zone);
         }
         if (scaled) {
-            return Admission.STANDBY;
+            return new RequestRoute(Admission.STANDBY, zone);
         }
         scaleUp();
         if (credit < 1) {
-            return Admission.OVER_CAPACITY;
+            return new RequestRoute(Admission.OVER_CAPACITY, null);
         }
         credit--;
-        return Admission.STANDBY;
+        return new RequestRoute(Admission.STANDBY, zone);
     }
 
     private void scaleUp() {

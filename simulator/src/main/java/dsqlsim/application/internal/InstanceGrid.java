@@ -35,11 +35,15 @@ final class InstanceGrid {
         return ofRegion[zone % ofRegion.length];
     }
 
-    /** True if the host of a zone answers the users of a region. */
-    boolean serves(int region, int zone, int userRegion) {
+    ClientSite users(int region) {
+        return users[simulated[region]];
+    }
+
+    /** True if the host of a zone runs, and no partition separates it from the users of a region. */
+    boolean isReachable(int region, int zone, int userRegion) {
         ClientSite host = host(region, zone);
-        ClientSite user = users[simulated[userRegion]];
-        return host.up() && !host.paused() && !world.isCut(user, host) && !world.isCut(host, user);
+        ClientSite user = users(userRegion);
+        return host.up() && world.connects(user, host);
     }
 
     void swap(int region, int other) {

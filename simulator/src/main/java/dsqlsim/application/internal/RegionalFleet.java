@@ -4,19 +4,25 @@ import dsqlsim.architecture.Connection;
 import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.txn.Attempt;
 import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
 import dsqlsim.workload.internal.Hosting;
+import dsqlsim.workload.internal.Hosting.ZoneInstances;
 import dsqlsim.world.Geography;
 import dsqlsim.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The instances of one workload in one region, and their load balancer. */
 final class RegionalFleet implements Hosting.Fleet {
     /** The instances of one zone, as the load balancer sees them. */
-    private static final class ZoneTarget {
+    private final class ZoneTarget implements ZoneInstances {
         final int zone;
         boolean serving = true;
+        boolean reachable = true;
+        int connections;
 
         /** Counts the changes of {@link #serving}, so that the health check of an earlier failure does nothing. */
         int changes;
@@ -25,6 +31,32 @@ final class RegionalFleet implements Hosting.Fleet {
 
         ZoneTarget(int zone) {
             this.zone = zone;
+        }
+
+        @Override
+        public int index() {
+            return zone;
+        }
+
+        @Override
+        public int connections() {
+            return connections;
+        }
+
+        @Override
+        public boolean isReachable() {
+            return reachable;
+        }
+
+        @Override
+        public void attach(Connection connection) {
+            connection.instance = grid.host(region, zone);
+            connection.siteRegion = connection.instance.region;
+        }
+
+        @Override
+        public void checkPath(Attempt succeeded) {
+            PathInvariant.check(world, grid.users(userRegion), grid.host(region, zone), succeeded);
         }
     }
 
@@ -39,8 +71,8 @@ final class RegionalFleet implements Hosting.Fleet {
     private final List<ZoneTarget> targets = new ArrayList<>();
     private List<ZoneTarget> balanced;
 
-    /** The zones that open new connections: those that serve users, or else those with power. */
-    private List<ZoneTarget> running;
+    /** The position of the load balancer's round robin, in which each connection of the pool gives its zone one turn. */
+    private int turn;
 
     /** The time since which some instance has always served; {@code Long.MAX_VALUE} while none does. */
     private long servingSinceNanos = Long.MIN_VALUE;
@@ -63,8 +95,8 @@ final class RegionalFleet implements Hosting.Fleet {
                 grid.host(region, zone).deployApplication();
             }
         }
-        balanced = targets;
-        running = targets;
+        turn = (int) Randomness.below(key, spec.connections().pool());
+        rebalance();
     }
 
     /** Reads the state of the instances after a fault has begun or ended. Returns true if a zone has stopped or resumed serving. */
@@ -72,9 +104,12 @@ final class RegionalFleet implements Hosting.Fleet {
         boolean changed = false;
         for (ZoneTarget target : targets) {
             grid.host(region, target.zone).deployApplication(); // A restore into another region changes the host.
-            if (target.serving != grid.serves(region, target.zone, userRegion)) {
+            target.reachable = grid.isReachable(region, target.zone, userRegion);
+            boolean serving =
+                    target.reachable && !grid.host(region, target.zone).paused();
+            if (target.serving != serving) {
                 changed = true;
-                target.serving = !target.serving;
+                target.serving = serving;
                 target.removed = false;
                 int change = ++target.changes;
                 if (!target.serving) {
@@ -84,14 +119,8 @@ final class RegionalFleet implements Hosting.Fleet {
                 }
             }
         }
+        servingSinceNanos = isServing() ? Math.min(servingSinceNanos, world.now()) : Long.MAX_VALUE;
         rebalance();
-        boolean anyServes = isServing();
-        servingSinceNanos = anyServes ? Math.min(servingSinceNanos, world.now()) : Long.MAX_VALUE;
-        running = targets.stream()
-                .filter(each ->
-                        anyServes ? each.serving : grid.host(region, each.zone).up())
-                .toList();
-        onChange.run();
         return changed;
     }
 
@@ -111,13 +140,47 @@ final class RegionalFleet implements Hosting.Fleet {
         }
     }
 
+    /** Divides the pool among the zones that the load balancer uses. Without a healthy zone, it uses all. */
     private void rebalance() {
-        balanced = targets.stream().filter(each -> !each.removed).toList();
+        balanced = isServing() ? targets.stream().filter(each -> !each.removed).toList() : targets;
+        for (ZoneTarget target : targets) {
+            int position = balanced.indexOf(target);
+            target.connections = position < 0 ? 0 : share(position, balanced.size());
+        }
+        onChange.run();
     }
 
-    /** True if the load balancer sends a request to an instance that answers. */
-    boolean takes(long requestKey) {
-        return !balanced.isEmpty() && balanced.get((int) Randomness.below(requestKey, balanced.size())).serving;
+    private int share(int position, int zones) {
+        return (spec.connections().pool() + zones - 1 - position) / zones;
+    }
+
+    /** Describes the division of the pool in normal operation. It is empty for one zone, and for a large pool without a fault. */
+    Optional<String> poolDivision() {
+        int pool = spec.connections().pool();
+        if (targets.size() == 1 || (pool >= ConnectionsSpec.DEFAULT.pool() && world.faultChanges() == 0)) {
+            return Optional.empty();
+        }
+        List<String> shares = targets.stream()
+                .map(each -> share(each.zone, targets.size()) + " in "
+                        + world.geography().zoneName(region, each.zone))
+                .toList();
+        return Optional.of(spec.name() + ": the pool of " + pool + " is divided by zone: " + String.join(", ", shares)
+                + (pool < targets.size()
+                        ? ". A zone without a connection gets requests only after the load balancer has removed another."
+                        : ". A request uses only the connections of its zone."));
+    }
+
+    /** Returns the zone to which the load balancer sends the next request, or null if that zone does not answer. */
+    ZoneInstances next() {
+        turn = (turn + 1) % spec.connections().pool();
+        ZoneTarget target = balanced.get(turn % balanced.size());
+        return target.serving ? target : null;
+    }
+
+    /** Returns the zone that answers a health probe. Some zone must be serving. */
+    ZoneInstances probed(long number) {
+        List<ZoneTarget> serving = targets.stream().filter(each -> each.serving).toList();
+        return serving.get((int) (number % serving.size()));
     }
 
     long servingSinceNanos() {
@@ -139,8 +202,8 @@ final class RegionalFleet implements Hosting.Fleet {
     }
 
     @Override
-    public boolean isAlive() {
-        return !running.isEmpty();
+    public List<? extends ZoneInstances> zones() {
+        return targets;
     }
 
     @Override
@@ -151,17 +214,6 @@ final class RegionalFleet implements Hosting.Fleet {
     @Override
     public boolean canReset(Connection connection) {
         return connection.instance.up() || !connection.instance.lostPower();
-    }
-
-    @Override
-    public int zoneOf(int slot) {
-        return running.get(slot % running.size()).zone;
-    }
-
-    @Override
-    public void attach(Connection connection) {
-        connection.instance = grid.host(region, connection.clientZone);
-        connection.siteRegion = connection.instance.region;
     }
 
     @Override

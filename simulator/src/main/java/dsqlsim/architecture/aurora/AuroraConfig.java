@@ -75,6 +75,8 @@ final class AuroraConfig {
     final Distribution globalDnsUpdate;
     final String forwarding;
     final long forwardingIdle;
+    final double forwardingShare;
+    final Distribution repoint;
 
     AuroraConfig(Settings settings, boolean serializable, boolean readersAsked, boolean global) {
         boolean rds = !global && settings.on("rds.multi-az-instance");
@@ -137,6 +139,8 @@ final class AuroraConfig {
         globalDnsUpdate = settings.distribution("aurora-global.dns-update");
         forwarding = settings.text("aurora-global.write-forwarding");
         forwardingIdle = settings.nanos("aurora-global.forwarding-idle");
+        forwardingShare = forwards() ? settings.number("aurora-global.forwarding-share") : 0;
+        repoint = forwards() && regionalEndpoints ? settings.distribution("aurora-global.repoint") : Distribution.ZERO;
     }
 
     /** Returns the parameter for a special case, unless the scenario sets only the general one. */

@@ -81,7 +81,7 @@ final class AuroraDeployment implements Deployment, Survivors {
 
     @Override
     public List<String> stoppedForGood() {
-        List<String> warnings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(endpoints.forwarding.warnings);
         if (primary().control.stranded()) {
             warnings.add("Aurora recreates a writer without a reader only in its own zone, which is down."
                     + " Set aurora.readers to 1 or more, or add an 'add-instance' operation.");
@@ -100,6 +100,7 @@ final class AuroraDeployment implements Deployment, Survivors {
         boolean busy =
                 config.dbRpo != Long.MAX_VALUE && global != null; // Replication lag can block commits at any time.
         long deadline = global == null ? Outlook.NONE : global.deadlineNanos();
+        deadline = Math.min(deadline, endpoints.forwarding.deadlineNanos());
         if (maintenance.canEnd() || endpoints.movesToGreen()) {
             deadline = world.now();
         }

@@ -16,6 +16,7 @@ import dsqlsim.txn.Outcome;
 import dsqlsim.world.Message;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
+import java.util.Arrays;
 
 /** An instance of a cluster: it writes, or reads what another writes, from the storage that all instances of its region share. */
 final class DbInstance extends Instance implements LogWriter.Owner {
@@ -143,8 +144,23 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         if (world.now() >= graceEndsAtNanos) {
             return;
         }
-        send(cluster.control, new Beat(this, state, epoch));
+        if (world.connects(this, cluster.control) && !isCutOffFromStorage()) {
+            send(cluster.control, new Beat(this, state, epoch));
+        }
         beat.set(aurora.heartbeat);
+    }
+
+    /** True if a partition denies this instance a write quorum that another running instance has. */
+    private boolean isCutOffFromStorage() {
+        return world.hasActiveFault()
+                && !connectsToQuorum()
+                && cluster.instances.stream()
+                        .anyMatch(each -> each.up() && each.state != InstanceState.ABSENT && each.connectsToQuorum());
+    }
+
+    private boolean connectsToQuorum() {
+        return Arrays.stream(cluster.volume.copies).filter(each -> world.connects(this, each)).count()
+                >= AuroraConfig.WRITE_QUORUM;
     }
 
     /** The control plane makes it the writer under an epoch, or a higher one. */
@@ -480,6 +496,12 @@ final class DbInstance extends Instance implements LogWriter.Owner {
 
     /** Takes a session in that another instance forwards; null if it does not. */
     SqlSession acceptFrom(SqlSession origin, DbInstance from) {
+        long forwarded = sessions().stream()
+                .filter(each -> each.origin != null && !each.origin.over())
+                .count();
+        if (!cluster.control.endpoints().forwarding.admitsSession(forwarded)) {
+            return null;
+        }
         return accept(origin.connection, from, origin);
     }
 

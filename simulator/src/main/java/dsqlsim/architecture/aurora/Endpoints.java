@@ -18,6 +18,8 @@ import java.util.Set;
 final class Endpoints implements Directory {
     private static final DbInstance[] NONE = {};
 
+    final ForwardingLimits forwarding;
+
     private final World world;
     private final AuroraConfig config;
     private List<AuroraCluster> clusters = List.of();
@@ -46,6 +48,7 @@ final class Endpoints implements Directory {
     Endpoints(World world, AuroraConfig config) {
         this.world = world;
         this.config = config;
+        forwarding = new ForwardingLimits(world, config);
     }
 
     void begin(List<AuroraCluster> all, DbInstance writer) {
@@ -72,6 +75,9 @@ final class Endpoints implements Directory {
 
     /** Another instance writes: whoever looks sees it. */
     void learn(DbInstance writer) {
+        if (writer.region != writes.region) {
+            forwarding.primaryMoved(writer);
+        }
         wroteBefore = writes;
         writes = writer;
         writesSince = world.now();

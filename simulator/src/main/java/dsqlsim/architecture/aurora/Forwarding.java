@@ -100,6 +100,11 @@ final class Forwarding {
 
     /** Takes what belongs to a transaction that writes. */
     boolean divert(SqlSession from, Attempt attempt, ClientRequest what, int statement) {
+        boolean beginsWrite = on && what == ClientRequest.BEGIN && attempt.plan.needsWriter() && !attempt.validation;
+        if (beginsWrite && !self.cluster.control.endpoints().forwarding.admitsWrite(self.cluster)) {
+            self.answer(SqlReply.rejected(from, attempt, Outcome.FAILED_UNAVAILABLE), from);
+            return true;
+        }
         if (!active()) {
             return false;
         }
@@ -253,6 +258,11 @@ final class Forwarding {
         }
 
         @Override
+        protected Object flow() {
+            return session.connection;
+        }
+
+        @Override
         protected void deliver() {
             to.forwarding().onForward(this);
         }
@@ -277,6 +287,11 @@ final class Forwarding {
         NoSession(SqlSession session, int what) {
             this.session = session;
             this.what = what;
+        }
+
+        @Override
+        protected Object flow() {
+            return session.connection;
         }
 
         @Override
@@ -306,6 +321,11 @@ final class Forwarding {
             this.from = from;
             this.session = session;
             this.turn = turn;
+        }
+
+        @Override
+        protected Object flow() {
+            return session.connection;
         }
 
         @Override

@@ -67,6 +67,7 @@ final class ProxySession implements Client {
         opening.siteRegion = front.siteRegion;
         opening.instance = front.instance;
         opening.initialUntilNanos = front.initialUntilNanos;
+        opening.ofProxy = true;
         backend = opening;
         proxy.database.connect(opening);
         proxy.after(CONNECT_TIMEOUT_NANOS + 2 * proxy.world.nominalDelay(site, proxy.writer(site)), () -> {

@@ -41,7 +41,7 @@ final class RdsProxy implements Gateway {
         connection.servingRegion = host.region;
         ProxySession session = new ProxySession(this, connection, site);
         sessions.put(connection, session);
-        after(2 * world.nominalDelay(site, host) + config.proxyDelay, () -> {
+        after(2 * world.nominalDelay(site, host) + site.handshake(connection, host) + config.proxyDelay, () -> {
             if (sessions.get(connection) != session) {
                 return;
             }
@@ -69,9 +69,8 @@ final class RdsProxy implements Gateway {
         for (Node each : world.nodes()) {
             if (each instanceof DbInstance
                     && each.region == region
-                    && !each.lostPower()
-                    && !world.isCut(site, each)
-                    && !world.isCut(each, site)) {
+                    && (each.up() || !each.lostPower())
+                    && world.connects(site, each)) {
                 return each;
             }
         }

@@ -29,9 +29,11 @@ final class SessionRouter extends DsqlNode {
         }
         int zone = drains().zoneFor(connection.clientZone, layout.hosts[region].length, connection.id);
         QueryProcessor host = serves ? layout.known.leastBurdened(this, zone) : null;
-        long delay = config.connectTime.sample(draw(6, connection.id));
         Session session = host == null ? null : layout.known.lend(host, connection, site);
-        send(site, new Connected(connection, session, Kinds.CONNECTED), world.now() + (session == null ? 0 : delay));
+        long delay = session == null
+                ? 0
+                : config.connectTime.sample(draw(6, connection.id)) + site.handshake(connection, this);
+        send(site, new Connected(connection, session, Kinds.CONNECTED), world.now() + delay);
     }
 
     /** Moves the clients of drained hosts, if another host can take them. */

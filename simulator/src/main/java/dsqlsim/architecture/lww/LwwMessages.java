@@ -77,7 +77,9 @@ final class LwwMessages {
         @Override
         protected void deliver() {
             ReplicaSession session = to.serves() ? to.sessions.open(connection, site) : null;
-            long time = session == null ? 0 : to.config.connectTime.sample(to.draw(8, connection.id));
+            long time = session == null
+                    ? 0
+                    : to.config.connectTime.sample(to.draw(8, connection.id)) + site.handshake(connection, to);
             to.send(site, new Connected(connection, session, LwwKinds.CONNECTED), to.now() + time);
         }
     }

@@ -15,7 +15,9 @@ import dsqlsim.world.Timer;
 import dsqlsim.world.World;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A node of a region's service, one in each zone: it takes clients' requests, keeps all rows, and is the origin of what is written
@@ -36,6 +38,8 @@ final class Replica extends Node {
     private final Timer rebuilt;
     private boolean rebuilding;
     private long lastStamp;
+    /** The number of consecutive heartbeats at which this replica lacked a quorum. */
+    private int beatsWithoutQuorum;
 
     Replica(World world, Placement layout, String name, int region, int zone, int origin, int origins) {
         super(world, "replica", name, region, zone, -1);
@@ -60,6 +64,36 @@ final class Replica extends Node {
     /** True if it takes part: one that lost its disk does not until it has been rebuilt. */
     boolean serves() {
         return up() && !rebuilding;
+    }
+
+    /** True if the endpoint may pass new connections to it. */
+    boolean takesClients() {
+        return serves() && beatsWithoutQuorum < Placement.BEATS_MISSED;
+    }
+
+    /**
+     * Runs at each heartbeat, and disconnects the clients of a replica that has lost its quorum. A replica with a quorum for only reads or
+     * only writes keeps them, unless another has both.
+     */
+    void checkQuorum() {
+        int both = Math.max(config.readQuorum, config.writeQuorum);
+        boolean lacksQuorum = !reaches(both)
+                && (!reaches(Math.min(config.readQuorum, config.writeQuorum))
+                        || Arrays.stream(layout.regions[region]).anyMatch(each -> each.serves() && each.reaches(both)));
+        beatsWithoutQuorum = lacksQuorum ? beatsWithoutQuorum + 1 : 0;
+        if (!takesClients()) {
+            sessions.drop(session -> world.connects(this, session.site));
+        }
+    }
+
+    private boolean reaches(int quorum) {
+        int replicas = 0;
+        for (Replica each : layout.regions[region]) {
+            if (each == this || (each.serves() && !each.paused() && world.connects(this, each))) {
+                replicas++;
+            }
+        }
+        return replicas >= Math.min(quorum, layout.regions[region].length);
     }
 
     <N extends Node> void send(N to, Message<N> message) {
@@ -197,9 +231,13 @@ final class Replica extends Node {
 
         /** Breaks a share of the connections, chosen by their ids. */
         void drop(double share, long key) {
+            drop(session -> Randomness.uniform(Randomness.key(key, session.connection.id)) < share);
+        }
+
+        private void drop(Predicate<ReplicaSession> chosen) {
             for (int i = open.size() - 1; i >= 0; i--) {
                 ReplicaSession session = open.get(i);
-                if (Randomness.uniform(Randomness.key(key, session.connection.id)) < share) {
+                if (chosen.test(session)) {
                     open.remove(i);
                     session.end();
                     session.breakAfter(at.world().nominalDelay(at, session.site));

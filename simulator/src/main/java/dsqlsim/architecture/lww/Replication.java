@@ -255,13 +255,17 @@ final class Replication {
                 at.send(each, new ReplicaHeartbeat(have, beats));
             }
         }
+        at.checkQuorum();
         tellEndpoint();
         standIn();
     }
 
     /** Tells the endpoint if this replica serves, for those who want a connection. */
     void tellEndpoint() {
-        at.send(layout.endpoints[at.region], new Alive(at, at.serves(), ++beats));
+        beats++;
+        if (at.world().connects(at, layout.endpoints[at.region])) {
+            at.send(layout.endpoints[at.region], new Alive(at, at.takesClients(), beats));
+        }
     }
 
     /** Sends the logs of silent neighbours to other regions: the next in the order of zones who is alive does. */

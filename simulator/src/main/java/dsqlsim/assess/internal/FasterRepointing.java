@@ -12,7 +12,11 @@ final class FasterRepointing implements Remedy {
 
     @Override
     public List<SystemChange> propose(Symptom symptom) {
-        String id = symptom.system().is(Family.SELF_MANAGED) ? "self-managed.repoint" : "backup.repoint";
+        boolean forwards = symptom.system().is(Family.AURORA)
+                && !symptom.system().settings().text("aurora-global.write-forwarding").equals("off");
+        String id = symptom.system().is(Family.SELF_MANAGED)
+                ? "self-managed.repoint"
+                : forwards && !symptom.followsMistake() ? "aurora-global.repoint" : "backup.repoint";
         boolean matters = symptom.losesData()
                 ? symptom.followsMistake()
                 : symptom.spentOn(RecoveryPhase.REPOINT)

@@ -1,0 +1,91 @@
+package dsqlsim.workload;
+
+import dsqlsim.workload.internal.Hosting.ZoneInstances;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The pools of a workload in one region: one for each zone of an application, or a single one for external clients. */
+final class RegionalPools {
+    private static final long START_NANOS = 1_000_000_000L;
+
+    final PoolSlots slots;
+    final StaleConnections stale;
+
+    private final ClientSide at;
+    private final Router router;
+    private final List<Pool> pools = new ArrayList<>();
+
+    /** The number of closed-loop clients whose first transaction is still to come. It is 0 on a standby, and once a connection has failed. */
+    private int newClients;
+    /** The end of the pools' initial growth, which only the start of the run causes. */
+    private long initialUntilNanos;
+
+    /** The most changes of the endpoint that one zone has made. */
+    private int reroutes;
+
+    private int reroutedTo = -1;
+
+    RegionalPools(ClientSide at, Function<ClientSide, Router> routers) {
+        this.at = at;
+        slots = new PoolSlots(at.workload(), at.clientRegion() != at.region());
+        stale = new StaleConnections(at, slots);
+        router = routers.apply(at);
+        if (at.fleet() == null) {
+            pools.add(new Pool(at, this, null, router));
+            return;
+        }
+        // The zones share the region's DNS cache, but each counts its own failures.
+        boolean byDns = at.spec().routing().by() == RoutingSpec.By.DNS;
+        for (ZoneInstances zone : at.fleet().zones()) {
+            pools.add(new Pool(at, this, zone, byDns ? router : routers.apply(at)));
+        }
+        at.fleet().onChange(() -> pools.forEach(Pool::instancesChanged));
+    }
+
+    void start() {
+        newClients = at.spec().arrivals() instanceof ArrivalsSpec.Closed closed ? closed.count() : 0;
+        initialUntilNanos = at.now() + START_NANOS;
+        pools.forEach(Pool::start);
+    }
+
+    /** Returns the pool of a zone. External clients pass null. */
+    Pool of(ZoneInstances zone) {
+        return pools.get(pools.size() == 1 ? 0 : zone.index());
+    }
+
+    void connectionRequested() {
+        if (newClients > 0) {
+            newClients--;
+            initialUntilNanos = at.now() + START_NANOS;
+        }
+    }
+
+    void connectionFailed() {
+        newClients = 0;
+    }
+
+    long initialUntilNanos() {
+        return initialUntilNanos;
+    }
+
+    /** Reports a zone's change of the endpoint, unless it only follows another zone. {@code count} numbers the zone's changes. */
+    void rerouted(int to, int count) {
+        if (to != reroutedTo || count > reroutes) {
+            at.rerouted(to);
+        }
+        reroutedTo = to;
+        reroutes = Math.max(reroutes, count);
+    }
+
+    void scale(double connections) {
+        pools.forEach(each -> each.scale(connections));
+    }
+
+    Optional<String> dnsWarning() {
+        return router instanceof WeightedName weighted
+                ? weighted.warning(at.spec().name())
+                : Optional.empty();
+    }
+}

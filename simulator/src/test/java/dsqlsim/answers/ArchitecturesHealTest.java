@@ -1,0 +1,80 @@
+package dsqlsim.answers;
+
+import static dsqlsim.answers.UserSystem.FAULT_AT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.answers.LoggedRun.LoggedRequest;
+import dsqlsim.kernel.DistributionParser;
+import dsqlsim.ledger.Settings;
+import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.testing.Campaign;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * After the last repair, every architecture serves its clients within the sum of its timers. The clients have a timeout, and replace a
+ * read-only connection. There are two exceptions: a lost disk, and a fault or step that needs an operator, such as a bad write or a change
+ * of the primary region.
+ */
+@Tag("slow")
+class ArchitecturesHealTest implements AnswerProperty {
+    @Test
+    @Tag("campaign")
+    void holds() throws Exception {
+        checkAll(UserSystem.sequence(Campaign.size(18, 300, 3000)));
+    }
+
+    @Override
+    public void check(UserSystem system) throws Exception {
+        StringBuilder text = new StringBuilder(system.withoutFaults() + "faults:\n");
+        int repairedAt = 0;
+        for (int i = system.choices.between(1, 3); i > 0; i--) {
+            int at = FAULT_AT + system.choices.between(-10, 10);
+            int seconds = system.choices.between(2, 45);
+            text.append(system.faults().repaired("fault-" + i, at, seconds));
+            repairedAt = Math.max(repairedAt, at + seconds);
+        }
+        int healedAt = repairedAt + boundSeconds(system);
+        LoggedRun run = new LoggedRun(
+                text.toString(),
+                "duration=" + (healedAt + 25) + "s",
+                "workload.app.timeout=2s",
+                "workload.app.connections.wait=2s",
+                "workload.app.connections.on-read-only=reconnect");
+
+        List<LoggedRequest> later = run.requests().stream()
+                .filter(each -> each.start() > healedAt && each.start() < healedAt + 20)
+                .toList();
+        assertThat(later).as("%s", text).anyMatch(each -> each.workload() == 0);
+        assertThat(later.stream().filter(each -> !each.succeeded() && !each.conflict()).count())
+                .as("failures of %d requests after %d s in %s", later.size(), healedAt, text)
+                .isZero();
+    }
+
+    /** The time to replace a broken connection, to recover the database, and to move the traffic back. */
+    private static int boundSeconds(UserSystem system) throws Exception {
+        Settings settings = ScenarioReader.read("generated.yaml", system.withoutFaults(), List.of())
+                .settings();
+        double database = switch (system.architecture) {
+            case "aurora-multi-az", "aurora-global" ->
+                seconds(settings, "aurora.", "failover-detect", "restart-time", "promotion-time", "dns-update", "dns-ttl");
+            case "self-managed" ->
+                seconds(settings, "self-managed.", "restart-time", "failover-after", "loop-wait", "promote-time", "repoint");
+            case "active-active-lww" -> seconds(settings, "active-active-lww.", "takeover-timeout", "give-up");
+            default -> seconds(settings, "", "health.window", "health.sustain", "membership.stable-time");
+        };
+        boolean checksHealth = system.choices.get("routing").equals("dns")
+                || system.choices.get("application").equals("standby");
+        double traffic = settings.number("route53.failure-threshold") * seconds(settings, "route53.", "interval")
+                + seconds(settings, "", "route53.propagation", "routing.dns-ttl");
+        return (int) Math.ceil(seconds(settings, "network.", "connection-timeout") + database + (checksHealth ? traffic : 0));
+    }
+
+    private static double seconds(Settings settings, String prefix, String... timers) {
+        return Stream.of(timers)
+                .mapToDouble(each -> DistributionParser.parse(settings.text(prefix + each)).quantile(0.999) / 1e9)
+                .sum();
+    }
+}
