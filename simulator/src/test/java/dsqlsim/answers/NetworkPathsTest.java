@@ -103,7 +103,7 @@ class NetworkPathsTest {
                 "partition: {isolate: [us-east-1a], direction: inbound}",
                 "partition: {isolate: [us-east-1a], direction: outbound}",
                 "partition: {between: [[us-east-1a], [us-east-1b, us-east-1c]]}",
-                "impair: {isolate: [us-east-1a], direction: inbound, loss: 100%}"
+                "impair: {isolate: [us-east-1a], loss: 100%}"
             })
     void aServerThatCannotHearIsReplaced(String fault) throws InvalidScenario {
         assertThat(rto(run("aurora-multi-az", fault))).isBetween(5.0, 45.0);
