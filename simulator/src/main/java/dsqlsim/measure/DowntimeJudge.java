@@ -22,11 +22,12 @@ final class DowntimeJudge {
      * The evidence of a run about a series, apart from the outages that the fault is charged with.
      *
      * @param exposures one for each injection of the fault, in order; at least one
+     * @param pauses the periods from an injection, or the end of an outage, until a paused load resumed
      * @param normal the requests before the first fault
      * @param anyRecovered true if an outage of any client region ended after the first injection
      * @param downAtEnd true if the last outage left no service, and not a degraded one, when the run ended
      */
-    record Observation(List<Exposure> exposures, long runEnd, Sample normal, boolean anyRecovered, boolean downAtEnd) {}
+    record Observation(List<Exposure> exposures, List<Period> pauses, long runEnd, Sample normal, boolean anyRecovered, boolean downAtEnd) {}
 
     /**
      * The judged downtime of a series.
@@ -133,6 +134,7 @@ final class DowntimeJudge {
             }
             if (outage.ended()) {
                 silenceNanos += outage.nanos() - shown;
+                silenceNanos += pauseNanos(outage.to());
             }
             shownNanos += shown;
             certainNanos += certain;
@@ -191,6 +193,10 @@ final class DowntimeJudge {
             if (!allows(counted.nanos())) {
                 return Optional.empty();
             }
+            long to = counted.charges().get(counted.charges().size() - 1).outage().to();
+            if (to < seen.runEnd && to + pauseNanos(to) >= seen.runEnd) {
+                return Optional.of(doubt(DoubtKind.SILENT_AT_END, seen.runEnd - to));
+            }
             return isRecurring(counted) ? Optional.of(doubt(DoubtKind.RECURRING, 0)) : aboutSilence();
         }
         Injection first = seen.exposures.get(0).injection;
@@ -231,11 +237,16 @@ final class DowntimeJudge {
             if (untestedType) {
                 break; // The other types of its workload tested the fault.
             }
-            if (series.carriesMix() && each.ownSilenceNanos > allowedNanos && misses(each, each.ownSilenceNanos)) {
+            boolean absent = misses(each, each.ownSilenceNanos) || pauseNanos(each.injection.at()) > 0;
+            if (series.carriesMix() && each.ownSilenceNanos > allowedNanos && absent) {
                 return Optional.of(doubt(DoubtKind.SERIES_SILENT, each.ownSilenceNanos));
             }
         }
         return Optional.empty();
+    }
+
+    private long pauseNanos(long from) {
+        return seen.pauses.stream().filter(each -> each.from() == from).mapToLong(Period::nanos).reduce(0, Math::max);
     }
 
     private boolean metFault() {

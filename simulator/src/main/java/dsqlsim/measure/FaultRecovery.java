@@ -53,13 +53,19 @@ record FaultRecovery(RunOutages run, int fault, List<SeriesDowntime> clients, Re
         SeriesId id = series.id();
         SeriesCharges charged = new SeriesCharges(id, charges.of(series, series.outages(), id.ofClients()));
         List<Exposure> exposures = new ArrayList<>();
+        List<Period> pauses = new ArrayList<>();
         for (Injection each : run.injectionsOf(fault)) {
             long at = each.at();
             exposures.add(new Exposure(each, series.firstRequest(at) - at, run.firstRequest(at) - at));
+            pauses.add(series.pause(at, 0));
             if (entry.isMistake() && id.carriesTransactions()) {
                 charged = charged.spanning(each, series.profile());
             }
         }
+        // A few served requests may be luck, so they do not show that a partial outage has ended.
+        series.outages().stream()
+                .filter(ServiceOutage::ended)
+                .forEach(each -> pauses.add(series.pause(each.to(), OutageRules.RULES.fewestUnserved() / each.unserved())));
         long firstAt = exposures.get(0).injection().at();
         boolean anyRecovered = run.origins().stream()
                 .flatMap(each -> each.outages().stream())
@@ -68,7 +74,7 @@ record FaultRecovery(RunOutages run, int fault, List<SeriesDowntime> clients, Re
                 && series.profile().down(charged.unfinished()).stream()
                         .anyMatch(each -> each.to() == FaultWindows.NEVER);
         Observation seen =
-                new Observation(exposures, run.runEnd(), series.profile().normal(), anyRecovered, downAtEnd);
+                new Observation(exposures, pauses, run.runEnd(), series.profile().normal(), anyRecovered, downAtEnd);
         return DowntimeJudge.judge(charged, seen, entry);
     }
 

@@ -46,6 +46,12 @@ record MeasuredSeries(
         return normal.mostlyUnserved() || normal.exceeds(tolerated) ? (Double) normal.share() : null;
     }
 
+    /** See {@link ServiceGrid#pausedUntil}. Only an open loop can pause: a closed one is silent while its clients wait or think. */
+    Period pause(long time, double requests) {
+        boolean open = id.carriesMix() && id.workload() >= 0 && id.clients() == 0;
+        return new Period(time, open ? grid().pausedUntil(time, requests) : time);
+    }
+
     /** The time of the first request of clients that was open at an injection or started later; the end of the run without one. */
     long firstRequest(long injectedAt) {
         return firstRequests.get(injectedAt);

@@ -172,6 +172,26 @@ final class ServiceGrid {
         return sample(first, Math.max(first, index(period.to() - width / 2)));
     }
 
+    /**
+     * The end of a pause of the load that covers a time, or follows it within some requests; that time without one. A gap is a pause, and
+     * not chance, if an equally long period before it had many requests.
+     */
+    long pausedUntil(long time, double requests) {
+        int first = index(time) + 1;
+        for (double left = requests; first < size && cells[first].requests > 0 && left >= cells[first].requests; first++) {
+            left -= cells[first].requests;
+        }
+        int end = first;
+        while (end < size && cells[end].requests == 0) {
+            end++;
+        }
+        while (first > 0 && cells[first - 1].requests == 0) {
+            first--;
+        }
+        double before = sample(Math.max(0, 2 * first - end), first - 1).requests();
+        return before > 2 * OutageRules.RULES.significance() ? from(end) : time;
+    }
+
     /** The unserved requests of a cell beyond a share of all. */
     double excess(int cell, double share) {
         Sample sample = sample(cell);

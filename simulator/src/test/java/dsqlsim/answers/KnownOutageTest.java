@@ -23,6 +23,9 @@ class KnownOutageTest implements AnswerProperty {
     private static final int FOREVER = 1_000_000;
     private static final int GAP = 40;
 
+    /** The time after which a small share of failures is certain to count as an outage. */
+    private static final int FAINT_SHOWN = 12_000;
+
     @Test
     @Tag("campaign")
     void holds() throws Exception {
@@ -30,6 +33,11 @@ class KnownOutageTest implements AnswerProperty {
         for (long seed = first; seed < first + Campaign.size(300, 10_000, 100_000); seed++) {
             check(seed);
         }
+    }
+
+    @Test
+    void aLuckyRequestBeforeASilenceEndsNoOutage() {
+        check(9128);
     }
 
     @Override
@@ -76,8 +84,10 @@ class KnownOutageTest implements AnswerProperty {
                             : objective + choices.between(3_000, 15_000);
             to = from + length;
             healed = choices.between(0, 1) == 0 ? to : FOREVER;
-            obstacle = lasting || faint
+            obstacle = lasting
                     ? "none"
+                    : faint
+                    ? choices.any("none", length > FAINT_SHOWN ? "silent end" : "none")
                     : choices.any("none", "early end", "late start", "second fault", "silent start", "silent end");
             switch (obstacle) {
                 case "early end" -> runEnd = FAULT + choices.between(500, objective);
@@ -96,15 +106,9 @@ class KnownOutageTest implements AnswerProperty {
                     silentFrom = idle ? 0 : FAULT - 1_000;
                     silentTo = idle ? FOREVER : Math.max(FAULT, to + choices.between(-8_000, 15_000));
                     readsAreSilent = idle || choices.between(0, 1) == 0;
-                    if (!readsAreSilent) {
-                        // By the documented rules, one silent series passes if it later meets the fault without an
-                        // outage.
-                        healed = to;
-                        silentTo = silentTo > to - 2_000 ? Math.max(silentTo, to) : silentTo;
-                    }
                 }
                 case "silent end" -> {
-                    silentFrom = FAULT + choices.between(1_500, length);
+                    silentFrom = FAULT + choices.between(faint ? FAINT_SHOWN : 1_500, length);
                     silentTo = choices.between(0, 1) == 0 ? FOREVER : to + choices.between(11_000, 40_000);
                 }
                 default -> runEnd -= choices.between(0, 60_000);
