@@ -1,16 +1,17 @@
 package dsqlsim.measure;
 
+import dsqlsim.fault.internal.ResponseRule;
+import dsqlsim.fault.internal.ResponseRule.FaultReach;
+import dsqlsim.fault.internal.ResponseRule.PossibleCause;
+import dsqlsim.measure.internal.ScenarioTraits;
 import dsqlsim.report.FaultResult.FaultWindow;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 
 /** The times at which each fault was injected and healed. An operator's response to another fault is no injection of its own. */
 final class FaultWindows {
     static final long NEVER = Long.MAX_VALUE;
-    /** The kinds of fault by which operators respond to another fault. */
-    private static final Set<String> ANSWERS = Set.of("failover", "restore", "switchover");
 
     /**
      * One injection of a fault.
@@ -28,16 +29,15 @@ final class FaultWindows {
     /** The distinct times of the injections that are no responses; null when they must be recomputed. */
     private long[] times = {};
 
-    private List<Long> periodsNanos = List.of();
+    private ScenarioTraits traits = ScenarioTraits.UNKNOWN;
 
     FaultWindows(List<MeasurePlan.FaultEntry> faults) {
         this.faults = faults;
         this.answers = new boolean[faults.size()];
     }
 
-    /** Sets, by fault, the nanoseconds between its occurrences, or 0 if it does not repeat. */
-    void repeatEvery(List<Long> nanos) {
-        periodsNanos = nanos;
+    void describeWith(ScenarioTraits traits) {
+        this.traits = traits;
     }
 
     void injected(int fault, long now) {
@@ -55,7 +55,7 @@ final class FaultWindows {
         if (!faults.get(fault).kind().equals("rolling-restart")) {
             return now;
         }
-        long period = fault < periodsNanos.size() ? periodsNanos.get(fault) : 0;
+        long period = fault < traits.faultPeriods().size() ? traits.faultPeriods().get(fault) : 0;
         long first = all.stream()
                 .filter(each -> each.fault == fault)
                 .mapToLong(Injection::at)
@@ -92,11 +92,11 @@ final class FaultWindows {
         return all.stream().filter(each -> !answers[each.fault]).toList();
     }
 
-    /** The faults that have not healed, without operator actions. */
-    List<Injection> lasting() {
-        return all.stream()
-                .filter(each -> each.healed == NEVER && !isAnswer(faults.get(each.fault)))
-                .toList();
+    PossibleCause asCause(Injection injection) {
+        MeasurePlan.FaultEntry entry = faults.get(injection.fault);
+        boolean mild = traits.mildFaults().test(injection.fault);
+        FaultReach reach = FaultReach.of(entry.kind(), entry.disruption(), mild);
+        return new PossibleCause(injection.fault, reach, injection.at, isAnswer(entry) ? 0 : injection.healed);
     }
 
     /** True if a fault is an operator's response to another fault. */
@@ -106,7 +106,7 @@ final class FaultWindows {
 
     /** True if a fault is an operator action. */
     static boolean isAnswer(MeasurePlan.FaultEntry fault) {
-        return fault.order() != null || ANSWERS.contains(fault.kind());
+        return fault.order() != null || ResponseRule.ACTIONS.contains(fault.kind());
     }
 
     /** The first injection at or after a time; {@link #NEVER} without one. */
@@ -168,7 +168,7 @@ final class FaultWindows {
         Injection ofApplication = null;
         for (Injection each : injections()) {
             if (each.at <= to && each.healed >= from) {
-                if (!faults.get(each.fault).strikesComponents()) {
+                if (!asCause(each).strikesComponents()) {
                     ofApplication = each;
                 } else if (found == null
                         || found.healed == NEVER
@@ -178,10 +178,10 @@ final class FaultWindows {
             }
         }
         for (Injection each : injections()) {
-            MeasurePlan.FaultEntry entry = faults.get(each.fault);
-            boolean recent = entry.regional() && from - each.healed < OutageRules.RULES.lastingNanos();
+            PossibleCause cause = asCause(each);
+            boolean recent = cause.reach() == FaultReach.REGION && from - each.healed < OutageRules.RULES.lastingNanos();
             boolean leftBacklog =
-                    entry.strikesComponents() && each.healed < from && (recent || each.healed >= backlogFrom);
+                    cause.strikesComponents() && each.healed < from && (recent || each.healed >= backlogFrom);
             if (leftBacklog && (found == null || (found.healed == NEVER && each.at > found.at))) {
                 found = each;
             }

@@ -98,15 +98,6 @@ public record MeasurePlan(
             this(id, kind, description, disruption, withinNanos, true, DEFAULT_SERVED_SHARE, NONE, null);
         }
 
-        boolean regional() {
-            return disruption.equals("region");
-        }
-
-        /** False for a change of the load or of the application's behaviour. A load is one under every type of disruption. */
-        boolean strikesComponents() {
-            return !disruption.equals("application") && !kind.equals("load");
-        }
-
         boolean isMistake() {
             return kind.equals("bad-write") || kind.equals("drop-table");
         }

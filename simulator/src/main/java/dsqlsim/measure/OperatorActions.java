@@ -1,16 +1,11 @@
 package dsqlsim.measure;
 
+import dsqlsim.fault.internal.ResponseRule;
 import dsqlsim.measure.FaultWindows.Injection;
 import java.util.function.LongPredicate;
 
-/**
- * Decides whether an operator's action, such as a failover, responds to a fault or is a disruption of its own. One rule, {@link #responds},
- * applies under {@code faults} and under {@code operations}.
- */
+/** Applies the {@link ResponseRule} during a run. An operator's action that responds to no fault is a disruption of its own. */
 final class OperatorActions {
-    /** Clients may not have noticed a fault that is younger than this. */
-    private static final long UNNOTICED_NANOS = 10_000_000_000L;
-
     private final MeasurePlan plan;
     private final FaultWindows windows;
     private final LongPredicate clientsAreFailing;
@@ -51,20 +46,8 @@ final class OperatorActions {
         }
     }
 
-    /** True if clients are failing after a fault, or if a lasting fault calls for the action. */
     private boolean responds(MeasurePlan.FaultEntry entry, long now) {
-        return (windows.last(now) >= 0 && clientsAreFailing.test(now))
-                || windows.lasting().stream().anyMatch(each -> callsFor(each, entry, now));
-    }
-
-    /** True if a lasting fault is a reason for an operation although no client is failing. */
-    private boolean callsFor(Injection fault, MeasurePlan.FaultEntry operation, long now) {
-        MeasurePlan.FaultEntry entry = plan.faults().get(fault.fault());
-        if (entry.isMistake()) {
-            return true;
-        }
-        boolean unnoticed = now - fault.at() < UNNOTICED_NANOS;
-        return entry.strikesComponents()
-                && (unnoticed || (entry.regional() && !operation.kind().equals("switchover")));
+        ResponseRule rule = new ResponseRule(entry.kind(), now, clientsAreFailing.test(now));
+        return windows.injections().stream().map(windows::asCause).anyMatch(rule::respondsTo);
     }
 }

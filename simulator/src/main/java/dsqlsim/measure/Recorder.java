@@ -124,7 +124,7 @@ public final class Recorder implements Observer {
     /** Sets the facts that explain outages. */
     public void explainWith(ScenarioTraits traits) {
         this.traits = traits;
-        windows.repeatEvery(traits.faultPeriods());
+        windows.describeWith(traits);
     }
 
     /** Sets the log from which outages learn what blocked their requests. */

@@ -1,8 +1,8 @@
 package dsqlsim.run;
 
-import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
-import dsqlsim.fault.Mistake;
+import dsqlsim.fault.internal.ResponseRule;
+import dsqlsim.fault.internal.ResponseRule.PossibleCause;
 import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.measure.MeasurePlan.FaultEntry;
 import dsqlsim.measure.Recorder;
@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Makes the control runs of an experiment. An omitted fault stays in the scenario with no injection, so that indices and the setup are
@@ -171,41 +172,16 @@ final class ScenarioControls implements ControlRunner {
         return all;
     }
 
-    /**
-     * The fault that a response answers; -1 without one. Of those that call for it most, it is the one at the same time, else the one that
-     * stopped writes, else the earliest.
-     */
+    /** The fault that a response answers; -1 without one. The run has shown that it is a response, so any earlier fault can be. */
     private int causeOf(Response response, List<String> answered) {
-        int cause = -1;
-        int best = -1;
+        List<PossibleCause> faults = IntStream.range(0, scenario.faults().size())
+                .filter(this::isDisruption)
+                .mapToObj(index -> PossibleCause.of(index, scenario.faults().get(index)))
+                .toList();
         long trigger = main.listeners.recorder.outageTrigger(response.atNanos);
-        for (int index = 0; index < scenario.faults().size(); index++) {
-            Fault fault = scenario.faults().get(index);
-            if (isDisruption(index) && fault.atNanos() <= response.atNanos) {
-                int rank = 3 * rank(fault, response, answered.contains(index + response.kind))
-                        + (fault.atNanos() == response.atNanos ? 2 : fault.atNanos() == trigger ? 1 : 0);
-                if (rank > best
-                        || (rank == best
-                                && fault.atNanos()
-                                        < scenario.faults().get(cause).atNanos())) {
-                    best = rank;
-                    cause = index;
-                }
-            }
-        }
-        return cause;
-    }
-
-    /** A fault that lasts calls for a response more than one that healed, then one of a fitting kind, then one that has none yet. */
-    private static int rank(Fault fault, Response response, boolean answered) {
-        long healed = fault.atNanos() + (fault.count() - 1L) * fault.everyNanos() + fault.forNanos();
-        boolean lasting = fault.lasts() || healed > response.atNanos;
-        int fit;
-        if (fault.action() instanceof Mistake) {
-            fit = response.kind.equals("restore") ? 3 : 0;
-        } else {
-            fit = fault.disruption() == Disruption.REGION ? 2 : fault.disruption() == Disruption.APPLICATION ? 0 : 1;
-        }
-        return (lasting ? 8 : 0) + 2 * fit + (answered ? 0 : 1);
+        return new ResponseRule(response.kind, response.atNanos, true)
+                .cause(faults, trigger, index -> answered.contains(index + response.kind))
+                .map(PossibleCause::fault)
+                .orElse(-1);
     }
 }

@@ -5,6 +5,7 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Topology;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Target;
+import dsqlsim.fault.internal.ResponseRule;
 import dsqlsim.ledger.Settings;
 import dsqlsim.measure.MeasurePlan;
 import dsqlsim.measure.MeasurePlan.Engine;
@@ -151,7 +152,8 @@ final class ScenarioFacts {
                 scenario.faults().stream().map(this::onlyRegion).toList(),
                 keyspace::label,
                 !architecture.span().several(),
-                scenario.faults().stream().map(Fault::everyNanos).toList());
+                scenario.faults().stream().map(Fault::everyNanos).toList(),
+                index -> index < scenario.faults().size() && ResponseRule.isMild(scenario.faults().get(index)));
     }
 
     /** The index of the only full region that a fault names; -1 if there is none. */

@@ -10,6 +10,8 @@ import dsqlsim.fault.Outage;
 import dsqlsim.fault.Partition;
 import dsqlsim.fault.Restore;
 import dsqlsim.fault.Roles;
+import dsqlsim.fault.internal.ResponseRule;
+import dsqlsim.fault.internal.ResponseRule.PossibleCause;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.surroundings.Clusters;
 import dsqlsim.surroundings.Order;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * A fault of the user's file, with the operator's steps that respond to it.
@@ -42,7 +45,7 @@ public record FileFault(int index, Fault fault, List<Integer> responses, List<In
         for (int i = 0; i < faults.size(); i++) {
             Fault order = faults.get(i);
             Optional<FileFault> cause = isOrder(order)
-                    ? cause(causes, order.atNanos(), order.action() instanceof Restore)
+                    ? cause(causes, order.atNanos(), order.kind())
                     : Optional.empty();
             if (cause.isPresent()) {
                 cause.get().responses.add(i);
@@ -60,7 +63,7 @@ public record FileFault(int index, Fault fault, List<Integer> responses, List<In
             }
             // A step that waits for another belongs to the same runbook.
             if (steps.get(i).after() == null) {
-                cause = cause(causes, steps.get(i).atNanos(), order.action().equals(Restore.NAME));
+                cause = cause(causes, steps.get(i).atNanos(), order.action());
             }
             if (cause.isPresent()) {
                 cause.get().operations.add(i);
@@ -74,17 +77,19 @@ public record FileFault(int index, Fault fault, List<Integer> responses, List<In
         return fault.action() instanceof Operate || fault.action() instanceof Restore;
     }
 
-    /** Returns the fault to which an order responds. A restore responds to a mistake if there is one. */
-    private static Optional<FileFault> cause(List<FileFault> causes, long atNanos, boolean restores) {
-        return latest(causes, atNanos, restores).or(() -> latest(causes, atNanos, false));
-    }
-
-    /** Returns the latest mistake, or the latest other fault, that is active at a time. */
-    private static Optional<FileFault> latest(List<FileFault> causes, long atNanos, boolean mistake) {
-        return causes.stream()
-                .filter(each -> each.isMistake() == mistake && each.fault.atNanos() <= atNanos)
-                .filter(each -> each.fault.lasts() || each.endNanos() >= atNanos)
-                .max(Comparator.comparingLong(each -> each.fault.atNanos()));
+    /**
+     * Returns the fault to which an order responds. A file does not show when clients fail. They are presumed to fail from the latest
+     * fault that lasts, unless it is mild and the order adds no capacity. A mistake is presumed to be repaired before any other order.
+     */
+    private static Optional<FileFault> cause(List<FileFault> causes, long atNanos, String action) {
+        List<PossibleCause> active = IntStream.range(0, causes.size())
+                .filter(i -> action.equals("add-instance") || !ResponseRule.isMild(causes.get(i).fault))
+                .filter(i -> action.equals(Restore.NAME) || !causes.get(i).isMistake())
+                .mapToObj(i -> PossibleCause.of(i, causes.get(i).fault))
+                .filter(each -> each.atNanos() <= atNanos && each.untilNanos() >= atNanos)
+                .toList();
+        long latest = active.stream().mapToLong(PossibleCause::atNanos).reduce(-1, Math::max);
+        return new ResponseRule(action, atNanos, true).cause(active, latest, each -> false).map(each -> causes.get(each.fault()));
     }
 
     /** Returns true if it names a shard or partition that only a split creates. Such a fault cannot be tested alone. */

@@ -8,6 +8,8 @@ import dsqlsim.fault.Outage;
 import dsqlsim.fault.Partition;
 import dsqlsim.fault.Restore;
 import dsqlsim.fault.Target;
+import dsqlsim.fault.internal.ResponseRule;
+import dsqlsim.fault.internal.ResponseRule.PossibleCause;
 import dsqlsim.kernel.Durations;
 import dsqlsim.ledger.Settings;
 import dsqlsim.scenario.Scenario;
@@ -214,28 +216,38 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
         return order.atNanos() + ((Operate) order.action()).decisionNanos();
     }
 
-    /** True if anybody decides anything, at a time or when an alarm is raised. */
-    private static boolean isAnswered(Scenario scenario) {
+    /** True if an alarm or an operation can respond to a loss. */
+    private static boolean isAnswered(Scenario scenario, Fault loss) {
         return scenario.around().monitors().stream().anyMatch(each -> each.order() != null)
                 || scenario.around().operations().stream()
-                        .anyMatch(
-                                each -> !Clusters.ACTIONS.contains(each.order().action())
-                                        && !each.order().resizes());
+                        .filter(each -> !Clusters.ACTIONS.contains(each.order().action()) && !each.order().resizes())
+                        .anyMatch(each -> each.after() != null
+                                || settles(scenario, loss, each.order().action(), each.order().region(), each.atNanos()));
+    }
+
+    /** Returns the first failover or switchover under {@code faults} that {@link #settles} a loss. */
+    private static Optional<Fault> orderFor(Scenario scenario, Fault loss) {
+        return orders(scenario).stream()
+                .filter(each -> settles(scenario, loss, each.kind(), ((Operate) each.action()).to().region(), decidedAt(each)))
+                .findFirst();
+    }
+
+    /** True if an action responds to a loss, under which clients fail, or if it may have moved the writer out of its reach before. */
+    private static boolean settles(Scenario scenario, Fault loss, String action, String region, long atNanos) {
+        return new ResponseRule(action, atNanos, true).respondsTo(PossibleCause.of(0, loss))
+                || (ResponseRule.ACTIONS.contains(action) && region != null && !region.equals(home(scenario)));
     }
 
     // ---- what it does not say
 
     private static OperatorPolicy failover(Scenario scenario) {
-        if (isAnswered(scenario) || !orders(scenario).isEmpty()) {
-            return new OperatorPolicy(scenario, List.of());
-        }
         String home = home(scenario);
         Optional<Fault> loss = loss(scenario, Target.region(home));
         Optional<String> to = scenario.topology().places().fullRegionNames().stream()
                 .filter(each -> !each.equals(home)
                         && loss(scenario, Target.region(each)).isEmpty())
                 .findFirst();
-        return loss.isEmpty() || to.isEmpty()
+        return loss.isEmpty() || to.isEmpty() || isAnswered(scenario, loss.get()) || orderFor(scenario, loss.get()).isPresent()
                 ? new OperatorPolicy(scenario, List.of())
                 : decided(
                         scenario,
@@ -251,8 +263,8 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
         Optional<Fault> loss = loss(scenario, Target.zone(home, zone));
         if (loss.isEmpty()
                 || loss(scenario, Target.region(home)).isPresent()
-                || isAnswered(scenario)
-                || !orders(scenario).isEmpty()) {
+                || isAnswered(scenario, loss.get())
+                || orderFor(scenario, loss.get()).isPresent()) {
             return others;
         }
         return decided(
@@ -286,12 +298,12 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
         boolean own = SELF_MANAGED_TIMES.stream().anyMatch(scenario.settings()::overridden);
         String home = home(scenario);
         String zone = scenario.topology().places().zoneNames(home).get(0);
-        if (own
-                || isAnswered(scenario)
-                || loss(scenario, Target.zone(home, zone)).isEmpty()) {
+        Optional<Fault> loss = loss(scenario, Target.zone(home, zone));
+        if (own || loss.isEmpty() || isAnswered(scenario, loss.get())) {
             return new OperatorPolicy(scenario, List.of());
         }
-        if (orders(scenario).isEmpty()) {
+        Optional<Fault> order = orderFor(scenario, loss.get());
+        if (order.isEmpty()) {
             List<String> times = scenario.settings().overridden(DECISION_TIME)
                     ? List.of(settingName(scenario.settings()))
                     : SELF_MANAGED_TIMES;
@@ -305,7 +317,7 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
         // The file's failover order shows when its operator decides.
         return decided(
                 scenario,
-                decidedAt(orders(scenario).get(0)),
+                decidedAt(order.get()),
                 new Order("restore", Map.of()),
                 "is restored from a standby or backup");
     }

@@ -2,6 +2,7 @@ package dsqlsim.measure.internal;
 
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 
 /**
  * The facts of a scenario that explain an outage and decide which remedies are left.
@@ -11,15 +12,17 @@ import java.util.function.IntFunction;
  * @param rowNames the name of a row, such as {@code promotion(1)}
  * @param singleRegion true if the architecture runs in one region, however many the scenario lists
  * @param faultPeriods by fault, the nanoseconds between its occurrences, or 0 if it does not repeat
+ * @param mildFaults true for the index of a load or a slight degradation
  */
 public record ScenarioTraits(
         List<ClientTraits> clients,
         List<Integer> faultRegions,
         IntFunction<String> rowNames,
         boolean singleRegion,
-        List<Long> faultPeriods) {
+        List<Long> faultPeriods,
+        IntPredicate mildFaults) {
     public static final ScenarioTraits UNKNOWN =
-            new ScenarioTraits(List.of(), List.of(), row -> "row " + row, false, List.of());
+            new ScenarioTraits(List.of(), List.of(), row -> "row " + row, false, List.of(), fault -> false);
 
     /**
      * The behaviour of a workload's clients.
