@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 
 /**
@@ -134,6 +135,8 @@ public final class Judge {
             boolean tested = faults.stream()
                     .anyMatch(each -> each.noEffect() == null
                             && each.objective() != null
+                            && Objects.equals(each.objective().rto(), fault.objective().rto())
+                            && Objects.equals(each.objective().rpo(), fault.objective().rpo())
                             && each.disruption().equals(fault.disruption()));
             judged.add(tested ? fault.judged(null) : untested(fault));
         }

@@ -53,6 +53,16 @@ final class DowntimeJudge {
                     : MeasuredRange.atLeast(provenNanos / 1e9);
         }
 
+        /** Takes over the periods of a slightly longer downtime, so that the reported length is the judged one. */
+        SeriesDowntime asLongAs(SeriesDowntime other) {
+            Sample own = counted.longest().outage().sample();
+            List<Charge> charges = other.counted.charges().stream()
+                    .map(each -> new Charge(each.outage().withSample(own), each.causes(), each.certainUntil()))
+                    .toList();
+            SeriesCharges same = other.counted.nanos() > counted.nanos() ? new SeriesCharges(series(), charges) : counted;
+            return new SeriesDowntime(same, provenNanos, doubts, unfinished, endedEarly, met);
+        }
+
         SeriesId series() {
             return counted.series();
         }

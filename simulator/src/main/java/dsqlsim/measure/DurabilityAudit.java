@@ -100,10 +100,10 @@ public final class DurabilityAudit {
     void injected(int fault, long now) {
         previous = current;
         previousInjection = byFault[fault].injectedAt();
-        current = byFault[fault];
-        current.injected(now);
-        current.blockedSince(blockedSince);
-        lasts[fault] = true;
+        byFault[fault].injected(now);
+        byFault[fault].blockedSince(blockedSince);
+        lasts[fault] = !byFault[fault].mild;
+        current = lasts[fault] || current.mild || current.injectedAt() < 0 ? byFault[fault] : current;
     }
 
     /** Undoes the last injection: an operation that was refused. */
@@ -119,7 +119,7 @@ public final class DurabilityAudit {
 
     /** Audits all that is kept, now. */
     void recovered(int fault) {
-        recovering = byFault[fault];
+        recovering = byFault[fault].mild ? current : byFault[fault];
         recovering.unavailable(auditAll(recovering).unavailable);
         recovering = null;
     }
@@ -253,7 +253,7 @@ public final class DurabilityAudit {
         }
         Loss first = null;
         for (Loss each : byFault) {
-            boolean since = each.injectedAt() >= acknowledgedAt;
+            boolean since = !each.mild && each.injectedAt() >= acknowledgedAt;
             first = since && (first == null || each.injectedAt() < first.injectedAt()) ? each : first;
         }
         return first == null ? otherwise : first;

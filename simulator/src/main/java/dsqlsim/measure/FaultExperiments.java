@@ -28,6 +28,7 @@ import java.util.function.IntPredicate;
  *   <li>A fault is not charged with an outage that the run without it has too.
  *   <li>A fault that begins during the outage of another is also run alone, because that outage hides its effect.
  *   <li>A fault that takes an outage beyond the objectives of all faults involved is charged with the whole outage.
+ *   <li>No fault is charged with more downtime than the run as written had.
  * </ol>
  */
 final class FaultExperiments {
@@ -117,7 +118,27 @@ final class FaultExperiments {
                 : new FaultInRun(fault, outagesIn(control, fault), later);
         FaultRecovery recovery = inContext.recovery();
         FaultRecovery alone = inContext.hidden && !inContext.sufficient ? inContext.alone() : null;
-        return alone != null && alone.isWorseThan(recovery) ? alone : recovery;
+        FaultRecovery worst = alone != null && alone.isWorseThan(recovery) ? alone : recovery;
+        FaultRecovery written = control == null && alone == null ? worst : withEveryOutage(fault);
+        long savedNanos = worst.provenNanos() - written.provenNanos();
+        return savedNanos > plan.faults().get(fault).withinNanos() ? written : worst;
+    }
+
+    /** Charges a fault with every outage of the run as written that ended after its start. Another fault may have ended one early. */
+    private FaultRecovery withEveryOutage(int fault) {
+        RunOutages run = main.get(fault);
+        return FaultRecovery.of(run, fault, Set.of(), (series, outages, decisive) -> {
+            List<Charge> charges = new ArrayList<>();
+            for (ServiceOutage each : outages) {
+                long from = run.onset(series.id(), each);
+                run.injectionsOf(fault).stream()
+                        .filter(own -> own.at() <= Math.max(from, firstAt[fault]) && own.at() < each.to())
+                        .max(Comparator.comparingLong(Injection::at))
+                        .ifPresent(own -> charges.add(
+                                new Charge(series.profile().part(each, from, each.to()), List.of(own), NEVER)));
+            }
+            return charges;
+        });
     }
 
     private static RunOutages outagesIn(Recorder control, int fault) {

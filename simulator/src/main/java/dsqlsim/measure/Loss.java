@@ -34,6 +34,12 @@ final class Loss {
     /** The real commits that one simulated commit stands for. */
     double weight = 1;
 
+    /** True for a load or a slight degradation. It is charged with lost commits only if no other fault can be. */
+    boolean mild;
+
+    /** True for a restore. Unless it responds to a fault, it is charged with the commits that it discards. */
+    boolean restores;
+
     /** The lost commits that no restore was meant to discard, and the first of them. */
     private long unintended;
 

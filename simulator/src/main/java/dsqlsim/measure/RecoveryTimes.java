@@ -127,23 +127,23 @@ final class RecoveryTimes {
         if (!wide.hasOutage() || !narrow.hasOutage()) {
             return narrow.hasOutage() || (!wide.hasOutage() && !narrow.known()) ? narrow : wide;
         }
+        SeriesDowntime longer = narrow.counted().nanos() > wide.counted().nanos() ? narrow : wide;
         if (isHarder(narrow.counted(), wide.counted())) {
-            return narrow;
+            return narrow.asLongAs(longer);
         }
-        boolean longer = narrow.counted().nanos() > wide.counted().nanos();
-        return longer && !isHarder(wide.counted(), narrow.counted()) ? narrow : wide;
+        return isHarder(wide.counted(), narrow.counted()) ? wide.asLongAs(longer) : longer;
     }
 
     private boolean isHarder(SeriesCharges one, SeriesCharges other) {
         ServiceOutage outage = one.longest().outage();
-        boolean sameVerdict = one.nanos() > entry.rtoNanos() == other.nanos() > entry.rtoNanos();
+        boolean together = outage.period().overlaps(other.longest().outage().period());
         boolean ofSeveral = other.series().workload() < 0;
         // A region's share is an average, so a workload that is only a little above it already tells more.
         double ratio = ofSeveral ? 1 / RULES.sameLength() : RULES.harderRatio();
         boolean moreTelling =
                 outage.unserved() >= ratio * other.longest().outage().unserved()
                         || (ofSeveral && run.series(one.series()).grid().hungClients(outage.period()) > 0);
-        return sameVerdict && moreTelling && one.nanos() >= other.nanos() - entry.withinNanos();
+        return together && moreTelling && one.nanos() >= other.nanos() - entry.withinNanos();
     }
 
     private String name(SeriesId series) {

@@ -8,6 +8,7 @@ import dsqlsim.txn.RestoredCluster;
 import dsqlsim.txn.RestoredCluster.Rollback;
 import java.util.List;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * Looks every acknowledged commit of a run up in the cluster that clients use at its end. A restore is meant to discard the commits
@@ -48,13 +49,18 @@ final class RollbackAudit {
             }
             long at = commits.acknowledgedAt(i);
             Rollback intended = covering(rollbacks, at);
-            Loss loss = intended == null || intended.fault() < 0 ? otherwise.apply(at) : byFault[intended.fault()];
             if (intended == null) {
-                loss.lost(attempt, at, commits.workload(i), commits.rows(i));
+                otherwise.apply(at).lost(attempt, at, commits.workload(i), commits.rows(i));
             } else {
+                Loss loss = intended.fault() < 0 ? ofRestore(byFault, intended, otherwise.apply(at)) : byFault[intended.fault()];
                 loss.rolledBack(attempt, at, commits.workload(i), commits.rows(i));
             }
         }
+    }
+
+    private static Loss ofRestore(Loss[] byFault, Rollback rollback, Loss otherwise) {
+        Period discarded = new Period(Math.max(0, rollback.pointNanos()), rollback.repointedNanos());
+        return Stream.of(byFault).filter(each -> each.restores && discarded.holds(each.injectedAt())).findFirst().orElse(otherwise);
     }
 
     private static Rollback covering(List<Rollback> rollbacks, long acknowledgedAt) {

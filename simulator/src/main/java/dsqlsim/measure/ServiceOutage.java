@@ -30,6 +30,10 @@ record ServiceOutage(long from, long to, long lastEvidence, Sample sample, Set<D
         return new ServiceOutage(from, end, lastEvidence, sample, detectors);
     }
 
+    ServiceOutage withSample(Sample other) {
+        return new ServiceOutage(from, to, lastEvidence, other, detectors);
+    }
+
     boolean ended() {
         return to != FaultWindows.NEVER;
     }

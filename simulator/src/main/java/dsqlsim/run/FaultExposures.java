@@ -9,6 +9,7 @@ import dsqlsim.fault.FaultSchedule.Occurrence;
 import dsqlsim.fault.Operate;
 import dsqlsim.fault.Partition;
 import dsqlsim.fault.Target;
+import dsqlsim.fault.internal.ResponseRule;
 import dsqlsim.report.RpoExposure;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.WorkloadSpec;
@@ -129,12 +130,13 @@ final class FaultExposures {
         return commits != null && commits.lostIf() != LossCondition.FORCED_FAILOVER;
     }
 
-    /** Returns the first active injection since a time that has the widest type of disruption; operator actions do not count. */
+    /** Returns the first active injection since a time that has the widest type of disruption; operator actions and mild faults do not count. */
     private Occurrence widestSince(long nanos) {
         Occurrence widest = null;
         for (Occurrence each : active) {
             boolean wider = widest == null || isWider(each, widest);
-            if (each.at >= nanos && wider && !(each.action instanceof Operate)) {
+            boolean mild = ResponseRule.isMild(scenario.faults().get(each.fault));
+            if (each.at >= nanos && wider && !mild && !(each.action instanceof Operate)) {
                 widest = each;
             }
         }
