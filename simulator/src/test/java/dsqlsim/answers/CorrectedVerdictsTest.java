@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.cli.CommandAnswer;
+import dsqlsim.failure.internal.FileFault;
+import dsqlsim.failure.internal.OperatorPolicy;
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -14,6 +16,8 @@ import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,6 +143,28 @@ class CorrectedVerdictsTest {
                     .extracting(FaultResult::kind)
                     .containsExactly("switchover");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'load: {factor: x1.1}'", "'slow: {role: writer, factor: x1.2}'", "'impair: {isolate: eu-west-1, delay: 2ms}'"})
+    void aFileAndItsRunAgreeThatAMildFaultGetsNoResponse(String fault) throws InvalidScenario {
+        String text = GLOBAL + UserSystem.objectives("rto: 5s") + "faults: [{at: 15s, " + fault
+                + "}, {at: 20s, switchover: {to: eu-west-2}}]";
+
+        assertThat(FileFault.of(ScenarioReader.read("system.yaml", text, List.of()))).hasSize(2);
+        assertThat(new LoggedRun(text).result.faults())
+                .extracting(each -> each.objective().verdict())
+                .containsExactly(Verdict.MET, Verdict.MISSED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10s, 1", "70s, 0"})
+    void anActionBeforeALossDoesNotReplaceTheOperator(String at, int added) throws InvalidScenario {
+        String text = GLOBAL + "faults: [{at: 60s, region-outage: eu-west-1}]\noperations: [{at: " + at
+                + ", add-instance: {to: eu-west-2}}]";
+        Scenario scenario = ScenarioReader.read("system.yaml", text, List.of());
+
+        assertThat(OperatorPolicy.in(scenario, scenario.topology().design()).notes()).hasSize(added);
     }
 
     @Test

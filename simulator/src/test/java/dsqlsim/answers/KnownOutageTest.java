@@ -70,6 +70,7 @@ class KnownOutageTest implements AnswerProperty {
         private int silentFrom;
         private int silentTo;
         private boolean readsAreSilent;
+        private int gapBeforeFault = GAP;
 
         KnownOutage(FeatureChoices choices) {
             shape = choices.any("fails", "fails", "hangs", "hangs", "half", "few", "flaps", "broken");
@@ -106,6 +107,7 @@ class KnownOutageTest implements AnswerProperty {
                     silentFrom = idle ? 0 : FAULT - 1_000;
                     silentTo = idle ? FOREVER : Math.max(FAULT, to + choices.between(-8_000, 15_000));
                     readsAreSilent = idle || choices.between(0, 1) == 0;
+                    gapBeforeFault = readsAreSilent && choices.between(0, 1) == 0 ? 2_000 : GAP;
                 }
                 case "silent end" -> {
                     silentFrom = FAULT + choices.between(faint ? FAINT_SHOWN : 1_500, length);
@@ -124,7 +126,7 @@ class KnownOutageTest implements AnswerProperty {
             RequestLog log = new RequestLog(List.of("east"));
             log.fault(entry("first"), nanos(FAULT), healed >= FOREVER ? RequestLog.OPEN : nanos(healed));
             log.fault(entry("second"), nanos(secondFault), RequestLog.OPEN);
-            for (int at = 0; at < runEnd; at += GAP) {
+            for (int at = 0; at < runEnd; at += at < FAULT ? gapBeforeFault : GAP) {
                 boolean silent = at >= silentFrom && at < silentTo;
                 if (!silent) {
                     boolean hangs = isUnserved(at) && shape.equals("hangs");

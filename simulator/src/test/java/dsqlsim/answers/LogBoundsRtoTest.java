@@ -10,6 +10,7 @@ import dsqlsim.testing.Campaign;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -52,16 +53,28 @@ class LogBoundsRtoTest implements AnswerProperty {
             }
         }
 
+        double most = mostDowntime(run);
+        for (FaultResult each : faults) {
+            assertThat(LoggedRun.rto(each.rto())).as("RTO").isLessThanOrEqualTo(most);
+        }
+    }
+
+    /** Returns the downtime that the log allows at most; infinite unless it shows that service is back. */
+    static double mostDowntime(LoggedRun run) {
         double back = back(run);
         // New connections that keep failing are an outage too.
         boolean connects = run.badConnectionsAfter(back - MARGIN) < 4;
-        if (connects && back < run.duration - 25 && faults.stream().allMatch(each -> each.mistake() == null)) {
-            for (FaultResult each : faults) {
-                assertThat(LoggedRun.rto(each.rto()))
-                        .as("RTO of a service that is back at %s s", back)
-                        .isLessThanOrEqualTo(back - FAULT_AT + MARGIN);
-            }
-        }
+        boolean intact = run.result.faults().stream().allMatch(each -> each.mistake() == null);
+        return connects && intact && back < run.duration - 25 ? back - FAULT_AT + MARGIN : Double.POSITIVE_INFINITY;
+    }
+
+    /** Returns the downtime that the longest stop of any series proves. */
+    static double longestStop(LoggedRun run) {
+        return IntStream.range(0, 2 * run.result.workloads().size())
+                .boxed()
+                .flatMap(series -> stops(run.requests(series / 2, series % 2 == 0), run.duration).stream())
+                .mapToDouble(each -> each - MARGIN)
+                .reduce(0, Math::max);
     }
 
     /** Returns the lengths of the times after the fault in which requests waited or failed, and none succeeded. A lost conflict is an answer. */

@@ -27,7 +27,7 @@ public class WrongAnswerTest {
     @Tag("campaign")
     Stream<DynamicTest> isFound(@TempDir Path folder) throws IOException {
         return mutants().stream()
-                .filter(each -> each.toString().contains(System.getProperty("dsqlsim.wrong-answer", "")))
+                .filter(each -> each.getFileName().toString().matches(".*(" + System.getProperty("dsqlsim.wrong-answer", "") + ").*"))
                 .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> {
                     List<String> lines = lines(file);
                     try (URLClassLoader loader = patch(lines).load(folder.resolve(file.getFileName()))) {
@@ -52,20 +52,31 @@ public class WrongAnswerTest {
         }
     }
 
-    /** Returns the seed of the first system on which a property fails, or -1. It runs in the mutated program. */
-    public static long find(String property) throws Exception {
-        for (UserSystem each : UserSystem.sequence(1000)) {
-            try {
-                property(property).check(each);
-            } catch (AssertionError expected) {
+    /** Returns the seed of a system on which a property fails, or -1. It runs in the mutated program. */
+    public static long find(String line) throws Exception {
+        long recorded = line.contains(" ") ? Long.parseLong(line.split(" ", -1)[1]) : 0;
+        if (fails(line, new UserSystem(recorded, Map.of()))) {
+            return recorded;
+        }
+        for (UserSystem each : UserSystem.sequence(5000)) {
+            if (fails(line, each)) {
                 return each.seed;
             }
         }
         return -1;
     }
 
-    private static AnswerProperty property(String name) throws ReflectiveOperationException {
-        return Class.forName("dsqlsim.answers." + name)
+    private static boolean fails(String line, UserSystem system) throws Exception {
+        try {
+            property(line).check(system);
+            return false;
+        } catch (AssertionError expected) {
+            return true;
+        }
+    }
+
+    private static AnswerProperty property(String line) throws ReflectiveOperationException {
+        return Class.forName("dsqlsim.answers." + line.split(" ", -1)[0])
                 .asSubclass(AnswerProperty.class)
                 .getDeclaredConstructor()
                 .newInstance();
@@ -77,7 +88,7 @@ public class WrongAnswerTest {
         }
     }
 
-    /** A file has comments, the class of the property, and a patch. */
+    /** A file has comments, the class of the property, and a patch. The class can be followed by a seed to try first. */
     private static List<String> lines(Path file) throws IOException {
         return Files.readAllLines(file).stream()
                 .filter(each -> !each.startsWith("#"))

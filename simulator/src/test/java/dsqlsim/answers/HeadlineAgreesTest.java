@@ -1,0 +1,88 @@
+package dsqlsim.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.report.Gist;
+import dsqlsim.report.Headline;
+import dsqlsim.testing.Campaign;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** With two faults, {@code metrics.rto} and each headline agree with the log of the run as written, and not with a control run. */
+@Tag("slow")
+class HeadlineAgreesTest implements AnswerProperty {
+    private static final Pattern LENGTH = Pattern.compile("(?:(?:unavailable|failed|stalled) for|Back after) ([\\d.]+) s");
+    private static final Pattern SHARE =
+            Pattern.compile("(\\d+) % of (read|write)s in \\S+ \\(workload (app|jobs)\\) failed for");
+
+    @Test
+    @Tag("campaign")
+    void holds() throws Exception {
+        checkAll(UserSystem.sequence(Campaign.size(10, 300, 5000)));
+    }
+
+    @Override
+    public void check(UserSystem system) throws Exception {
+        int at = 1000 * UserSystem.FAULT_AT + system.choices.between(0, 25_000);
+        String added = system.faults().another("second", at)
+                + UserSystem.objectives("rto: " + system.choices.any("5s", "30s", "5m"));
+        LoggedRun run = new LoggedRun(system.withFault() + added);
+        String gist = Gist.of(run.result);
+        String context = added + gist;
+        double least = LogBoundsRtoTest.longestStop(run);
+        double most = LogBoundsRtoTest.mostDowntime(run);
+        boolean known = run.result.faults().stream().allMatch(each -> each.rtoUnknown() == null);
+
+        // The metric is null if service did not return.
+        Double rto = run.result.metrics().get("rto");
+        if (rto != null || known) {
+            assertThat(rto == null ? Double.POSITIVE_INFINITY : rto)
+                    .as("metrics.rto of %s", context)
+                    .isBetween(least, most);
+        }
+        if (least > 0) {
+            assertThat(gist).as(added).doesNotContain("There was no outage");
+        }
+        if (Double.isFinite(most)) {
+            assertThat(gist).as(added).doesNotContain("did not recover", "did not return", "before service recovered");
+        }
+        LENGTH.matcher(gist)
+                .results()
+                .forEach(each -> assertThat(Double.valueOf(each.group(1))).as(context).isLessThanOrEqualTo(most));
+        for (Headline each : Headline.of(run.result)) {
+            if (each.label().equals("Service back after")) {
+                assertThat(staysDown(run)).as("%s of %s", each, context).isFalse();
+            }
+            if (each.label().startsWith("RTO") && each.value().matches("[\\d.]+ s")) {
+                assertThat(Double.valueOf(each.value().replace(" s", "")))
+                        .as("%s of %s", each, context)
+                        .isLessThanOrEqualTo(most);
+            }
+        }
+        SHARE.matcher(gist).results().forEach(each -> requirePartial(run, each, context));
+    }
+
+    /** True if a workload sent reads or writes in the last minute, and none succeeded or lost a conflict. */
+    private static boolean staysDown(LoggedRun run) {
+        return IntStream.range(0, 2 * run.result.workloads().size())
+                .mapToObj(series -> run.requests(series / 2, series % 2 == 0).stream()
+                        .filter(each -> each.end() > run.duration - 60)
+                        .toList())
+                .anyMatch(last -> last.size() > 10 && last.stream().noneMatch(each -> each.succeeded() || each.conflict()));
+    }
+
+    /** A workload of which only a share failed must have had a success between its failures. */
+    private static void requirePartial(LoggedRun run, MatchResult share, String context) {
+        String outcomes = run.requests(share.group(3).equals("app") ? 0 : 1, share.group(2).equals("read")).stream()
+                .filter(each -> each.start() > UserSystem.FAULT_AT && each.end() < run.duration)
+                .map(each -> each.isPrompt() ? "+" : "-")
+                .collect(Collectors.joining());
+        if (Integer.parseInt(share.group(1)) < 80) {
+            assertThat(outcomes).as(context).doesNotMatch("-{20,}\\+*");
+        }
+    }
+}
