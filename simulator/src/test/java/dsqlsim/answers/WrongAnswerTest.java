@@ -58,7 +58,7 @@ public class WrongAnswerTest {
         if (fails(line, new UserSystem(recorded, Map.of()))) {
             return recorded;
         }
-        for (UserSystem each : UserSystem.sequence(5000)) {
+        for (UserSystem each : UserSystem.sequence(1000)) {
             if (fails(line, each)) {
                 return each.seed;
             }

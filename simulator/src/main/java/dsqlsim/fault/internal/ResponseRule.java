@@ -1,6 +1,7 @@
 package dsqlsim.fault.internal;
 
 import dsqlsim.fault.Fault;
+import dsqlsim.fault.HotKeys;
 import dsqlsim.fault.Impair;
 import dsqlsim.fault.Load;
 import dsqlsim.fault.Restore;
@@ -65,13 +66,13 @@ public record ResponseRule(String action, long atNanos, boolean failing) {
         }
     }
 
-    /** True for a change of the load, and for a slight degradation. Only failing clients make such a fault a reason to act. */
+    /** True for a change of the load or its keys, and for a slight degradation. Only failing clients make such a fault a reason to act. */
     public static boolean isMild(Fault fault) {
         if (fault.action() instanceof Impair impair) {
             Impair.Impairment links = impair.impairment();
             return links.loss() <= MILD_LOSS && links.delay().mean() + links.jitter().mean() <= MILD_DELAY_NANOS;
         }
-        return fault.action() instanceof Load || (fault.action() instanceof Slow slow && slow.factor() <= MILD_FACTOR);
+        return fault.action() instanceof Load || fault.action() instanceof HotKeys || (fault.action() instanceof Slow slow && slow.factor() <= MILD_FACTOR);
     }
 
     /** True if clients are failing after a fault, or if the fault lasts and is a reason to act before they do. */
