@@ -1,6 +1,7 @@
 package dsqlsim.report;
 
 import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.internal.OptionalLibrary;
 import java.awt.AlphaComposite;
 import java.awt.Color;
 import java.awt.Graphics2D;
@@ -17,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.imageio.ImageIO;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
+import org.apache.fontbox.ttf.TrueTypeFont;
 
 /** A picture for a chat or a review in the making: a headline, and shapes and letters in the colours of the page. */
 final class AnswerCanvas {
@@ -37,6 +39,7 @@ final class AnswerCanvas {
 
     /** With a bar of this colour above. */
     AnswerCanvas(String tone) {
+        OptionalLibrary.call("FontBox", () -> TrueTypeFont.class);
         canvas.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
         canvas.setRenderingHint(RenderingHints.KEY_STROKE_CONTROL, RenderingHints.VALUE_STROKE_PURE);
         canvas.scale(DENSITY, DENSITY);

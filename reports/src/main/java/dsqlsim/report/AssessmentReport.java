@@ -5,6 +5,7 @@ import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.JUnitReport.Ending;
 import dsqlsim.report.JUnitReport.JUnitCase;
+import dsqlsim.report.internal.OptionalLibrary;
 import gg.jte.generated.precompiled.JteassessmentGenerated;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +21,7 @@ public final class AssessmentReport {
     public static String html(AssessmentResult result) {
         ComposedReport report = new AssessmentSections(result).document().showing(HtmlReport.SHOWN);
         String style = Resources.text("dsqlsim/report/page.css") + Resources.text("dsqlsim/report/assessment.css");
-        return ReportPage.Template.page(to -> JteassessmentGenerated.render(to, null, report, style, result.version()));
+        return OptionalLibrary.call("jte", () -> ReportPage.Template.page(to -> JteassessmentGenerated.render(to, null, report, style, result.version())));
     }
 
     /** Returns the document in Markdown, without its pictures. */

@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import dsqlsim.report.ComposedReport.ReportHead;
 import dsqlsim.report.ComposedReport.Section;
+import dsqlsim.report.internal.OptionalLibrary;
 import gg.jte.generated.precompiled.JtereportGenerated;
 import gg.jte.html.HtmlTemplateOutput;
 import gg.jte.html.OwaspHtmlTemplateOutput;
@@ -31,7 +32,7 @@ public final class ReportPage {
      * run again, or is null.
      */
     public static String render(ComposedReport report, String version, String link) {
-        return Template.page(to -> JtereportGenerated.render(to, null, new ReportPage(report, version, link)));
+        return OptionalLibrary.call("jte", () -> Template.page(to -> JtereportGenerated.render(to, null, new ReportPage(report, version, link))));
     }
 
     /** Where the scenario can be changed and run again; null if that is not known. */

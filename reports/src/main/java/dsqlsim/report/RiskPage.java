@@ -4,6 +4,7 @@ import dsqlsim.report.ComposedReport.ReportHead;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ReportPage.Template;
 import dsqlsim.report.RiskResult.RiskOfDesign;
+import dsqlsim.report.internal.OptionalLibrary;
 import gg.jte.generated.precompiled.JteriskGenerated;
 import java.util.List;
 
@@ -26,7 +27,7 @@ public final class RiskPage {
 
     /** The page; {@code longerThan}: the times in seconds that were asked for. */
     public static String render(RiskResult result, List<Double> longerThan) {
-        return Template.page(to -> JteriskGenerated.render(to, null, new RiskPage(result, longerThan)));
+        return OptionalLibrary.call("jte", () -> Template.page(to -> JteriskGenerated.render(to, null, new RiskPage(result, longerThan))));
     }
 
     /** The result that the page is about. */

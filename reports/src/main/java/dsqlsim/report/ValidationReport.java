@@ -1,6 +1,7 @@
 package dsqlsim.report;
 
 import dsqlsim.report.ReportPage.Template;
+import dsqlsim.report.internal.OptionalLibrary;
 import gg.jte.generated.precompiled.JtevalidationGenerated;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +30,7 @@ public record ValidationReport(
 
     /** The page. */
     public String render() {
-        return Template.page(to -> JtevalidationGenerated.render(to, null, this));
+        return OptionalLibrary.call("jte", () -> Template.page(to -> JtevalidationGenerated.render(to, null, this)));
     }
 
     /** The style sheet. */

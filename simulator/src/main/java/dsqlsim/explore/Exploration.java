@@ -1,7 +1,7 @@
 package dsqlsim.explore;
 
 import dsqlsim.explore.Totals.ExploredRun;
-import dsqlsim.explore.internal.GeneratedFailure;
+import dsqlsim.explore.internal.GeneratedFailure.SystemFailures;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.report.SearchResult;
 import dsqlsim.run.Workers;
@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -68,9 +67,9 @@ public final class Exploration {
      * Returns the failures of a system by seed and number. It takes the kinds as {@link Request#failureKinds}, and throws an {@link
      * IllegalArgumentException} if they or the system allow no search.
      */
-    public static BiFunction<Long, Integer, GeneratedFailure> failures(Scenario system, List<String> kinds) {
+    public static SystemFailures failures(Scenario system, List<String> kinds) {
         FailureGenerator.requireSearchable(system);
-        return new FailureGenerator(system, kinds)::generate;
+        return new FailureGenerator(system, kinds);
     }
 
     /** Explains the misses of a search of objectives. {@code store} saves a scenario's text, and returns the command that runs it. */

@@ -6,6 +6,7 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.internal.AssessmentRequest;
 import dsqlsim.assess.internal.FailureCell;
+import dsqlsim.explore.internal.GeneratedFailure.SystemFailures;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Target;
@@ -28,7 +29,7 @@ import java.util.function.Function;
  * Generates the failures of one system that its objectives cover. Each stays within one failure domain. The kinds take turns, and no
  * target repeats before all have been tried, so that a few tries reach every kind.
  */
-final class FailureGenerator {
+final class FailureGenerator implements SystemFailures {
     private static final List<String> KINDS = List.of(
             "slow-link",
             "lossy-link",
@@ -49,9 +50,14 @@ final class FailureGenerator {
     private final List<FailureCell> standard;
     private final Set<String> known = new LinkedHashSet<>();
     private final List<TargetedKind> sources = new ArrayList<>();
+    private final List<String> targets = new ArrayList<>();
 
     /** One kind at one target. Within a kind, targets with a lower rank are tried first. */
-    record TargetedKind(String kind, String target, int rank, Function<Dice, VariedFailure> generator) {}
+    record TargetedKind(String kind, String target, int rank, Function<Dice, VariedFailure> generator) {
+        String label() {
+            return kind + ": " + target;
+        }
+    }
 
     /** Takes the kinds as {@link Request#failureKinds}, and throws an {@link IllegalArgumentException} if nothing can be generated. */
     FailureGenerator(Scenario system, List<String> kinds) {
@@ -64,8 +70,13 @@ final class FailureGenerator {
                 int rank = COMBINED.contains(cell.kind()) ? rank(cell.fault()) : 0;
                 sources.add(new TargetedKind(cell.kind(), cell.label(), rank, dice -> VariedFailure.of(cell)));
             }
-            if (cell.isJudged() && COMBINED.contains(cell.kind()) && !kinds.contains("-" + cell.kind())) {
-                addCombinations(cell);
+            if (cell.isJudged() && COMBINED.contains(cell.kind())) {
+                List<TargetedKind> combined = combinations(cell);
+                if (kinds.contains("-" + cell.kind())) {
+                    combined.forEach(each -> targets.add(each.label()));
+                } else {
+                    sources.addAll(combined);
+                }
             }
             if (cell.kind().equals("instance")) {
                 addServer(cell);
@@ -74,6 +85,7 @@ final class FailureGenerator {
         addLinks(places.regionNames(), "partition");
         places.fullRegionNames().forEach(each -> addLinks(places.zoneNames(each), "zone"));
         known.addAll(KINDS);
+        sources.forEach(each -> targets.add(each.label()));
         for (String each : kinds) {
             String name = each.replaceFirst("^-", "");
             require(known.contains(name), "unknown kind '" + name + "'; expected one of " + String.join(", ", known));
@@ -134,7 +146,13 @@ final class FailureGenerator {
         return system.topology().design().family() == Family.DSQL;
     }
 
-    VariedFailure generate(long seed, int number) {
+    @Override
+    public List<String> targets() {
+        return targets;
+    }
+
+    @Override
+    public VariedFailure generate(long seed, int number) {
         Dice dice = new Dice(Randomness.key(seed, "objectives"));
         Dice pass = dice.of("pass", number / sources.size());
         List<TargetedKind> order = new ArrayList<>(sources);
@@ -261,19 +279,19 @@ final class FailureGenerator {
     }
 
     /** The added fault has the disruption type of the main one, because both are one incident. */
-    private void addCombinations(FailureCell cell) {
+    private List<TargetedKind> combinations(FailureCell cell) {
         Map<String, Object> main = Reductions.without(written(cell), "id");
         if (!cell.with(cell.kind(), cell.label(), main, true).isJudged()) {
-            return;
+            return List.of();
         }
         main.put("disruption", cell.fault().disruption().label());
-        sources.add(new TargetedKind("during-surge", cell.label(), rank(cell.fault()), dice -> {
+        TargetedKind duringSurge = new TargetedKind("during-surge", cell.label(), rank(cell.fault()), dice -> {
             double factor = Math.min(system.settings().number("assess.surge-factor"), dice.between("factor", 2, 3));
             Map<String, Object> surge = Reductions.without(main, cell.fault().kind());
             surge.put("load", Map.of("factor", "x" + Figures.digits(factor)));
             return VariedFailure.of(cell).after(VariedFailure.SURGE, surge, 60, dice.between("lead", 5, 20));
-        }));
-        sources.add(new TargetedKind("second-fault", cell.label(), rank(cell.fault()), dice -> {
+        });
+        TargetedKind second = new TargetedKind("second-fault", cell.label(), rank(cell.fault()), dice -> {
             Map<String, Object> first = new LinkedHashMap<>(main);
             if (main.get("region-outage") instanceof String region
                     && places.isFullRegion(region)
@@ -283,7 +301,8 @@ final class FailureGenerator {
             }
             int lasts = briefSeconds(dice, cell);
             return VariedFailure.of(cell).after("first-fault", first, lasts, lasts + dice.spread("gap", 1, 20));
-        }));
+        });
+        return List.of(duringSurge, second);
     }
 
     /** Returns the length of a temporary fault. It is too short to use up the RTO by itself. */

@@ -42,12 +42,12 @@ final class ObjectiveSearch {
             VariedFailure failure = generator.generate(request.seed(), each.number());
             FailureTry found = failure.simulate(List.of());
             FailureTry smallest = shrinks ? failure.shrink(found) : found;
-            byCause.computeIfAbsent(smallest.cause(), cause -> failure.explain(smallest, store));
+            byCause.computeIfAbsent(smallest.cause(), cause -> failure.explain(smallest, store, step -> {}));
         }
         List<TargetCoverage> coverage = new ArrayList<>();
         for (FailureGenerator.TargetedKind each : generator.sources()) {
             Function<Verdict, Long> tries =
-                    verdict -> totals.events().getOrDefault(each.kind() + ": " + each.target() + " " + verdict, 0L);
+                    verdict -> totals.events().getOrDefault(each.label() + " " + verdict, 0L);
             long failed = tries.apply(Verdict.MISSED) + tries.apply(Verdict.UNKNOWN);
             coverage.add(new TargetCoverage(each.kind(), each.target(), tries.apply(Verdict.MET), failed));
         }

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -241,9 +242,10 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
     }
 
     @Override
-    public SearchFinding explain(FailureTry tried, UnaryOperator<String> command) {
+    public SearchFinding explain(FailureTry tried, UnaryOperator<String> command, Consumer<String> progress) {
         List<FailureTry> failed = new ArrayList<>(List.of(tried));
         for (int i = 1; i <= OTHER_SEEDS; i++) {
+            progress.accept("other seed " + i + " of " + OTHER_SEEDS);
             Draft other = Draft.of(tried.input());
             failed.add(
                     once(other.put("seed", String.valueOf(tried.result().run().seed() ^ i))));
@@ -251,7 +253,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
         failed.removeIf(each -> each.verdict() != tried.verdict());
         Optional<FailureTry> confirmed = failed.stream()
                 .filter(each -> each.cause().equals(tried.cause()))
-                .filter(each -> UNPLACED.equals(each.cause()) || failsInFull(each))
+                .flatMap(each -> confirmed(each, progress).stream())
                 .findFirst();
         FailureTry shown = confirmed.orElse(tried);
         RunResult result = shown.result();
@@ -284,13 +286,20 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
                 command.apply(shown.text()));
     }
 
-    private static boolean failsInFull(FailureTry tried) {
-        Scenario whole = read(tried.text());
-        if (tried.exact() || LoadEstimate.rate(whole) * whole.durationNanos() / 1e9 > CONFIRMING_TRANSACTIONS) {
-            return tried.exact();
+    /** Returns a try with the figures that {@code run} prints for its text; empty if that run has another verdict, or is too long. */
+    private static Optional<FailureTry> confirmed(FailureTry tried, Consumer<String> progress) {
+        if (tried.exact() || UNPLACED.equals(tried.cause())) {
+            return Optional.of(tried);
         }
+        Scenario whole = read(tried.text());
+        if (LoadEstimate.rate(whole) * whole.durationNanos() / 1e9 > CONFIRMING_TRANSACTIONS) {
+            return Optional.empty();
+        }
+        progress.accept("a run at full length");
         RunResult plain = Experiment.run(whole, whole.topology().design(), whole.seed(), Options.STANDARD);
-        return Judge.of(plain).verdict() == tried.verdict();
+        return Judge.of(plain).verdict() == tried.verdict()
+                ? Optional.of(new FailureTry(tried.input(), tried.text(), plain, tried.verdict(), tried.cause(), true))
+                : Optional.empty();
     }
 
     /** Returns the defaults behind the main phases of an outage, and behind a loss. Detection decides whether a partial fault is answered. */

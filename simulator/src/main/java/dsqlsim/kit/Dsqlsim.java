@@ -7,11 +7,8 @@ import dsqlsim.assess.internal.AssessmentRequest;
 import dsqlsim.assess.internal.SharedRunner;
 import dsqlsim.explore.Budget;
 import dsqlsim.explore.Exploration;
-import dsqlsim.explore.internal.GeneratedFailure;
-import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
 import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.RunResult;
-import dsqlsim.report.SearchResult.SearchFinding;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.run.Repetition;
@@ -26,8 +23,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -47,15 +44,15 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
 
     private final List<String> overrides;
 
-    /** Null unless the text comes from {@link AnyScenario#failuresOf}. */
-    private final GeneratedFailure failure;
+    /** Runs a failure from {@link AnyScenario#failuresOf}; null for any other scenario. */
+    private final Function<Scenario, RunOutcome> failure;
 
     private Dsqlsim(
             Library.Text text,
             boolean stored,
             List<String> additions,
             List<String> overrides,
-            GeneratedFailure failure) {
+            Function<Scenario, RunOutcome> failure) {
         this.failure = failure;
         this.text = text;
         this.stored = stored;
@@ -77,8 +74,8 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
         return new Dsqlsim(new Library.Text("scenario.yaml", text), false, List.of(), List.of(), null);
     }
 
-    static Dsqlsim of(GeneratedFailure failure) {
-        return new Dsqlsim(new Library.Text("scenario.yaml", failure.text()), false, List.of(), List.of(), failure);
+    static Dsqlsim generated(String text, Function<Scenario, RunOutcome> failure) {
+        return new Dsqlsim(new Library.Text("scenario.yaml", text), false, List.of(), List.of(), failure);
     }
 
     /** Returns the scenario that {@code dsqlsim explore --budget survivable} generates for a seed and a run number. */
@@ -107,31 +104,13 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
     public RunOutcome run() {
         Scenario scenario = read();
         if (failure != null) {
-            return runFailure(scenario);
+            return failure.apply(scenario);
         }
         String command = stored
                 ? Reproduction.line("dsqlsim", scenario, scenario.seed(), true)
                 : Reproduction.piped(scenario, scenario.seed());
         return new RunOutcome(
-                Reproduction.withCommand(run(scenario, scenario.topology().design()), command), this, null);
-    }
-
-    private RunOutcome runFailure(Scenario scenario) {
-        FailureTry tried = failure.simulate(joined(additions, overrides));
-        boolean unplaced = scenario.workloads().stream().anyMatch(each -> each.application() == null);
-        FailureSequence.count(failure.label() + (unplaced ? " (database only)" : ""), tried.verdict() != null);
-        Supplier<String> explanation = () -> {
-            SearchFinding found = failure.explain(tried, Dsqlsim::piped);
-            return found.cause() + " (" + failure.label() + ").\n" + String.join("\n", found.lines()) + "\nagain: "
-                    + found.reproduce();
-        };
-        RunResult result = Reproduction.withCommand(tried.result(), piped(tried.text()));
-        return new RunOutcome(result, yaml(tried.text()), tried.cause() == null ? null : explanation);
-    }
-
-    private static String piped(String text) {
-        Scenario scenario = yaml(text).read();
-        return Reproduction.piped(scenario, scenario.seed());
+                Reproduction.withCommand(run(scenario, scenario.topology().design()), command), this, () -> command, null);
     }
 
     /**

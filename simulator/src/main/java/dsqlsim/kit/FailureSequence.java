@@ -1,26 +1,27 @@
 package dsqlsim.kit;
 
-import dsqlsim.explore.internal.GeneratedFailure;
+import dsqlsim.explore.internal.GeneratedFailure.SystemFailures;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Random;
-import java.util.function.BiFunction;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 import net.jqwik.api.Assume;
 import net.jqwik.api.JqwikException;
 import net.jqwik.api.RandomGenerator;
 import net.jqwik.api.Shrinkable;
-import net.jqwik.api.ShrinkingDistance;
 import net.jqwik.api.lifecycle.Lifespan;
 import net.jqwik.api.lifecycle.Store;
 import net.jqwik.api.statistics.Statistics;
+import net.jqwik.api.statistics.StatisticsCollector;
 
 /** Gives jqwik the failures of {@code explore --objectives}, with the same reductions. */
 final class FailureSequence implements RandomGenerator<Dsqlsim> {
-    private final BiFunction<Long, Integer, GeneratedFailure> failures;
+    private final SystemFailures failures;
     private Random source;
     private long seed;
     private int number;
 
-    FailureSequence(BiFunction<Long, Integer, GeneratedFailure> failures) {
+    FailureSequence(SystemFailures failures) {
         this.failures = failures;
     }
 
@@ -35,7 +36,7 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
             seed = random.nextLong();
             number = isFirst(seed) ? 0 : random.nextInt(random.nextBoolean() ? 50 : 1_000);
         }
-        return new ShrinkableFailure(failures.apply(seed, number++));
+        return new ShrinkableFailure(this, failures.generate(seed, number++), null);
     }
 
     private static boolean isFirst(long seed) {
@@ -49,29 +50,27 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
     }
 
     /** Counts a try in the property's report. A try that tested nothing is discarded, because it neither passes nor fails. */
-    static void count(String label, boolean tested) {
+    void count(String target, String remark, boolean tested) {
         Assume.that(tested);
         try {
-            Statistics.label("failures tried").collect(label);
+            StatisticsCollector report = Statistics.label("failures tried").collect(target + remark);
+            Store<Map<String, Boolean>> store = Store.getOrCreate(report, Lifespan.PROPERTY, TreeMap::new);
+            Map<String, Boolean> tried = store.get();
+            if (tried.isEmpty()) {
+                // jqwik calls this once, after the property has passed.
+                report.coverage(unused -> System.out.println(share(tried)));
+            }
+            failures.targets().forEach(each -> tried.putIfAbsent(each, false));
+            tried.replace(target, true);
         } catch (JqwikException e) {
             // Outside a property, there is no report.
         }
     }
 
-    private record ShrinkableFailure(GeneratedFailure failure) implements Shrinkable<Dsqlsim> {
-        @Override
-        public Dsqlsim value() {
-            return Dsqlsim.of(failure);
-        }
-
-        @Override
-        public Stream<Shrinkable<Dsqlsim>> shrink() {
-            return failure.smaller().stream().map(ShrinkableFailure::new);
-        }
-
-        @Override
-        public ShrinkingDistance distance() {
-            return ShrinkingDistance.of(failure.smaller().size());
-        }
+    private static String share(Map<String, Boolean> targets) {
+        int tried = Collections.frequency(targets.values(), true);
+        return "dsqlsim: the property tried " + tried + " of the system's " + targets.size() + " targets ("
+                + 100 * tried / targets.size() + " %)."
+                + (tried < targets.size() ? " The pass says nothing about the others." : "");
     }
 }

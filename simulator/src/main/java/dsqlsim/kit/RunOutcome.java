@@ -10,6 +10,7 @@ import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.Story;
 import dsqlsim.report.Verdict;
+import dsqlsim.run.Reproduction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -23,10 +24,14 @@ public final class RunOutcome extends Outcome {
     private final RunResult result;
     private final Dsqlsim scenario;
 
+    /** Gives the command that reproduces the run. It may write a file. */
+    private final Supplier<String> command;
+
     /** Null unless a generated failure did not pass. */
     private final Supplier<String> explanation;
 
-    RunOutcome(RunResult result, Dsqlsim scenario, Supplier<String> explanation) {
+    RunOutcome(RunResult result, Dsqlsim scenario, Supplier<String> command, Supplier<String> explanation) {
+        this.command = command;
         this.scenario = scenario;
         this.explanation = explanation;
         this.result = result;
@@ -76,9 +81,9 @@ public final class RunOutcome extends Outcome {
 
     /** Asserts one line of {@code expect}, such as {@code abort-rate < 5%}. It repeats the run to measure that line. */
     public RunOutcome meets(String expectation) {
-        scenario.set("expect", "['" + expectation.replace("'", "''") + "']")
-                .run()
-                .requireExpectations();
+        String list = "['" + expectation.replace("'", "''") + "']";
+        Supplier<String> again = () -> command.get() + " --set " + Reproduction.quoted("expect=" + list);
+        new RunOutcome(scenario.set("expect", list).run().result, scenario, again, null).requireExpectations();
         return this;
     }
 
@@ -161,6 +166,6 @@ public final class RunOutcome extends Outcome {
     }
 
     private AssertionError failure(String what) {
-        return new AssertionError(what + "\nagain: " + result.run().reproduce());
+        return new AssertionError(what + "\nagain: " + command.get());
     }
 }

@@ -15,6 +15,7 @@ import dsqlsim.pgbench.StatementTemplate.TemplateRole;
 import dsqlsim.pgbench.internal.LogReader;
 import dsqlsim.pgbench.internal.LoggedEvent;
 import dsqlsim.report.Figures;
+import dsqlsim.report.internal.OptionalLibrary;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.yaml.internal.YamlMap;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import net.sf.jsqlparser.parser.CCJSqlParser;
 
 /**
  * The translation of a schema and a statement log into a scenario. Call {@link #read} for each file in the order of time, and then
@@ -62,6 +64,7 @@ public final class LogImport {
 
     /** Starts an import. {@code database} selects the statements of one database; null imports all of them. */
     public LogImport(List<SqlFile> schemas, String database) {
+        OptionalLibrary.call("JSqlParser", () -> CCJSqlParser.class);
         SqlSchema schema = new SqlSchema();
         SchemaFindings findings = new SchemaFindings(schema);
         for (SqlFile each : schemas) {

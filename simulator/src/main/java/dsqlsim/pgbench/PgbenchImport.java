@@ -2,10 +2,12 @@ package dsqlsim.pgbench;
 
 import dsqlsim.pgbench.ImportItem.ImportFate;
 import dsqlsim.pgbench.SqlTable.TableState;
+import dsqlsim.report.internal.OptionalLibrary;
 import dsqlsim.scenario.InvalidScenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import net.sf.jsqlparser.parser.CCJSqlParser;
 
 /** The translation of a schema and pgbench scripts into a scenario. It reads texts only, and connects to no database. */
 public final class PgbenchImport {
@@ -28,6 +30,7 @@ public final class PgbenchImport {
 
     /** Translates the scripts. pgbench's own tables are always defined, unless a schema replaces them. */
     public PgbenchImport(List<SqlFile> schemas, List<SqlFile> scripts, ImportOptions options) {
+        OptionalLibrary.call("JSqlParser", () -> CCJSqlParser.class);
         this.options = options;
         SqlSchema schema = new SqlSchema();
         SchemaReader.read(schema, SourceSplitter.split("pgbench", BuiltinScripts.SCHEMA));

@@ -3,12 +3,17 @@ package dsqlsim.kit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dsqlsim.explore.Exploration;
+import dsqlsim.report.AssessmentStage;
+import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult.RunVerdict;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -33,8 +38,33 @@ class FailuresOfTest {
         Shrinkable<Dsqlsim> smaller = found.shrink().findFirst().orElseThrow();
         assertThat(smaller.distance()).isLessThan(found.distance());
         assertThatThrownBy(() -> smaller.value().run().hasNoViolation().meetsObjectives())
-                .hasMessageContainingAll("only one region", "Objective missed", "4 of 4 other seeds", "dsqlsim run -")
-                .hasMessageNotContaining("first-fault");
+                .hasMessageContainingAll("only one region", "Objective missed", "4 of 4 other seeds")
+                .hasMessageNotContaining("first-fault")
+                .satisfies(error -> commandsWork(error.getMessage()));
+
+        assertThat(smaller.shrink()).isEmpty();
+        assertThatThrownBy(() -> found.value().run().meetsObjectives())
+                .hasMessageContaining("A milder form fails too")
+                .hasMessageNotContaining("other seeds");
+    }
+
+    private static void commandsWork(String message) {
+        Matcher commands = Pattern.compile(
+                        "again: dsqlsim run '?(.*target.*yaml)'?\nremedies: dsqlsim assess '?\\1'? --only (.+)")
+                .matcher(message);
+        assertThat(commands.find()).as(message).isTrue();
+        Dsqlsim file = Dsqlsim.scenario(commands.group(1));
+        assertThat(message).contains(Judge.of(file.run().result()).reasons());
+        AssessmentOutcome assessed =
+                file.set("measure.pass-share", "75%").assess(AssessmentStage.ADVICE, List.of(commands.group(2)));
+        assertThatThrownBy(assessed::meetsObjectives).hasMessageContainingAll("Remedy:", "standby");
+    }
+
+    @Example
+    void theTargetsOfASystemIncludeThoseOfExcludedKinds() {
+        assertThat(Exploration.failures(SOUND.read(), List.of("-zone")).targets())
+                .doesNotHaveDuplicates()
+                .hasSameElementsAs(Exploration.failures(SOUND.read(), List.of()).targets());
     }
 
     @Example

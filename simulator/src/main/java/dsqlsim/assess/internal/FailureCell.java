@@ -4,6 +4,7 @@ import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.failure.internal.DelayedEffects;
 import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.FailureRun;
+import dsqlsim.failure.internal.FileFault;
 import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.fault.Fault;
@@ -34,6 +35,15 @@ public final class FailureCell {
         SystemFile system = SystemFile.of(AssessmentRequest.of(scenario));
         return system.failures().stream()
                 .flatMap(row -> row.targets().stream().map(each -> new FailureCell(system, row, each)))
+                .toList();
+    }
+
+    /** Returns the rows in which an assessment tests the faults of a scenario. A suffix distinguishes one from a standard row. */
+    public static List<String> rowsOfOwnFaults(Scenario scenario) {
+        List<String> known = standard(scenario).stream().map(FailureCell::kind).toList();
+        return FileFault.of(scenario).stream()
+                .map(each -> each.fault().id())
+                .map(id -> known.contains(id + "-in-file") ? id + "-in-file" : id)
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.SearchResult.SearchFinding;
 import dsqlsim.report.Verdict;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** A user's system with generated faults. */
@@ -19,8 +20,19 @@ public interface GeneratedFailure {
     /** Simulates the failure with {@code --set} overrides, until its outcome is known. */
     FailureTry simulate(List<String> overrides);
 
-    /** Explains a try that did not pass, which takes further runs. {@code command} gives the command for a scenario's text. */
-    SearchFinding explain(FailureTry tried, UnaryOperator<String> command);
+    /**
+     * Explains a try that did not pass, which takes further runs. {@code command} gives the command for a scenario's text, and
+     * {@code progress} receives a phrase before each run.
+     */
+    SearchFinding explain(FailureTry tried, UnaryOperator<String> command, Consumer<String> progress);
+
+    /** The failures of one system. */
+    interface SystemFailures {
+        GeneratedFailure generate(long seed, int number);
+
+        /** Returns the label of every target that an objective covers, including those of the kinds that were not chosen. */
+        List<String> targets();
+    }
 
     /**
      * One simulation.

@@ -1,0 +1,116 @@
+package dsqlsim.kit;
+
+import dsqlsim.assess.internal.FailureCell;
+import dsqlsim.explore.internal.GeneratedFailure;
+import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
+import dsqlsim.report.Figures;
+import dsqlsim.report.SearchResult.SearchFinding;
+import dsqlsim.run.Reproduction;
+import dsqlsim.scenario.Scenario;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import net.jqwik.api.Shrinkable;
+import net.jqwik.api.ShrinkingDistance;
+import org.jspecify.annotations.Nullable;
+
+/** One generated failure of a property: its run, its smaller forms and its message. */
+final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
+    private final FailureSequence sequence;
+    private final GeneratedFailure failure;
+
+    /** The failure of which this is a smaller form. */
+    private final @Nullable ShrinkableFailure parent;
+
+    /** jqwik does not repeat a try whose value it has seen, so values and smaller forms keep their identity. */
+    private final Dsqlsim value;
+
+    private @Nullable List<Shrinkable<Dsqlsim>> smaller;
+    private boolean missed;
+
+    /** True once shrinking has continued from a smaller miss. jqwik also prints the original error, which needs no confirmation. */
+    private boolean superseded;
+
+    ShrinkableFailure(FailureSequence sequence, GeneratedFailure failure, @Nullable ShrinkableFailure parent) {
+        this.sequence = sequence;
+        this.failure = failure;
+        this.parent = parent;
+        this.value = Dsqlsim.generated(failure.text(), this::run);
+    }
+
+    @Override
+    public Dsqlsim value() {
+        return value;
+    }
+
+    @Override
+    public Stream<Shrinkable<Dsqlsim>> shrink() {
+        if (missed && parent != null) {
+            parent.superseded = true;
+        }
+        if (smaller == null) {
+            smaller = failure.smaller().stream()
+                    .<Shrinkable<Dsqlsim>>map(each -> new ShrinkableFailure(sequence, each, this))
+                    .toList();
+        }
+        return smaller.stream();
+    }
+
+    @Override
+    public ShrinkingDistance distance() {
+        return ShrinkingDistance.of(failure.smaller().size());
+    }
+
+    private RunOutcome run(Scenario scenario) {
+        if (parent != null) {
+            progress("shrinking", "a milder form with " + Figures.counted(scenario.faults().size(), "fault"));
+        }
+        FailureTry tried = failure.simulate(scenario.source().overrides());
+        boolean unplaced = scenario.workloads().stream().anyMatch(each -> each.application() == null);
+        sequence.count(failure.label(), unplaced ? " (database only)" : "", tried.verdict() != null);
+        missed = tried.cause() != null;
+        Dsqlsim whole = Dsqlsim.yaml(tried.text());
+        return new RunOutcome(
+                Reproduction.withCommand(tried.result(), Reproduction.piped(whole.read(), scenario.seed())),
+                whole,
+                () -> command("run", tried.text()),
+                missed ? () -> message(tried) : null);
+    }
+
+    private String message(FailureTry tried) {
+        String heading = tried.cause() + " (" + failure.label() + ").\n";
+        if (superseded) {
+            return heading + "A milder form fails too.\nagain: " + command("run", tried.text());
+        }
+        SearchFinding found = failure.explain(
+                tried, text -> command("run", text) + remedies(text), step -> progress("confirming", step));
+        return heading + String.join("\n", found.lines()) + "\nagain: " + found.reproduce();
+    }
+
+    private static String remedies(String text) {
+        List<String> rows = FailureCell.rowsOfOwnFaults(Dsqlsim.yaml(text).read());
+        return "\nremedies: " + command("assess", text) + " --only " + Reproduction.quoted(String.join(",", rows))
+                + (rows.size() > 1 ? "\nThat command tests each fault alone. Test its remedies with this property." : "");
+    }
+
+    /** Writes a scenario to the build's folder, and returns a command for it. The name depends on the text, so tests can run in parallel. */
+    private static String command(String subcommand, String text) {
+        boolean gradle = !Files.exists(Path.of("target")) && Files.isDirectory(Path.of("build"));
+        String name = "miss-" + Integer.toHexString(text.hashCode()) + ".yaml";
+        Path file = Path.of(gradle ? "build" : "target", "dsqlsim", name).toAbsolutePath();
+        try {
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, text);
+            return "dsqlsim " + subcommand + " " + Reproduction.quoted(file.toString());
+        } catch (IOException e) {
+            System.out.println("dsqlsim: cannot write " + file + ". Save this as " + name + ":\n" + text);
+            return "dsqlsim " + subcommand + " " + name;
+        }
+    }
+
+    private void progress(String stage, String step) {
+        System.out.println("dsqlsim: " + stage + " (" + failure.label() + "): " + step);
+    }
+}
