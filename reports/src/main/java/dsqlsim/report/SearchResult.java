@@ -14,6 +14,7 @@ import dsqlsim.report.ReportTable.TableOf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -21,7 +22,7 @@ import java.util.function.Predicate;
  *
  * @param unplaced true if a workload does not state its {@code application}, so that a pass covers only the database
  * @param omitted the kinds that were not chosen, that no objective covers, or that cannot affect the system
- * @param limits the bounds of the generated faults, as sentences
+ * @param limits the bounds of the generated faults and any omitted safety checks, as sentences
  * @param version null in files of 0.4.0, like {@code model} and {@code seed}
  */
 @JsonPropertyOrder({"dsqlsim-search", "version", "model", "seed"})
@@ -186,6 +187,6 @@ public record SearchResult(
                 cases.add(new JUnitCase(each.kind, each.target, ending, Figures.counted(each.passed, "run"), ""));
             }
         }
-        return JUnitReport.suite(scenario, Map.of("reproduce", reproduce), cases);
+        return JUnitReport.suite(scenario, new TreeMap<>(Map.of("limits", limits, "reproduce", reproduce)), cases);
     }
 }

@@ -8,6 +8,7 @@ import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Story;
+import dsqlsim.report.Verdict;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.run.Tasks;
@@ -28,13 +29,15 @@ import java.util.function.DoubleConsumer;
 public final class RecoveryRanges {
     private final Scenario scenario;
     private final long seed;
+    private final List<Verdict> realVerdicts;
 
     /** The faults of each run so far, which all recovery times share. */
     private final Map<RunKey, List<FaultResult>> runs = new LinkedHashMap<>();
 
     private record RunKey(Variation variation, int replication) {}
 
-    private RecoveryRanges(Scenario scenario, long seed) {
+    private RecoveryRanges(Scenario scenario, long seed, RunResult real) {
+        this.realVerdicts = verdicts(real.faults());
         this.scenario = scenario;
         this.seed = seed;
     }
@@ -53,7 +56,7 @@ public final class RecoveryRanges {
     /** Adds the ranges. Each run depends on the one before, so they run in turn. {@code progress} receives the completed share, and may be null. */
     public static RunResult add(RunResult result, Scenario scenario, long seed, Tasks by, DoubleConsumer progress)
             throws InterruptedException {
-        RecoveryRanges ranges = new RecoveryRanges(scenario, seed);
+        RecoveryRanges ranges = new RecoveryRanges(scenario, seed, result);
         List<FaultResult> faults = result.faults();
         return result.with(Tasks.IN_TURN.map(faults.size(), i -> ranges.ranged(result, faults.get(i)), progress));
     }
@@ -99,11 +102,23 @@ public final class RecoveryRanges {
         return MeasuredOutage.NONE;
     }
 
+    /** Uses sparse heartbeats where they agree. A close call, or a verdict that the real run did not have, is repeated with real ones. */
     private List<FaultResult> run(RunKey key) {
-        return follow(
-                varied(scenario, key.variation),
-                Experiment.seedOf(seed, key.replication),
-                RunRequest.recovery(ScaleModel.NONE));
+        Scenario real = varied(scenario, key.variation);
+        long itsSeed = Experiment.seedOf(seed, key.replication);
+        RunRequest request = RunRequest.recovery(ScaleModel.NONE);
+        return ScaleModel.withSparseHeartbeats(real)
+                .map(sparse -> follow(sparse, itsSeed, request))
+                .filter(faults -> verdicts(faults).equals(realVerdicts))
+                .filter(faults -> faults.stream().noneMatch(ScaleModel::isCloseCall))
+                .orElseGet(() -> follow(real, itsSeed, request));
+    }
+
+    private static List<Verdict> verdicts(List<FaultResult> faults) {
+        return faults.stream()
+                .filter(each -> each.objective() != null)
+                .map(each -> each.objective().verdict())
+                .toList();
     }
 
     /** Monitors and applications take their defaults when a file is read, so a scenario that has any is read again. */

@@ -2,6 +2,9 @@ package dsqlsim.explore;
 
 import dsqlsim.explore.Totals.ExploredRun;
 import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
+import dsqlsim.failure.internal.ScaleModel;
+import dsqlsim.kernel.internal.LoadScale;
+import dsqlsim.report.Figures;
 import dsqlsim.report.Judge;
 import dsqlsim.report.SearchResult;
 import dsqlsim.report.SearchResult.SearchFinding;
@@ -14,11 +17,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** The runs and the result of an exploration that looks for missed objectives. A violation's check is its cause. */
 final class ObjectiveSearch {
+    /** The key under which the tries that passed with sparse heartbeats are counted. */
+    private static final String SPARSE = "sparse heartbeats";
+
     private final Request request;
     private final FailureGenerator generator;
 
@@ -29,11 +36,25 @@ final class ObjectiveSearch {
 
     ExploredRun explore(int number) {
         VariedFailure failure = generator.generate(request.seed(), number);
+        if (failure.passesWithSparseHeartbeats()) {
+            Map<String, Long> counts = new TreeMap<>(Map.of(failure.label() + " " + Verdict.MET, 1L, SPARSE, 1L));
+            return new ExploredRun(number, List.of(), counts, new Coverage(), 0, null);
+        }
         FailureTry tried = failure.simulate(List.of());
         List<Violation> misses =
                 tried.cause() == null ? List.of() : List.of(new Violation(tried.cause(), failure.kind(), List.of()));
         Map<String, Long> count = Map.of(failure.label() + " " + tried.verdict(), 1L);
         return new ExploredRun(number, misses, count, new Coverage(), 0, null);
+    }
+
+    /** Returns the sentences that name the safety checks which some tries omitted, after a space; empty if none did. */
+    static String omittedChecks(Totals totals) {
+        long runs = totals.events().getOrDefault(SPARSE, 0L);
+        return runs == 0
+                ? ""
+                : " " + Figures.counted(runs, "passing run") + " used sparse heartbeats, and omitted the safety checks "
+                        + String.join(" and ", LoadScale.READ_CHECKS) + ". To include them, set "
+                        + ScaleModel.SETTING + " to off.";
     }
 
     SearchResult result(Totals totals, boolean shrinks, UnaryOperator<String> store, String command) {
@@ -64,7 +85,7 @@ final class ObjectiveSearch {
                 List.copyOf(byCause.values()),
                 coverage,
                 generator.omitted(),
-                generator.limits(),
+                generator.limits() + omittedChecks(totals),
                 command,
                 SearchResult.FORMAT,
                 ProgramVersion.NUMBER,

@@ -57,7 +57,7 @@ final class StoredSearch {
                 findings,
                 List.copyOf(coverage.values()),
                 List.of(),
-                "The folder lists only the targets that were tested.",
+                "The folder lists only the targets that were tested." + ObjectiveSearch.omittedChecks(totals),
                 command,
                 SearchResult.FORMAT,
                 state.version(),

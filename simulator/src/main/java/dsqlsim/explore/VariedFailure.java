@@ -8,6 +8,7 @@ import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.LoadEstimate;
 import dsqlsim.failure.internal.LongestOutage;
 import dsqlsim.failure.internal.OverrideEdit;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Impair;
 import dsqlsim.report.FaultResult;
@@ -144,6 +145,16 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
         return judged(Draft.of(file.toString()));
     }
 
+    /** Returns true if a run with sparse heartbeats passes clearly. Any other outcome needs {@link #simulate}. */
+    boolean passesWithSparseHeartbeats() {
+        return ScaleModel.withSparseHeartbeats(read(text()))
+                .filter(sparse -> !cell.losesUnplacedClients(sparse))
+                .map(sparse -> once(draft, sparse))
+                .filter(tried -> tried.verdict() == Verdict.MET)
+                .filter(tried -> tried.result().faults().stream().noneMatch(ScaleModel::isCloseCall))
+                .isPresent();
+    }
+
     private FailureTry judged(Draft varied) {
         Map<String, Object> first = varied.list("faults").get(0);
         if (first.containsKey("impair") && !first.containsKey("for") && Double.isFinite(cell.rtoSeconds())) {
@@ -192,7 +203,10 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
     }
 
     private FailureTry once(Draft varied) {
-        Scenario scenario = read(varied.text());
+        return once(varied, read(varied.text()));
+    }
+
+    private FailureTry once(Draft varied, Scenario scenario) {
         FailureOutcome outcome = cell.simulate(scenario);
         RunResult checked = outcome.first().trial().result();
         RunResult result = checked.verdict() == RunVerdict.VIOLATED ? checked : outcome.result();

@@ -3,6 +3,7 @@ package dsqlsim.run;
 import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.run.internal.AbortLog;
+import dsqlsim.scenario.Scenario;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Observer;
 import dsqlsim.txn.Outcome;
@@ -26,10 +27,18 @@ final class ClientWatch implements Observer {
 
     private static final double LAG_NOISE_NANOS = 1e8;
 
+    /** A client is slow if its fastest request takes more than the limit divided by this. */
+    private static final int SLOW_CLIENT_DIVISOR = 3;
+
     final AbortLog aborts = new AbortLog();
 
     private final long lateNanos;
+    private final long warmupNanos;
     private final LoadScale scale;
+
+    /** By workload: the shortest latency in normal operation of each transaction type, and then of a new connection; 0 if unknown. */
+    private final long[][] fastestNanos;
+
     private final List<QuietTotals> latencies = new ArrayList<>();
     private final QuietTotals replicationLag = new QuietTotals();
     private final long[] badThisSecond;
@@ -48,13 +57,17 @@ final class ClientWatch implements Observer {
     private long firstFaultNanos = -1;
     private Runnable onFirstFault = () -> {};
 
-    /** A request is late if it takes longer than {@code lateNanos}. */
-    ClientWatch(int workloads, long lateNanos, LoadScale scale) {
-        this.scale = scale;
+    /** A request is late if it takes longer than {@code lateNanos}, plus the allowance of a slow client. */
+    ClientWatch(Scenario scenario, long lateNanos) {
+        int workloads = scenario.workloads().size();
+        this.scale = scenario.settings().scale();
+        this.warmupNanos = scenario.warmupNanos();
+        this.fastestNanos = new long[workloads][];
         this.lateNanos = lateNanos;
         this.badThisSecond = new long[workloads];
         for (int i = 0; i < workloads; i++) {
             latencies.add(new QuietTotals());
+            fastestNanos[i] = new long[scenario.workloads().get(i).transactions().size() + 1];
         }
     }
 
@@ -143,29 +156,42 @@ final class ClientWatch implements Observer {
 
     @Override
     public void finished(long transaction, Attempt last, boolean succeeded, int attempts) {
-        finish(last.plan.workload, last.offeredAt, last.endedAt, succeeded && !last.wrongData);
+        finish(last.plan.workload, last.plan.kind, last.offeredAt, last.endedAt, succeeded && !last.wrongData);
     }
 
     @Override
     public void finishedWithoutAttempt(
             long transaction, int workload, int region, Plan plan, long offeredAt, long now) {
-        finish(workload, offeredAt, now, false);
+        finish(workload, 0, offeredAt, now, false);
     }
 
-    private void finish(int workload, long offeredAt, long now, boolean succeeded) {
+    private void finish(int workload, int kind, long offeredAt, long now, boolean succeeded) {
         open--;
         openFromBefore -= offeredAt <= quietSinceNanos && openFromBefore > 0 ? 1 : 0;
-        if (succeeded && now - offeredAt <= lateNanos) {
-            latencies.get(workload).add(now - offeredAt);
+        long nanos = succeeded ? beyondAllowance(workload, kind, offeredAt, now) : 0;
+        if (succeeded && nanos <= lateNanos) {
+            latencies.get(workload).add(nanos);
         } else {
             badThisSecond[workload]++;
         }
     }
 
+    /**
+     * Returns a latency without the part that is normal for a slow client. An outage counts from the median latency, so the shortest one is
+     * a safe allowance.
+     */
+    private long beyondAllowance(int workload, int kind, long from, long now) {
+        long[] fastest = fastestNanos[workload];
+        if (firstFaultNanos < 0 && from >= warmupNanos && (fastest[kind] == 0 || now - from < fastest[kind])) {
+            fastest[kind] = now - from;
+        }
+        return now - from - (fastest[kind] > lateNanos / SLOW_CLIENT_DIVISOR ? fastest[kind] : 0);
+    }
+
     @Override
     public void connected(
             int workload, int region, int endpoint, long connection, long from, long now, boolean succeeded) {
-        if (!succeeded || now - from > lateNanos) {
+        if (!succeeded || beyondAllowance(workload, fastestNanos[workload].length - 1, from, now) > lateNanos) {
             lastFailureNanos = now;
             changedThisSecond = true;
         }

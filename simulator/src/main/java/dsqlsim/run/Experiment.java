@@ -289,7 +289,10 @@ public final class Experiment {
 
     /** The results of the safety checks, judged against the architecture's guarantees. */
     List<SafetyResult> safety() {
-        return listeners.checkers.results(architecture.guarantees(setup)::promises);
+        boolean sparse = scenario.settings().scale().heartbeatNanos() > 0;
+        return listeners.checkers.results(architecture.guarantees(setup)::promises).stream()
+                .filter(each -> !sparse || !LoadScale.READ_CHECKS.contains(each.check()))
+                .toList();
     }
 
     static String hex(long value) {

@@ -23,6 +23,10 @@ import java.util.stream.IntStream;
 final class ScenarioControls implements ControlRunner {
     private static final Options QUIET = Options.STANDARD.withoutChecks().withoutControlRuns();
 
+    /** The kinds of fault that leave no trace in a run until they are injected, and therefore have the same control run. */
+    private static final List<String> PLAIN_KINDS =
+            List.of("crash", "slow", "zone-outage", "region-outage", "partition", "connection-failure");
+
     /** A fault or a scheduled operation that is no disruption of its own. */
     private record Response(Object step, String kind, long atNanos) {}
 
@@ -52,8 +56,7 @@ final class ScenarioControls implements ControlRunner {
         LoadScale scale = scenario.settings().scale();
         boolean single = main.plan.faults().size() == 1
                 && main.listeners.recorder.injectionTimes(fault).size() == 1;
-        if (scale.isReal()
-                || !single
+        if (!single
                 || main.restores != null
                 || !scenario.around().operations().isEmpty()) {
             return null;
@@ -63,11 +66,13 @@ final class ScenarioControls implements ControlRunner {
                 List.of(
                         main.architecture,
                         main.simulation.seed(),
-                        entry.kind(),
-                        entry.disruption(),
+                        PLAIN_KINDS.contains(entry.kind()) ? "" : entry.kind() + " " + entry.description(),
+                        entry.withinNanos(),
+                        entry.slowIsServed(),
+                        entry.servedShare(),
                         atNanos,
                         untilNanos),
-                scenario.toBuilder()
+                scenario.lasting(untilNanos).toBuilder()
                         .faults(List.of())
                         .source(null)
                         .settings(null)

@@ -100,10 +100,7 @@ public record ShortRun(
             Options options,
             Shortening shortening,
             long quietNanos) {
-        ClientWatch watch = new ClientWatch(
-                scenario.workloads().size(),
-                lateNanos(scenario),
-                scenario.settings().scale());
+        ClientWatch watch = new ClientWatch(scenario, lateNanos(scenario));
         Experiment experiment = new Experiment(scenario, architecture, seed, options.observing(watch));
         long[] load = new long[1];
         watch.onFirstFault(() -> load[0] = experiment.clients.fingerprint());
@@ -139,10 +136,7 @@ public record ShortRun(
     /** Returns null if the run settled after the short quiet period, but left an RTO open. */
     private static Recorder control(
             Scenario scenario, Experiment main, Options options, Shortening shortening, long quietNanos) {
-        ClientWatch watch = new ClientWatch(
-                scenario.workloads().size(),
-                lateNanos(scenario),
-                scenario.settings().scale());
+        ClientWatch watch = new ClientWatch(scenario, lateNanos(scenario));
         Experiment experiment = main.repeated(scenario, options.observing(watch));
         SettleDetector detector =
                 new SettleDetector(experiment, watch, new ScenarioDeadlines(scenario), shortening, quietNanos);

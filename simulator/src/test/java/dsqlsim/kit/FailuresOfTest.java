@@ -57,7 +57,7 @@ class FailuresOfTest {
         assertThat(message).contains(Judge.of(file.run().result()).reasons());
         AssessmentOutcome assessed =
                 file.set("measure.pass-share", "75%").assess(AssessmentStage.ADVICE, List.of(commands.group(2)));
-        assertThatThrownBy(assessed::meetsObjectives).hasMessageContainingAll("Remedy:", "standby");
+        assertThatThrownBy(assessed::meetsObjectives).hasMessageContainingAll("Remedy:", "in another region");
     }
 
     @Example

@@ -35,6 +35,8 @@ class ScenarioControlsTest {
             objectives: {zone: {rto: 10s}}
             """;
 
+    private static final String ZONE = "zone-outage: us-east-1a";
+
     private static Scenario scenario(RunFidelity form, String text, String... overrides) throws InvalidScenario {
         Scenario real = ScenarioReader.read("system.yaml", text, List.of(overrides));
         return ScaleModel.of(real).apply(real, form);
@@ -47,14 +49,16 @@ class ScenarioControlsTest {
     }
 
     @Test
-    void onlyRunsThatDifferInTheTargetAloneShareTheirControlRun() throws InvalidScenario {
+    void onlyRunsThatDifferInTheFaultAloneShareTheirControlRun() throws InvalidScenario {
         List<Object> shared = inputs(scenario(RunFidelity.LIGHT, SYSTEM));
 
         assertThat(inputs(scenario(RunFidelity.LIGHT, SYSTEM.replace("1a", "1b"))))
                 .isNotNull()
                 .isEqualTo(shared);
         assertThat(inputs(scenario(RunFidelity.SCALED, SYSTEM))).isNotEqualTo(shared);
-        assertThat(inputs(scenario(RunFidelity.FULL, SYSTEM))).isNull();
+        assertThat(inputs(scenario(RunFidelity.FULL, SYSTEM))).isNotNull().isNotEqualTo(shared);
+        assertThat(inputs(scenario(RunFidelity.LIGHT, SYSTEM.replace(ZONE, "crash: {role: storage}"))))
+                .isEqualTo(shared);
         for (String change : List.of(
                 "seed=2",
                 "warmup=2s",
@@ -86,6 +90,24 @@ class ScenarioControlsTest {
         assertThat(faults(sharing, Options.STANDARD))
                 .isEqualTo(faults(alone, Options.STANDARD))
                 .isNotEqualTo(faults(sharing, Options.STANDARD.withoutControlRuns()));
+    }
+
+    @Test
+    void faultsThatShareAControlRunDoNotChangeARunBeforeTheirInjection() throws InvalidScenario {
+        List<Object> counts = new ArrayList<>();
+        for (String fault : List.of(
+                ZONE,
+                "region-outage: us-east-1",
+                "crash: {role: storage}",
+                "slow: {role: storage, factor: x5}",
+                "partition: {isolate: [us-east-1a]}",
+                "connection-failure: {target: us-east-1, share: 100%, mode: drop}")) {
+            Scenario early = scenario(RunFidelity.FULL, SYSTEM.replace(ZONE, fault), "workload.web.application={}")
+                    .lasting(2_500_000_000L);
+            counts.add(Experiment.run(early, early.topology().design(), 1, Options.STANDARD.withoutChecks())
+                    .workloads());
+        }
+        assertThat(counts).containsOnly(counts.get(0));
     }
 
     private static List<List<FaultResult>> faults(List<Scenario> scenarios, Options options) {

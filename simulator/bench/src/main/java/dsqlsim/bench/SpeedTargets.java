@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         footer = "Exit status: 0 all targets met; 1 a target missed or a command failed; 2 invalid arguments.")
 public final class SpeedTargets implements Callable<Integer> {
     private static final String DECIDE = "decide --regions us-east-1,us-east-2 --rto 60s --rpo 0s --load ";
-    private static final List<String> SCENARIOS = List.of("plain", "speed", "plain-steps", "inserts", "corrected-shop");
+    private static final List<String> SCENARIOS = List.of("plain", "speed", "plain-steps", "inserts", "corrected-shop", "distant-probe", "ledger", "slow-alarm");
 
     /** A large system took at least this many times as long as the shop in release 0.3.0. The baseline does not run it. */
     private static final double LARGE_SHOPS = 6.3;
@@ -44,7 +44,8 @@ public final class SpeedTargets implements Callable<Integer> {
             paramLabel = "ROW",
             description =
                     "Rows to measure: decide, first-table, decide-5000, compare, risk, risk-bounds, passing, plain, speed, "
-                            + "steps, inserts, assess, large, search, phold. Default: all.")
+                            + "steps, inserts, assess, large, search, phold. Default: all of these. "
+                            + "The row light needs 0.4.0 as its baseline, and runs only if named.")
     private List<String> selected = new ArrayList<>();
 
     @Option(
@@ -109,6 +110,7 @@ public final class SpeedTargets implements Callable<Integer> {
         rows.put("large", this::assessLargeSystems);
         rows.put("search", this::search);
         rows.put("phold", this::phold);
+        rows.put("light", this::lightRuns);
         return rows;
     }
 
@@ -128,6 +130,9 @@ public final class SpeedTargets implements Callable<Integer> {
             }
             System.out.println(
                     "| Benchmark | Reference | This build | Ratio | Target | Met |\n|---|---|---|---|---|---|");
+            if (selected.isEmpty()) {
+                rows.remove("light");
+            }
             for (String name : selected.isEmpty() ? rows.keySet() : selected) {
                 measure(name, rows.get(name));
             }
@@ -268,6 +273,24 @@ public final class SpeedTargets implements Callable<Integer> {
         double seconds = alone(command(null, "explore corrected-shop.yaml --objectives --runs 50", "-Xmx512m"));
         double plain = alone(new MeasuredCommand(baseline, MeasuredProcess.QUICK, words("run corrected-shop.yaml")));
         printRatio("A try of `explore --objectives`, against the baseline's `run`", plain, seconds / 50, "s", 1);
+    }
+
+    private void lightRuns() throws IOException, InterruptedException {
+        inOneGigabyte(0.3, "run distant-probe.yaml --ranges");
+        inOneGigabyte(0.6, "explore ledger.yaml --objectives --runs 60 --exclude lossy-link,slow-link --no-shrink");
+        inOneGigabyte(0.9, "assess slow-alarm.yaml --only partition,region --set measure.pass-share=75%");
+    }
+
+    /** Each command is measured once and gets a new folder, because it would resume from an earlier one. */
+    private void inOneGigabyte(double target, String line) throws IOException, InterruptedException {
+        double[] seconds = new double[2];
+        for (int side = 0; side < seconds.length; side++) {
+            Path out = Files.createTempDirectory(directory, "light").getFileName();
+            seconds[side] = command(side == 0 ? baseline : null, line + " --out " + out, "-Xmx1g")
+                    .run(directory, pinned())
+                    .cpuSeconds();
+        }
+        printRatio("`" + line + "`", seconds[0], seconds[1], "s", target);
     }
 
     private void phold() throws IOException, InterruptedException {

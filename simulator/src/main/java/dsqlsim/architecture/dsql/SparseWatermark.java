@@ -5,8 +5,8 @@ package dsqlsim.architecture.dsql;
  * of a run, so the model sends few. This watermark advances with the clock from the last release, and keeps that release's lag. Reads
  * therefore wait as long as with the real heartbeats, and stall when the heartbeats stop.
  *
- * <p>A read may miss a commit that has not arrived yet. Conflicts depend only on timestamps, so they are not affected. Runs with safety
- * checks never use this class.
+ * <p>A read may miss a commit that has not arrived yet. Conflicts depend only on timestamps, so they are not affected. Runs with this
+ * class omit the safety checks of reads.
  */
 final class SparseWatermark {
     private static final long UNKNOWN = Long.MIN_VALUE / 4;

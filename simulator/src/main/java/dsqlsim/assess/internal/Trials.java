@@ -4,6 +4,7 @@ import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.assess.internal.TargetTrial.TargetRun;
+import dsqlsim.failure.internal.DelayedEffects;
 import dsqlsim.failure.internal.FidelityLadder;
 import dsqlsim.failure.internal.FidelityLadder.RunPurpose;
 import dsqlsim.failure.internal.OperatorPolicy;
@@ -274,6 +275,14 @@ final class Trials {
                 (variation, replication) -> varied(trial, variation, replication));
     }
 
+    /** Returns true if the system has an alarm with an action, and no run of the verdict raised one. Other figures need not wait for it. */
+    static boolean hasSilentAlarm(TargetTrial trial) {
+        return DelayedEffects.reactionNanos(trial.system().scenario()) > 0
+                && trial.runs().stream()
+                        .map(each -> each.measured().evidence())
+                        .noneMatch(each -> each != null && each.alarmed());
+    }
+
     /** The operator's time before a restore adds to the outage second for second. Simulating hours of it would show nothing more. */
     private MeasuredOutage varied(TargetTrial trial, Variation variation, int replication) {
         Map<String, String> values = new LinkedHashMap<>(variation.values());
@@ -285,6 +294,7 @@ final class Trials {
                         each,
                         each.request(replication)
                                 .unwatched()
+                                .awaitingAlarms(!hasSilentAlarm(trial))
                                 .forRangeOf(trial.measured().outage())))
                 .map(TargetRun::measured)
                 .orElse(trial.measured())

@@ -308,7 +308,8 @@ public final class FailureRun {
         boolean affected = first.result().faults().stream().anyMatch(each -> each.noEffect() == null);
         boolean answered = first.result().faults().stream()
                 .anyMatch(fault -> fault.rto().stream().anyMatch(each -> RecoveryPhase.DECIDE.isIn(each.parts())));
-        long detection = answered || verdict == null ? 0 : DelayedEffects.detectionNanos(scenario);
+        boolean waits = request.awaitsAlarms() || DelayedEffects.raisedAlarm(first.result());
+        long detection = answered || verdict == null || !waits ? 0 : DelayedEffects.detectionNanos(scenario);
         long delay = Math.max(detection, DelayedEffects.lagLimitNanos(scenario));
         if (delay == 0 || !affected || verdict != null && verdict != Verdict.MET) {
             return first;

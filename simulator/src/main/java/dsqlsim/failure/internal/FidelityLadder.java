@@ -30,7 +30,7 @@ public record FidelityLadder(RunPurpose purpose, RunRequest first, double requir
     /** A miss is close if it exceeds its limit by less than this factor. */
     private static final double CLOSE_MISS = 1.5;
     /** Sparse heartbeats alone move an outage by a fraction of a second, so only a run within this factor of its limit is confirmed. */
-    private static final double CLOSE_AT_REAL_LOAD = 1.1;
+    static final double CLOSE_AT_REAL_LOAD = 1.1;
     /** If a queue makes only the scaled form miss, the system is near saturation. This many runs must then pass at full size. */
     private static final int NEAR_SATURATION_RUNS = 3;
     /** One such run is enough if it uses at most this part of its limit. */

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param number the replication, from which the command derives the seed
  * @param shortening that of the first try; null if the faults determine it
  * @param databaseFigure true to measure the database beside the service, which takes a control run
+ * @param awaitsAlarms true to repeat a passing run until every alarm with an action could have been raised
  */
 public record RunRequest(
         int number,
@@ -18,7 +19,8 @@ public record RunRequest(
         RunFidelity fidelity,
         RunProof proof,
         @Nullable Shortening shortening,
-        boolean databaseFigure)
+        boolean databaseFigure,
+        boolean awaitsAlarms)
         implements Serializable {
     /** The evidence for which a run is extended. */
     public enum RunProof {
@@ -39,17 +41,17 @@ public record RunRequest(
 
     /** Returns the first run of a verdict. */
     public static RunRequest verdict(ScaleModel model) {
-        return new RunRequest(0, model, RunFidelity.LIGHT, RunProof.ALL_TYPES, null, false);
+        return new RunRequest(0, model, RunFidelity.LIGHT, RunProof.ALL_TYPES, null, false, true);
     }
 
     /** Returns a run whose whole result is reported. It ends once it has settled. */
     public static RunRequest report(ScaleModel model) {
-        return new RunRequest(0, model, model.reported(), RunProof.ALL_TYPES, Shortening.SETTLED, false);
+        return new RunRequest(0, model, model.reported(), RunProof.ALL_TYPES, Shortening.SETTLED, false, true);
     }
 
     /** Returns a run that follows a recovery to its end. */
     public static RunRequest recovery(ScaleModel model) {
-        return new RunRequest(0, model, model.reported(), RunProof.DOWNTIME, null, false);
+        return new RunRequest(0, model, model.reported(), RunProof.DOWNTIME, null, false, true);
     }
 
     /** Returns a run that measures the downtime of failures with repairs. It may reduce its load while it waits for one. */
@@ -59,12 +61,12 @@ public record RunRequest(
 
     /** Returns this run with another seed. */
     public RunRequest numbered(int replication) {
-        return new RunRequest(replication, model, fidelity, proof, shortening, databaseFigure);
+        return new RunRequest(replication, model, fidelity, proof, shortening, databaseFigure, awaitsAlarms);
     }
 
     /** Returns this run in another form. */
     public RunRequest in(RunFidelity form) {
-        return new RunRequest(number, model, form, proof, shortening, databaseFigure);
+        return new RunRequest(number, model, form, proof, shortening, databaseFigure, awaitsAlarms);
     }
 
     /** Returns this run in the cheapest form that has the real utilizations. */
@@ -99,13 +101,13 @@ public record RunRequest(
 
     /** Returns this run without the long watch of transaction types. */
     public RunRequest unwatched() {
-        return new RunRequest(number, model, fidelity, RunProof.OBJECTIVES, shortening, databaseFigure);
+        return new RunRequest(number, model, fidelity, RunProof.OBJECTIVES, shortening, databaseFigure, awaitsAlarms);
     }
 
     /** Returns this run with a shorter watch. Its pass is no verdict. */
     public RunRequest forScreening() {
         RunProof less = model.factor(fidelity) > 1 ? RunProof.SUSPECT_TYPES : proof;
-        return new RunRequest(number, model, fidelity, less, shortening, databaseFigure);
+        return new RunRequest(number, model, fidelity, less, shortening, databaseFigure, awaitsAlarms);
     }
 
     /** Returns this run without the watch if another seed has made it. */
@@ -115,11 +117,16 @@ public record RunRequest(
 
     /** Returns this run with the figure of the database. */
     public RunRequest withDatabaseFigure() {
-        return new RunRequest(number, model, fidelity, proof, shortening, true);
+        return new RunRequest(number, model, fidelity, proof, shortening, true, awaitsAlarms);
+    }
+
+    /** Returns this run with or without the wait for alarms. Without it, a pass is no verdict. */
+    public RunRequest awaitingAlarms(boolean waits) {
+        return new RunRequest(number, model, fidelity, proof, shortening, databaseFigure, waits);
     }
 
     private RunRequest ending(Shortening how) {
-        return new RunRequest(number, model, fidelity, proof, how, databaseFigure);
+        return new RunRequest(number, model, fidelity, proof, how, databaseFigure, awaitsAlarms);
     }
 
     /** Returns true if this run has the seed of another, and at least its fidelity. */
@@ -138,6 +145,6 @@ public record RunRequest(
 
     /** Returns a name under which the result can be stored, together with the scenario and the seed. */
     public String key() {
-        return fidelity + " " + proof + " " + shortening + " " + databaseFigure;
+        return fidelity + " " + proof + " " + shortening + " " + databaseFigure + (awaitsAlarms ? "" : " no-alarms");
     }
 }

@@ -9,6 +9,7 @@ import dsqlsim.fault.Slow;
 import dsqlsim.kernel.Durations;
 import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.ledger.Settings;
+import dsqlsim.report.FaultResult;
 import dsqlsim.run.ShortRun;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.ArrivalsSpec;
@@ -105,6 +106,9 @@ public record ScaleModel(
 
     /** The largest slowdown on which they are shown to agree. A slower server may fall behind the real heartbeats. */
     private static final double AGREEING_SLOWDOWN = 20;
+
+    /** A stall of about the latency that counts as served can be an outage with one kind of heartbeat, and none with the other. */
+    static final double SPARSE_ERROR_SECONDS = 1.5;
 
     /** Builds the model of a system. That samples its transactions, so keep the result. */
     public static ScaleModel of(Scenario scenario) {
@@ -240,6 +244,29 @@ public record ScaleModel(
         return AGREEING_KINDS.contains(fault.kind());
     }
 
+    /**
+     * Returns a scenario with its real load and sparse heartbeats. It is empty if they could change the outcome, or if transactions and not
+     * heartbeats make most of the work. Its runs omit the safety checks of reads.
+     */
+    public static Optional<Scenario> withSparseHeartbeats(Scenario scenario) {
+        long nanos = unscaled(heartbeatNanos(scenario), false, null).forFaultsOf(scenario).heartbeatNanos;
+        if (nanos == 0
+                || !scenario.settings().on(SETTING)
+                || obstacle(scenario) != null
+                || LoadEstimate.rate(scenario) > SCALED_RATE) {
+            return Optional.empty();
+        }
+        return Optional.of(unscaled(nanos, false, null).apply(scenario, RunFidelity.SCALED));
+    }
+
+    /** Returns true if a downtime with sparse heartbeats is so close to its RTO objective that the real ones could reverse the verdict. */
+    public static boolean isCloseCall(FaultResult fault) {
+        Double limit = fault.objective() == null ? null : fault.objective().rto();
+        return limit != null
+                && Math.abs(FailureOutcome.downtimeSeconds(fault) - limit)
+                        <= SPARSE_ERROR_SECONDS + (FidelityLadder.CLOSE_AT_REAL_LOAD - 1) * limit;
+    }
+
     /** Returns the highest fidelity that simulates the same as this one. */
     public RunFidelity effective(RunFidelity fidelity) {
         if (fidelity == RunFidelity.LIGHT && (slowLeaders || !light.equals(scaled))) {
@@ -270,7 +297,7 @@ public record ScaleModel(
         return fidelity == RunFidelity.FULL ? 1 : (fidelity == RunFidelity.LIGHT ? light : scaled).factor();
     }
 
-    /** Returns a scenario of the model's system in one form. Its runs must have no safety checks. */
+    /** Returns a scenario of the model's system in one form. */
     public Scenario apply(Scenario scenario, RunFidelity fidelity) {
         RunFidelity form = effective(fidelity);
         if (form == RunFidelity.FULL) {

@@ -19,6 +19,9 @@ public record LoadScale(List<WorkloadScale> workloads, long heartbeatNanos, bool
     /** The scale of a run at its real load. */
     public static final LoadScale REAL = new LoadScale(List.of(), 0, false, false);
 
+    /** The safety checks that a run with sparse heartbeats omits, because its reads can miss a commit that has not arrived yet. */
+    public static final List<String> READ_CHECKS = List.of("snapshot-isolation", "linearizable-reads");
+
     /**
      * The scale of one workload.
      *

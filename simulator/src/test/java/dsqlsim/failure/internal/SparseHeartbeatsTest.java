@@ -65,9 +65,6 @@ class SparseHeartbeatsTest {
             "hot-keys: {share: 50%, keys: 1}",
             "random: {kinds: [crash], mtbf: 10s, mttr: 2s}");
 
-    /** A stall of about the latency that counts as served can be an outage in one form, and none in the other. */
-    private static final double TOLERANCE_SECONDS = 1.5;
-
     /** Slow leaders lengthen a failover by up to this time. In several regions, they are used only beside an RTO of minutes. */
     private static final double SLOW_PEERS_SECONDS = 20;
 
@@ -125,13 +122,13 @@ class SparseHeartbeatsTest {
         double real = downtime(scenario, seed);
         List<String> found = new ArrayList<>();
         double sparse = downtime(model.apply(scenario, RunFidelity.SCALED), seed);
-        if (Math.abs(sparse - real) > TOLERANCE_SECONDS) {
+        if (Math.abs(sparse - real) > ScaleModel.SPARSE_ERROR_SECONDS) {
             found.add(sparse + " s with sparse heartbeats, not " + real + " s");
         }
         if (model.slowLeaders() || scenario.faults().get(0).disruption() == Disruption.REGION) {
             double longer = downtime(slow.apply(scenario, RunFidelity.LIGHT), seed) - real;
-            if (longer < -TOLERANCE_SECONDS
-                    || longer > (model.slowLeaders() ? TOLERANCE_SECONDS : SLOW_PEERS_SECONDS)) {
+            if (longer < -ScaleModel.SPARSE_ERROR_SECONDS
+                    || longer > (model.slowLeaders() ? ScaleModel.SPARSE_ERROR_SECONDS : SLOW_PEERS_SECONDS)) {
                 found.add(real + longer + " s with slow leaders, not " + real + " s");
             }
         }
