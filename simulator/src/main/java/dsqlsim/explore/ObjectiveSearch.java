@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -26,8 +27,13 @@ final class ObjectiveSearch {
     /** The key under which the tries that passed with sparse heartbeats are counted. */
     private static final String SPARSE = "sparse heartbeats";
 
+    private static final int REMEMBERED_MISSES = 16;
+
     private final Request request;
     private final FailureGenerator generator;
+
+    /** The first few misses by their numbers, which saves repeating them for the result. Looked up, never iterated. */
+    private final Map<Integer, FailureTry> remembered = new ConcurrentHashMap<>();
 
     ObjectiveSearch(Request request) {
         this.request = request;
@@ -41,6 +47,9 @@ final class ObjectiveSearch {
             return new ExploredRun(number, List.of(), counts, new Coverage(), 0, null);
         }
         FailureTry tried = failure.simulate(List.of());
+        if (tried.cause() != null && remembered.size() < REMEMBERED_MISSES) {
+            remembered.put(number, tried);
+        }
         List<Violation> misses =
                 tried.cause() == null ? List.of() : List.of(new Violation(tried.cause(), failure.kind(), List.of()));
         Map<String, Long> count = Map.of(failure.label() + " " + tried.verdict(), 1L);
@@ -61,9 +70,9 @@ final class ObjectiveSearch {
         Map<String, SearchFinding> byCause = new LinkedHashMap<>();
         for (Totals.Finding each : totals.findings()) {
             VariedFailure failure = generator.generate(request.seed(), each.number());
-            FailureTry found = failure.simulate(List.of());
+            FailureTry found = remembered.computeIfAbsent(each.number(), number -> failure.simulate(List.of()));
             FailureTry smallest = shrinks ? failure.shrink(found) : found;
-            byCause.computeIfAbsent(smallest.cause(), cause -> failure.explain(smallest, store, step -> {}));
+            byCause.computeIfAbsent(smallest.cause(), cause -> failure.explainQuickly(smallest, store));
         }
         List<TargetCoverage> coverage = new ArrayList<>();
         for (FailureGenerator.TargetedKind each : generator.sources()) {

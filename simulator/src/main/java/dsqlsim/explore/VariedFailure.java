@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -147,12 +148,15 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
 
     /** Returns true if a run with sparse heartbeats passes clearly. Any other outcome needs {@link #simulate}. */
     boolean passesWithSparseHeartbeats() {
-        return ScaleModel.withSparseHeartbeats(read(text()))
-                .filter(sparse -> !cell.losesUnplacedClients(sparse))
-                .map(sparse -> once(draft, sparse))
-                .filter(tried -> tried.verdict() == Verdict.MET)
-                .filter(tried -> tried.result().faults().stream().noneMatch(ScaleModel::isCloseCall))
-                .isPresent();
+        return sparse(draft).filter(tried -> tried.verdict() == Verdict.MET).isPresent();
+    }
+
+    /** Returns a try with sparse heartbeats; empty if they do not apply, or if the real ones could give another verdict. */
+    private Optional<FailureTry> sparse(Draft varied) {
+        return ScaleModel.withSparseHeartbeats(read(varied.text()))
+                .map(scenario -> once(varied, scenario))
+                .filter(tried -> tried.verdict() != Verdict.UNKNOWN && tried.result().verdict() != RunVerdict.VIOLATED)
+                .filter(tried -> tried.result().faults().stream().noneMatch(ScaleModel::isCloseCall));
     }
 
     private FailureTry judged(Draft varied) {
@@ -179,14 +183,17 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
 
     /**
      * Repairs degraded links after one and a half RTOs, because rare stalls without an end would add up to any limit. With a long RTO, a
-     * run without a repair is much shorter, and is enough if it passes.
+     * run without a repair is much shorter, and is enough if it passes, or misses before the repair is due.
      */
     private FailureTry degraded(Draft lasting) {
         Scenario scenario = read(lasting.text());
         long seconds = (long) (Math.max(120, 1.5 * cell.rtoSeconds()) + DelayedEffects.reactionNanos(scenario) / 1e9);
         if (seconds > 300) {
             FailureTry tried = once(lasting);
-            if (tried.cause() == null || LoadEstimate.rate(scenario) * seconds > CONFIRMING_TRANSACTIONS) {
+            boolean missedEarly = tried.verdict() == Verdict.MISSED
+                    && tried.exact()
+                    && tried.result().run().simulated() <= scenario.faults().get(0).atNanos() / 1e9 + seconds;
+            if (tried.cause() == null || missedEarly || LoadEstimate.rate(scenario) * seconds > CONFIRMING_TRANSACTIONS) {
                 return tried;
             }
         }
@@ -223,7 +230,8 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
             cause = UNPLACED;
         }
         boolean exact =
-                !outcome.last().shortened() && outcome.seconds() == result.run().simulated();
+                !outcome.last().shortened() && outcome.seconds() == result.run().simulated()
+                && scenario.settings().scale().heartbeatNanos() == 0;
         Draft whole = varied.copy().put("duration", (long) Math.ceil(outcome.seconds()) + "s");
         return new FailureTry(
                 varied.text(), whole.text(), result, verdict, cause, exact && outcome.shortfall() == null);
@@ -257,12 +265,17 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
 
     @Override
     public SearchFinding explain(FailureTry tried, UnaryOperator<String> command, Consumer<String> progress) {
+        return explain(tried, command, progress, this::once);
+    }
+
+    private SearchFinding explain(
+            FailureTry tried, UnaryOperator<String> command, Consumer<String> progress, Function<Draft, FailureTry> run) {
         List<FailureTry> failed = new ArrayList<>(List.of(tried));
         for (int i = 1; i <= OTHER_SEEDS; i++) {
             progress.accept("other seed " + i + " of " + OTHER_SEEDS);
             Draft other = Draft.of(tried.input());
             failed.add(
-                    once(other.put("seed", String.valueOf(tried.result().run().seed() ^ i))));
+                    run.apply(other.put("seed", String.valueOf(tried.result().run().seed() ^ i))));
         }
         failed.removeIf(each -> each.verdict() != tried.verdict());
         Optional<FailureTry> confirmed = failed.stream()
@@ -298,6 +311,12 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
                 OTHER_SEEDS,
                 failed.size() - 1,
                 command.apply(shown.text()));
+    }
+
+    /** Explains a try, with sparse heartbeats for the other seeds. The figures still come from real ones. */
+    SearchFinding explainQuickly(FailureTry tried, UnaryOperator<String> command) {
+        boolean violated = tried.result().verdict() == RunVerdict.VIOLATED;
+        return explain(tried, command, step -> {}, other -> violated ? once(other) : sparse(other).orElseGet(() -> once(other)));
     }
 
     /** Returns a try with the figures that {@code run} prints for its text; empty if that run has another verdict, or is too long. */
