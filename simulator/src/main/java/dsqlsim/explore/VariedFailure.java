@@ -190,11 +190,17 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
         long seconds = (long) (Math.max(120, 1.5 * cell.rtoSeconds()) + DelayedEffects.reactionNanos(scenario) / 1e9);
         if (seconds > 300) {
             FailureTry tried = once(lasting);
-            boolean missedEarly = tried.verdict() == Verdict.MISSED
-                    && tried.exact()
-                    && tried.result().run().simulated() <= scenario.faults().get(0).atNanos() / 1e9 + seconds;
-            if (tried.cause() == null || missedEarly || LoadEstimate.rate(scenario) * seconds > CONFIRMING_TRANSACTIONS) {
+            if (tried.cause() == null || LoadEstimate.rate(scenario) * seconds > CONFIRMING_TRANSACTIONS) {
                 return tried;
+            }
+            long repairNanos = scenario.faults().get(0).atNanos() + seconds * 1_000_000_000L;
+            if (tried.verdict() == Verdict.MISSED && read(tried.text()).durationNanos() <= repairNanos) {
+                FailureTry seen = tried.exact() ? tried : once(Draft.of(tried.text()));
+                if (seen.verdict() == Verdict.MISSED
+                        && seen.exact()
+                        && read(seen.text()).durationNanos() <= repairNanos) {
+                    return seen;
+                }
             }
         }
         Draft repaired = lasting.copy().put("duration", later(lasting.word("duration"), seconds));

@@ -130,6 +130,25 @@ class ExploreObjectivesTest {
     }
 
     @Test
+    void onlyClearPassesUseSparseHeartbeatsAndTheReportNamesTheOmittedChecks() throws IOException {
+        String dsql = "topology={architecture: dsql-multi-region, regions: [eu-west-1, eu-west-2], witness: eu-west-3}";
+        String external = "workload.0.application=external";
+        String options = "--runs 1 --kinds instance";
+        String omitted = "snapshot-isolation and linearizable-reads";
+        assertThat(explore("clear", options, dsql, external)).isZero();
+        assertThat(printed).contains("1 passing run used sparse heartbeats", omitted);
+        assertThat(folder.resolve("clear.junit")).content().contains(omitted);
+        assertThat(explore("off", options, dsql, external, "measure.scale-model=off")).isZero();
+        assertThat(printed).doesNotContain(omitted);
+        assertThat(explore("close", options, dsql, external, "objectives.infrastructure.rto=1500ms")).isZero();
+        assertThat(printed).doesNotContain(omitted);
+
+        assertThat(explore("a", "--runs 1 --kinds region", dsql, external, "objectives.region.rto=1s")).isEqualTo(1);
+        String figure = onlyFinding().get("details").get(0).asText();
+        assertThat(printed).contains(figure);
+    }
+
+    @Test
     void aLossNamesNoAssumptionAboutDowntime() {
         assertThat(explore("a", "--runs 2 --kinds region", "objectives={region: {rpo: 0s}}"))
                 .isEqualTo(1);

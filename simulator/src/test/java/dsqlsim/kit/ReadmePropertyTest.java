@@ -4,6 +4,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
@@ -22,7 +23,7 @@ class ReadmePropertyTest {
         failure.run().hasNoViolation().meetsObjectives();
     }
 
-    @Property(tries = 10)
+    @Property(tries = 10, shrinking = ShrinkingMode.FULL)
     void abortsStayRare(@ForAll @IntRange(min = 5, max = 50) int rate) {
         Dsqlsim.scenario(MINE).set("workload.0.arrivals", rate + "/s").run().meets("abort-rate < 5%");
     }

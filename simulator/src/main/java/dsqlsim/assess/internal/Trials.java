@@ -275,8 +275,8 @@ final class Trials {
                 (variation, replication) -> varied(trial, variation, replication));
     }
 
-    /** Returns true if the system has an alarm with an action, and no run of the verdict raised one. Other figures need not wait for it. */
-    static boolean hasSilentAlarm(TargetTrial trial) {
+    /** Returns true if the system has an alarm with an action, and no run of the verdict raised one. A range need not wait for it. */
+    private static boolean hasSilentAlarm(TargetTrial trial) {
         return DelayedEffects.reactionNanos(trial.system().scenario()) > 0
                 && trial.runs().stream()
                         .map(each -> each.measured().evidence())
