@@ -6,6 +6,7 @@ import dsqlsim.report.AssessmentResult.DesignPart;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.ServiceCurve;
 import dsqlsim.report.AssessmentResult.TransactionType;
+import dsqlsim.report.Extent.ExtentKind;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -101,11 +102,11 @@ final class AssessmentPictures {
     }
 
     private static String loss(String title, FailureEffect effect, double span) {
-        double share =
-                effect.rpo() == null ? 1 : effect.rpo() == 0 ? 0 : Math.max(0.01, LOSS_SHARE * effect.rpo() / span);
+        double share = effect.rpo() == null || effect.dataLoss().is(ExtentKind.UNTIL_REPAIR)
+                ? 1
+                : effect.rpo() == 0 ? 0 : Math.max(0.01, LOSS_SHARE * effect.rpo() / span);
         double safeUntil = RIGHT - share * (RIGHT - LEFT);
-        String amount =
-                effect.rpo() == null ? "all data" : effect.rpo() == 0 ? "none" : AssessmentWords.time(effect.rpo());
+        String amount = effect.rpo() == null ? "all data" : AssessmentWords.text(effect.dataLoss());
         return new Svg()
                 .text("title", "start", LEFT, 14, title + ": " + amount)
                 .rect("served", LEFT, TOP, safeUntil - LEFT, LOSS_HEIGHT)

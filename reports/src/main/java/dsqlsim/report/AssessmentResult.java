@@ -677,6 +677,20 @@ public record AssessmentResult(
             this(rto, back, degradation, observed, rpo, parts, unknown, service, null);
         }
 
+        /** Returns the downtime with its kind. An older result does not show when an open outage began. */
+        public Extent downtime() {
+            if (detail.downtime() != null) {
+                return detail.downtime();
+            }
+            Extent known = Extent.of(rto != null ? rto : back != null ? back : 0, rto != null);
+            return detail.permanent() ? known.untilRepair() : known;
+        }
+
+        /** Returns the data at risk with its kind. */
+        public Extent dataLoss() {
+            return detail.dataLoss() == null ? Extent.of(rpo == null ? 0 : rpo, rpo != null) : detail.dataLoss();
+        }
+
         /** Returns this effect with other data at risk, another reason for an unknown verdict and another detail. */
         public FailureEffect with(Double itsRpo, String reason, EffectDetail other) {
             return new FailureEffect(rto, back, degradation, observed, itsRpo, parts, reason, service, other);

@@ -7,6 +7,7 @@ import dsqlsim.report.AssessmentResult.RecommendedChanges;
 import dsqlsim.report.AssessmentResult.TransactionType;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.EffectDetail.RunExtremes;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
@@ -185,13 +186,45 @@ final class AssessmentWords {
                 : effect.detail().extremes().rpo();
     }
 
+    /** Returns the worst downtime in all runs of a cell, with its kind. */
+    static Extent worst(FailureEffect effect) {
+        RunExtremes all = effect.detail().extremes();
+        if (all != null && all.downtime() != null) {
+            return all.downtime();
+        }
+        return all == null || effect.rto() == null
+                ? effect.downtime()
+                : Extent.of(all.rto() == null ? effect.rto() : all.rto(), all.rto() != null);
+    }
+
     /** Returns the longest downtime for a column. */
     static String downtime(FailureEffect effect) {
-        Double seconds = longest(effect);
-        if (seconds == null) {
-            return effect.back() == null ? "not back" : "not fully back";
+        if (effect.detail().downtime() == null
+                && isOpen(effect)
+                && !effect.detail().permanent()) {
+            return effect.back() == null ? "not back" : "not fully back"; // An older result has no lower bound.
         }
-        return seconds > 0 ? time(seconds) : effect.rto() == null ? "unknown" : "none";
+        return text(worst(effect));
+    }
+
+    /** Returns the most data at risk for a column. */
+    static String dataLoss(FailureEffect effect) {
+        Double span = mostAtRisk(effect);
+        return span == null ? "unavailable" : text(new Extent(effect.dataLoss().kind(), span));
+    }
+
+    /** Returns the same as a phrase; empty if no data is at risk. */
+    static Optional<String> atRisk(FailureEffect effect) {
+        Double span = mostAtRisk(effect);
+        if (span == null || effect.dataLoss().is(ExtentKind.UNTIL_REPAIR)) {
+            return Optional.of(span == null ? "data unavailable" : "data loss until the repair");
+        }
+        String data = effect.detail().afterMistake() ? " of writes after the mistake" : " of data";
+        return span == 0 ? Optional.empty() : Optional.of(dataLoss(effect) + data + " at risk");
+    }
+
+    static String text(Extent extent) {
+        return extent.equals(Extent.of(0, true)) ? "none" : units(extent.text());
     }
 
     /** Returns a clause on the runs of a passing row that missed the objective; empty if none did. */
@@ -282,17 +315,10 @@ final class AssessmentWords {
     /** Returns the same as separate phrases. The first one always describes the outage. */
     static List<String> figures(FailureEffect effect) {
         List<String> phrases = new ArrayList<>(outage(effect));
-        Double longest = longest(effect);
-        if (effect.rto() != null && !time(effect.rto()).equals(time(longest))) {
+        if (effect.rto() != null && !text(effect.downtime()).equals(downtime(effect))) {
             phrases.add("longest run: " + downtime(effect));
         }
-        Double loss = mostAtRisk(effect);
-        if (loss == null) {
-            phrases.add("data unavailable");
-        } else if (loss > 0) {
-            phrases.add(time(loss) + (effect.detail().afterMistake() ? " of writes after the mistake" : " of data")
-                    + " at risk");
-        }
+        atRisk(effect).ifPresent(phrases::add);
         return phrases;
     }
 
@@ -304,10 +330,11 @@ final class AssessmentWords {
         if (unplaced) {
             return List.of("database " + back(effect.rto()), effect.unknown());
         }
-        if (isOpen(effect)) {
-            String state = effect.back() == null ? " back" : " fully back";
-            phrases.add((effect.detail().permanent() ? "never" + state : "not" + state + " when the run ended")
-                    + (effect.back() == null ? "" : ": " + units(effect.degradation())));
+        if (isOpen(effect) || (effect.rto() != null && !effect.downtime().is(ExtentKind.MEASURED))) {
+            boolean partial = effect.back() != null && effect.degradation() != null;
+            phrases.add((partial ? "not fully back " : "down ")
+                    + length(effect)
+                    + (partial && isOpen(effect) ? ": " + units(effect.degradation()) : ""));
         } else if (effect.degradation() != null && effect.back() == 0) {
             phrases.add(units(effect.degradation()));
         } else if (effect.rto() != null && effect.rto() > 0) {
@@ -332,6 +359,17 @@ final class AssessmentWords {
             phrases.add(units(effect.unknown()));
         }
         return phrases;
+    }
+
+    /** Returns the length of an outage that was not measured to its end: {@code for at least 65 s} or {@code until the repair}. */
+    static String length(FailureEffect effect) {
+        Extent downtime = effect.downtime();
+        if (downtime.is(ExtentKind.UNTIL_REPAIR)) {
+            return downtime.text();
+        }
+        return effect.detail().downtime() == null || downtime.seconds() == 0
+                ? "when the run ended"
+                : "for " + text(downtime);
     }
 
     private static String back(Double seconds) {

@@ -1,7 +1,10 @@
 package dsqlsim.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Findings that qualify the headline figures of an architecture in a comparison. Each is the worst over all its runs.
@@ -9,11 +12,22 @@ import java.util.List;
  * @param exposure the data that a fault could have cost; null (and left out) if commits are safe when they are acknowledged
  * @param service the time until service returned, and the degradation that remained; null (and left out) without a degradation
  * @param share the runs behind the verdict, for the failed region that decides it; null (and left out) if the worst run decides
+ * @param downtime the worst downtime with its kind; null in older files
+ * @param dataLoss the most data at risk with its kind; null in older files
  */
 public record CaseFindings(
         @JsonInclude(JsonInclude.Include.NON_NULL) RpoExposure exposure,
         @JsonInclude(JsonInclude.Include.NON_NULL) ServiceReturn service,
-        @JsonInclude(JsonInclude.Include.NON_NULL) RunShare share) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) RunShare share,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Extent downtime,
+
+        @JsonProperty("data-loss") @JsonInclude(JsonInclude.Include.NON_NULL)
+        Extent dataLoss) {
+
+    /** Creates findings without the kinds of the downtime and the data loss. */
+    public CaseFindings(RpoExposure exposure, ServiceReturn service, RunShare share) {
+        this(exposure, service, share, null, null);
+    }
     /** Creates findings without a share. */
     public CaseFindings(RpoExposure exposure, ServiceReturn service) {
         this(exposure, service, null);
@@ -28,7 +42,18 @@ public record CaseFindings(
         for (FaultResult each : faults) {
             exposure = RpoExposure.greater(exposure, each.findings().exposure());
         }
-        return of(exposure, faults.stream().map(ServiceReturn::of).toList());
+        return of(exposure, faults.stream().map(ServiceReturn::of).toList())
+                .withWorst(
+                        faults.stream().map(FaultResult::downtime),
+                        faults.stream().map(FaultResult::dataLoss));
+    }
+
+    CaseFindings withWorst(Stream<Extent> downtimes, Stream<Extent> losses) {
+        return new CaseFindings(exposure, service, share, worst(downtimes), worst(losses));
+    }
+
+    private static Extent worst(Stream<Extent> all) {
+        return all.filter(Objects::nonNull).reduce(Extent::worse).orElse(null);
     }
 
     static CaseFindings of(RpoExposure exposure, List<ServiceReturn> services) {

@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.Extent.ExtentKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -109,7 +110,9 @@ final class CellChange {
         FailureEffect effect = cell.effect();
         return text(
                 downtime(cell),
-                effect == null || effect.detail().permanent() ? "without an end" : "beyond the end of the run");
+                effect == null
+                        ? ""
+                        : AssessmentWords.length(effect).replace("when the run ended", "beyond the end of the run"));
     }
 
     private static String lossText(MatrixCell cell) {
@@ -137,7 +140,7 @@ final class CellChange {
     private static double atRisk(MatrixCell cell) {
         return cell.effect() == null
                 ? 0
-                : cell.effect().rpo() == null
+                : cell.effect().rpo() == null || cell.effect().dataLoss().is(ExtentKind.UNTIL_REPAIR)
                         ? Double.POSITIVE_INFINITY
                         : cell.effect().rpo();
     }

@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import dsqlsim.report.Comparison.ComparisonRow;
 import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.RunResult.RegionResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import java.math.BigDecimal;
@@ -273,6 +274,10 @@ final class ComparisonColumns {
         if (design.isDegraded()) {
             return Story.STILL_DEGRADED;
         }
+        Extent worst = design.findingsOrNone().downtime();
+        if (worst != null && !worst.is(ExtentKind.MEASURED) && worst.seconds() > 0) {
+            return worst.text();
+        }
         return design.detail() != null && design.detail().rtoVerdict() == Verdict.UNKNOWN ? UNKNOWN : "not recovered";
     }
 
@@ -297,6 +302,7 @@ final class ComparisonColumns {
         if (comparison.isSpared(design)) {
             return "not affected";
         }
+        ExtentKind kind = DataLoss.of(design).grows() ? DataLoss.of(design).kind() : ExtentKind.MEASURED;
         RpoExposure exposure = shownExposure(design);
         List<String> parts = new ArrayList<>();
         if (design.lost() > 0) {
@@ -306,7 +312,7 @@ final class ComparisonColumns {
             boolean undercounted = design.detail() != null
                     && design.detail().loadReducedAt() != null
                     && comparison.hardest(design).faults().stream().anyMatch(each -> each.mistake() != null);
-            String span = exposure == null ? " (" + Figures.duration(design.rpo()) + ")" : "";
+            String span = exposure == null ? " (" + new Extent(kind, design.rpo()).text() + ")" : "";
             parts.add((undercounted ? "over " : "") + commits + span);
         }
         if (design.leavesDamage()) {
@@ -321,6 +327,9 @@ final class ComparisonColumns {
             parts.add(Figures.count(design.unavailable()) + " unavailable");
         }
         String atRisk = exposure == null ? "" : "; " + Figures.duration(exposure.seconds()) + " at risk";
+        if (kind != ExtentKind.MEASURED && (design.lost() == 0 || exposure != null)) {
+            atRisk = kind == ExtentKind.UNTIL_REPAIR ? "; grows until the repair" : atRisk + "; still growing";
+        }
         return (parts.isEmpty() ? "none" : String.join(", ", parts)) + atRisk;
     }
 

@@ -1,6 +1,7 @@
 package dsqlsim.report;
 
 import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryPoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.List;
  * @param damage the effect of bad writes and dropped tables at the end of the run
  * @param exposure the data that could have been lost; null unless it exceeds the loss
  * @param unaudited true if a drill could not read its writes back
+ * @param kind that of the largest loss or exposure
  */
 record DataLoss(
         long lost,
@@ -27,7 +29,8 @@ record DataLoss(
         double seconds,
         MistakeDamage damage,
         RpoExposure exposure,
-        boolean unaudited) {
+        boolean unaudited,
+        ExtentKind kind) {
 
     DataLoss {
         boolean unbounded = allUnavailable || damage == MistakeDamage.LASTING;
@@ -94,7 +97,11 @@ record DataLoss(
                 seconds,
                 damage,
                 exposure,
-                isUnaudited(result));
+                isUnaudited(result),
+                faults.stream()
+                        .map(FaultResult::dataLoss)
+                        .reduce(Extent.of(0, true), Extent::worse)
+                        .kind());
     }
 
     /** The worst loss of an architecture in a comparison. */
@@ -108,7 +115,10 @@ record DataLoss(
                 design.rpo(),
                 design.leavesDamage() ? MistakeDamage.LASTING : MistakeDamage.NONE,
                 design.findingsOrNone().exposure(),
-                false);
+                false,
+                design.findingsOrNone().dataLoss() == null
+                        ? ExtentKind.MEASURED
+                        : design.findingsOrNone().dataLoss().kind());
     }
 
     static boolean isUnaudited(RunResult result) {
@@ -127,7 +137,9 @@ record DataLoss(
         if (allUnavailable || damage == MistakeDamage.LASTING) {
             return "unbounded";
         }
-        return unaudited || damage == MistakeDamage.RESTORING ? "unknown" : Figures.duration(seconds);
+        return unaudited || damage == MistakeDamage.RESTORING
+                ? "unknown"
+                : new Extent(seconds == 0 ? ExtentKind.MEASURED : kind, seconds).text();
     }
 
     /** The counts: {@code 3 commits lost, 17 commits unavailable}. */
@@ -158,7 +170,12 @@ record DataLoss(
 
     /** The counts with the exposure: {@code 0 commits lost; up to 900 ms at risk}. */
     String countsAndExposure() {
-        return counts() + (exposure == null ? "" : "; " + exposure.label());
+        return counts() + (exposure == null ? "" : "; " + exposure.label()) + (grows() ? "; still growing" : "");
+    }
+
+    /** True if the fault was still costing new commits when the run ended. */
+    boolean grows() {
+        return kind != ExtentKind.MEASURED && !unaudited && !allUnavailable && damage == MistakeDamage.NONE;
     }
 
     Tone tone() {
@@ -204,6 +221,12 @@ record DataLoss(
         }
         if (exposure != null) {
             sentences.add(exposure.sentence());
+        }
+        if (grows()) {
+            sentences.add(
+                    kind == ExtentKind.UNTIL_REPAIR
+                            ? "The data at risk grows until the repair."
+                            : "The data at risk was still growing when the run ended.");
         }
         return String.join(" ", sentences);
     }

@@ -78,8 +78,12 @@ public record Degradation(
      * 100 s, because commits took 80 ms instead of 29 ms}.
      */
     public String text() {
+        return text(ended ? " for " + Figures.duration(seconds) : " until the run ended");
+    }
+
+    String text(String length) {
         String row = RecoveryPhase.CONTENTION.is(cause.kind) && cause.subject != null ? " on " + cause.subject : "";
-        String length = ended ? " for " + Figures.duration(seconds) : " until the run ended";
+
         return Figures.coarseShare(shares.unserved) + " of " + requests() + " " + effect() + row + length + reason();
     }
 
@@ -126,7 +130,8 @@ public record Degradation(
         };
     }
 
-    private boolean commitsAreSlower() {
+    /** Returns true if the commit latency rose enough to explain more conflicts. */
+    public boolean commitsAreSlower() {
         return cause.commitBefore != null
                 && cause.commitAfter != null
                 && cause.commitAfter >= SLOWER_COMMITS * cause.commitBefore;

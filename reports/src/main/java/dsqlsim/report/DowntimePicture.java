@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import java.util.List;
 import org.apache.commons.math3.util.FastMath;
@@ -60,10 +61,14 @@ final class DowntimePicture {
         if (effect == null) {
             return;
         }
-        Double longest = AssessmentWords.longest(effect);
-        double seconds = longest == null ? LONGEST_SECONDS : longest;
+        Extent worst = AssessmentWords.worst(effect);
+        double seconds = worst.is(ExtentKind.UNTIL_REPAIR) ? LONGEST_SECONDS : worst.seconds();
         if (seconds > 0) {
             svg.rect("bar " + tone, LEFT, y - 4.5, Math.max(2, x(seconds) - LEFT), 9);
+        }
+        if (seconds > 0 && !worst.is(ExtentKind.MEASURED)) {
+            // An arrowhead marks a bar whose end was not measured.
+            svg.path("bar " + tone, "M" + (int) x(seconds) + " " + Math.round(y - 7) + "l7 7l-7 7z");
         }
         RecoveryRange range = cell.range();
         if (range != null && (range.high() == null || range.high() > 0)) {
@@ -77,13 +82,13 @@ final class DowntimePicture {
                 .ifPresent(limit -> svg.path(
                         "objective", "M" + Math.round(x(limit)) + " " + Math.round(y - 5) + "l4 5l-4 5l-4 -5z"));
         String downtime = AssessmentWords.downtime(effect);
-        Double span = AssessmentWords.mostAtRisk(effect);
-        String lost = effect.detail().afterMistake() ? " of later writes lost" : " of data at risk";
-        String loss = span == null ? "; data unavailable" : span > 0 ? "; " + AssessmentWords.time(span) + lost : "";
+        String loss = AssessmentWords.atRisk(effect)
+                .map(each -> "; " + each.replace("writes after the mistake at risk", "later writes lost"))
+                .orElse("");
         svg.text(
                 "axis",
                 "start",
-                RIGHT + 8,
+                RIGHT + 10,
                 y + 4,
                 downtime + (EffectDetail.UNPLACED.equals(effect.unknown()) ? " (database)" : "") + loss);
     }

@@ -16,6 +16,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  *     mean of its worst target's runs. It is left out if service did not return, and for a restore.
  * @param afterMistake true if the data at risk consists of writes that followed a mistake
  * @param extremes only in a cell of which some run has more downtime or data at risk than the effect
+ * @param downtime the downtime with its kind; null in older results
+ * @param dataLoss the data at risk with its kind; null in older results
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EffectDetail(
@@ -29,7 +31,9 @@ public record EffectDetail(
         @JsonProperty("after-mistake") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         boolean afterMistake,
 
-        RunExtremes extremes) {
+        RunExtremes extremes,
+        Extent downtime,
+        @JsonProperty("data-loss") Extent dataLoss) {
     /** The reason why the loss of a workload's own region is unknown although the database passes. */
     public static final String UNPLACED = "the file does not say where the application runs";
 
@@ -42,6 +46,34 @@ public record EffectDetail(
         this(permanent, application, failback, transactions, scale, null, false, null);
     }
 
+    /** Creates a detail without the kinds of the downtime and the data loss. */
+    public EffectDetail(
+            boolean permanent,
+            ServiceRecovery application,
+            Double failback,
+            TransactionToll transactions,
+            Long scale,
+            Double abortRate,
+            boolean afterMistake,
+            RunExtremes extremes) {
+        this(permanent, application, failback, transactions, scale, abortRate, afterMistake, extremes, null, null);
+    }
+
+    /** Returns this detail with another data loss. */
+    public EffectDetail withDataLoss(Extent other) {
+        return new EffectDetail(
+                permanent,
+                application,
+                failback,
+                transactions,
+                scale,
+                abortRate,
+                afterMistake,
+                extremes,
+                downtime,
+                other);
+    }
+
     /** Returns this detail with the figures that only a cell has. */
     public EffectDetail ofCell(ServiceRecovery both, TransactionToll toll) {
         return ofCell(both, toll, abortRate, extremes);
@@ -49,7 +81,8 @@ public record EffectDetail(
 
     /** Returns the same, with the figures over several runs. */
     public EffectDetail ofCell(ServiceRecovery both, TransactionToll toll, Double meanAbortRate, RunExtremes all) {
-        return new EffectDetail(permanent, both, failback, toll, scale, meanAbortRate, afterMistake, all);
+        return new EffectDetail(
+                permanent, both, failback, toll, scale, meanAbortRate, afterMistake, all, downtime, dataLoss);
     }
 
     /**
@@ -57,8 +90,19 @@ public record EffectDetail(
      *
      * @param rto seconds; null if an outage did not end
      * @param rpo seconds; null if a loss has no bound
+     * @param downtime the worst downtime with its kind; null in older results
      */
-    public record RunExtremes(Double rto, Double rpo, int runs, int missed) {}
+    public record RunExtremes(
+            Double rto,
+            Double rpo,
+            int runs,
+            int missed,
+            @JsonInclude(JsonInclude.Include.NON_NULL) Extent downtime) {
+        /** Creates extremes without the kind of the downtime. */
+        public RunExtremes(Double rto, Double rpo, int runs, int missed) {
+            this(rto, rpo, runs, missed, null);
+        }
+    }
 
     /**
      * The transactions that one failure costs.

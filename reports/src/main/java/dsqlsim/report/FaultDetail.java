@@ -12,8 +12,10 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  * @param failingLoad present if too many requests failed before the first fault to verify an RTO
  * @param application the recovery of the service beside that of the database; present if a workload's application can fail
  * @param settled the state before and after the fault; present for a simulated fault that is no response to another
+ * @param downtime the RTO with its kind; null in older files
+ * @param dataLoss the RPO or the exposure, whichever is greater, with its kind; null in older files
  */
-@JsonPropertyOrder({"exposure", "not-completed", "failing-load", "application", "settled"})
+@JsonPropertyOrder({"exposure", "not-completed", "failing-load", "application", "settled", "downtime", "data-loss"})
 public record FaultDetail(
         @JsonInclude(JsonInclude.Include.NON_NULL) RpoExposure exposure,
 
@@ -24,7 +26,11 @@ public record FaultDetail(
         FailingLoad failingLoad,
 
         @JsonInclude(JsonInclude.Include.NON_NULL) ServiceRecovery application,
-        @JsonInclude(JsonInclude.Include.NON_NULL) SettledState settled) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) SettledState settled,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Extent downtime,
+
+        @JsonProperty("data-loss") @JsonInclude(JsonInclude.Include.NON_NULL)
+        Extent dataLoss) {
     /** The detail of a fault without findings. */
     public static final FaultDetail NONE = new FaultDetail(null, null, null);
 
@@ -33,20 +39,20 @@ public record FaultDetail(
         this(exposure, notCompleted, failingLoad, null);
     }
 
-    /** The findings without a settled state. */
+    /** The findings without a settled state and kinds. */
     public FaultDetail(
             RpoExposure exposure, String notCompleted, FailingLoad failingLoad, ServiceRecovery application) {
-        this(exposure, notCompleted, failingLoad, application, null);
+        this(exposure, notCompleted, failingLoad, application, null, null, null);
     }
 
     /** The same with the state before and after the fault. */
     public FaultDetail withSettled(SettledState state) {
-        return new FaultDetail(exposure, notCompleted, failingLoad, application, state);
+        return new FaultDetail(exposure, notCompleted, failingLoad, application, state, downtime, dataLoss);
     }
 
     /** The same with the two recovery times. */
     public FaultDetail withApplication(ServiceRecovery recovery) {
-        return new FaultDetail(exposure, notCompleted, failingLoad, recovery, settled);
+        return new FaultDetail(exposure, notCompleted, failingLoad, recovery, settled, downtime, dataLoss);
     }
 
     /** Returns the reason why the fault verifies no RTO, as a clause; null if there is none. */

@@ -293,7 +293,9 @@ public record FaultResult(
                 reason,
                 findings().failingLoad(),
                 findings().application(),
-                findings().settled());
+                findings().settled(),
+                Extent.of(0, false),
+                dataLoss());
         return Judge.qualified(toBuilder().rtoUnknown(reason).detail(rejected).build());
     }
 
@@ -305,6 +307,46 @@ public record FaultResult(
     /** Returns the {@link #detail}, or {@link FaultDetail#NONE} if there is none. */
     public FaultDetail findings() {
         return detail == null ? FaultDetail.NONE : detail;
+    }
+
+    /** Returns the RTO with its kind. An older file gives only a lower bound for an outage without an end. */
+    public Extent downtime() {
+        if (findings().downtime() != null) {
+            return findings().downtime();
+        }
+        double longest = 0;
+        for (RecoveryTime each : rto) {
+            double observed = each.downtime == null ? 0 : each.downtime.total();
+            longest = Math.max(longest, each.seconds == null ? observed : each.seconds);
+        }
+        return Extent.of(longest, rtoUnknown == null && rto.stream().allMatch(each -> each.seconds != null));
+    }
+
+    /** Returns the span of the commits that the fault lost or could have lost, with its kind. */
+    public Extent dataLoss() {
+        if (findings().dataLoss() != null) {
+            return findings().dataLoss();
+        }
+        if (rpo.seconds == null || rpo.allUnavailable || leavesDamage()) {
+            return Extent.of(rpo.lostSeconds == null ? 0 : rpo.lostSeconds, false);
+        }
+        RpoExposure exposure = findings().exposure();
+        return Extent.of(Math.max(rpo.seconds, exposure == null ? 0 : exposure.seconds()), true);
+    }
+
+    /** Returns this fault with another downtime and data loss. Null derives a value from the other figures. */
+    public FaultResult withExtents(Extent downtime, Extent dataLoss) {
+        FaultDetail old = findings();
+        return toBuilder()
+                .detail(new FaultDetail(
+                        old.exposure(),
+                        old.notCompleted(),
+                        old.failingLoad(),
+                        old.application(),
+                        old.settled(),
+                        downtime,
+                        dataLoss))
+                .build();
     }
 
     /** True if the fault is a bad write or dropped table that no restore has undone. */

@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Replications.Scalar;
 import java.util.Optional;
@@ -45,12 +46,33 @@ final class FigureOverRuns {
     static String of(RunResult result, FaultResult fault, RecoveryTime time) {
         Optional<Scalar> found = find(result, name(result, fault, time));
         if (found.isEmpty() || found.get().count() + found.get().never() == 0) {
-            return time.seconds() == null && WorstOutage.isUnknown(fault) ? "unknown" : Story.rto(time);
+            Extent extent = extent(fault, time);
+            return extent.equals(Extent.of(0, false)) && !WorstOutage.isUnknown(fault)
+                    ? Story.rto(time)
+                    : extent.text();
         }
         return found.get().never() > 0
                 ? Story.unrecovered(time) + " in " + found.get().never() + " of "
                         + result.replications().count() + " runs"
                 : Figures.duration(found.get().max());
+    }
+
+    /** Returns one recovery time of a single run with its kind. An open one, and the longest, have the kind of their fault. */
+    static Extent extent(FaultResult fault, RecoveryTime time) {
+        Extent worst = fault.downtime();
+        if (time.seconds() != null) {
+            boolean longest = fault.rtoUnknown() == null
+                    && fault.rto().stream().allMatch(RecoveryTime::recovered)
+                    && time.seconds() > 0
+                    && time.seconds() >= worst.seconds();
+            return longest ? new Extent(worst.kind(), time.seconds()) : Extent.of(time.seconds(), true);
+        }
+        Extent open = Extent.of(
+                time.downtime() == null
+                        ? 0
+                        : Math.min(worst.seconds(), time.downtime().total()),
+                false);
+        return worst.is(ExtentKind.UNTIL_REPAIR) ? open.untilRepair() : open;
     }
 
     /** The worst RTO over all runs, in seconds; infinite if any run did not recover. */

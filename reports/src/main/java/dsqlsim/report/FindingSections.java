@@ -10,6 +10,7 @@ import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
@@ -155,15 +156,16 @@ final class FindingSections {
             if (effect.detail().afterMistake()) {
                 return "The restore discards the writes of up to " + span + " after the mistake.";
             }
+            if (effect.rpo() != null && !effect.dataLoss().is(ExtentKind.MEASURED)) {
+                return effect.dataLoss().is(ExtentKind.UNTIL_REPAIR)
+                        ? "The data loss grows until the repair."
+                        : "At least " + span + " of data can be lost.";
+            }
             return effect.rpo() == null ? "All data is unavailable." : "Up to " + span + " of data can be lost.";
         }
-        if (effect.back() == null) {
-            return effect.detail().permanent()
-                    ? "Service stays down until the failure is repaired."
-                    : "Service did not return in the simulation.";
-        }
-        if (AssessmentWords.isOpen(effect)) {
-            return "Service does not fully recover: " + AssessmentWords.units(effect.degradation()) + ".";
+        if (AssessmentWords.isOpen(effect)
+                || (effect.rto() != null && !effect.downtime().is(ExtentKind.MEASURED))) {
+            return "Service is " + AssessmentWords.outage(effect).get(0) + ".";
         }
         String unknown = effect.unknown() == null || RunShare.MARGINAL.equals(effect.unknown())
                 ? ""

@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * Turns measurements and objectives into verdicts. No other class decides or changes a verdict, and all methods are pure.
+ * Turns measurements and objectives into verdicts. All methods are pure. The package documentation names the other classes that can lower a verdict.
  *
  * <p>There are four levels: a measurement against a limit, a fault, a run, and a choice between architectures. Each level combines the
  * verdicts below it with {@link #worst}. A null verdict means that there is nothing to judge.
@@ -99,7 +100,7 @@ public final class Judge {
 
     /**
      * Applies a fault's {@link FaultDetail} to its measured verdict. The RPO objective must also cover the exposure. An operation that
-     * did not complete verifies no objective, and a load that already fails verifies no RTO.
+     * did not complete verifies no objective, and a load that already fails verifies no RTO. A data loss that still grows meets no RPO.
      */
     public static FaultResult qualified(FaultResult fault) {
         ObjectiveResult objective = fault.objective();
@@ -114,6 +115,10 @@ public final class Judge {
                     limit(
                             objective.rpo(),
                             MeasuredRange.exactly(detail.exposure().seconds())));
+        }
+        if (detail.dataLoss() != null && !detail.dataLoss().is(ExtentKind.MEASURED)) {
+            boolean lasts = detail.dataLoss().is(ExtentKind.UNTIL_REPAIR);
+            objective = atBest(objective, null, lasts ? Verdict.MISSED : Verdict.UNKNOWN);
         }
         if (detail.notCompleted() != null) {
             objective = atBest(objective, Verdict.UNKNOWN, Verdict.UNKNOWN);

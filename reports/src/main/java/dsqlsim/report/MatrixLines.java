@@ -8,7 +8,7 @@ import java.util.List;
 /** The matrix of an assessment in a terminal. Rows are printed as they arrive, so the columns have fixed widths. */
 final class MatrixLines {
     private static final int WIDTH = 100;
-    private static final List<Integer> COLUMNS = List.of(13, 12, 16, 14, 9);
+    private static final List<Integer> COLUMNS = List.of(13, 12, 18, 18, 9);
 
     private MatrixLines() {}
 
@@ -25,13 +25,13 @@ final class MatrixLines {
             name = "";
         }
         FailureEffect effect = cell.effect();
-        Double loss = effect == null ? (Double) 0.0 : AssessmentWords.mostAtRisk(effect);
+
         screen.wrap(
                 row(
                         name,
                         ink.tone(AssessmentWords.tone(cell), AssessmentWords.status(cell)),
                         effect == null ? "none" : AssessmentWords.downtime(effect),
-                        loss == null ? "unavailable" : loss == 0 ? "none" : AssessmentWords.time(loss),
+                        effect == null ? "none" : AssessmentWords.dataLoss(effect),
                         AssessmentWords.abortRate(cell),
                         AssessmentWords.objective(objectives, cell).orElse(Figures.NONE)),
                 "");

@@ -135,14 +135,20 @@ final class RunFigures {
                 || (open
                         && (worst.get().seconds() == 0
                                 || WorstOutage.isUnknown(worst.get().fault())))) {
+            FaultResult fault = unknown.orElse(faults.get(0));
             return new Headline(
-                    label, "rto", "unknown", WorstOutage.reason(unknown.orElse(faults.get(0))), Tone.UNSURE);
+                    label,
+                    "rto",
+                    Extent.of(fault.downtime().seconds(), false).text(),
+                    WorstOutage.reason(fault),
+                    Tone.UNSURE);
         }
         boolean unknownElsewhere =
                 !open && Judge.worst(faults, Judge::rtoVerdict) == Verdict.UNKNOWN && FigureOverRuns.isRepeated(result);
         String bound = (open || unknownElsewhere)
                         && objective(faults) != null
                         && !Double.isInfinite(worst.get().seconds())
+                        && !worst.get().value().startsWith("at least")
                 ? "at least "
                 : "";
         return new Headline(

@@ -3,6 +3,7 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import java.util.List;
 
@@ -84,15 +85,35 @@ public record ServiceReturn(
                         * (degradation.ended() ? Math.min(rest, degradation.seconds()) : rest);
     }
 
+    /** Returns the sentence for a downtime of any kind. */
+    public String sentence(Extent downtime) {
+        if (downtime.is(ExtentKind.MEASURED) || downtime.seconds() == 0) {
+            return sentence();
+        }
+        String length = (downtime.is(ExtentKind.AT_LEAST) ? " for " : " ") + downtime.text();
+        if (after == null || degradation == null) {
+            return "Service was " + (after == null ? "down" : "not fully back") + length + ".";
+        }
+        return start()
+                + degradation.text(
+                        downtime.is(ExtentKind.AT_LEAST)
+                                ? " for at least " + Figures.duration(degradation.seconds())
+                                : length)
+                + ".";
+    }
+
+    private String start() {
+        return after == 0 ? "Service continued, but " : "Back after " + Figures.duration(after) + "; then ";
+    }
+
     /** Both figures in one sentence: {@code Back after 10 s; then 61 % of redeem ... failed on promotion(1) ...}. */
     public String sentence() {
         if (after == null) {
-            return "Service did not return.";
+            return "Service had not returned when the run ended.";
         }
-        if (after == 0) {
-            return degradation == null ? "There was no outage." : "Service continued, but " + degradation.text() + ".";
+        if (degradation == null) {
+            return after == 0 ? "There was no outage." : "Back after " + Figures.duration(after) + ".";
         }
-        return "Back after " + Figures.duration(after) + (degradation == null ? "" : "; then " + degradation.text())
-                + ".";
+        return start() + degradation.text() + ".";
     }
 }

@@ -1,6 +1,7 @@
 package dsqlsim.report;
 
 import dsqlsim.event.EventTypes;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryPoint;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.FaultResult.Slower;
@@ -255,7 +256,7 @@ public final class Story {
         if (time.seconds() == null) {
             return isStillDegraded(time)
                     ? " were still degraded when the run ended"
-                    : " did not recover" + later(result, fault, time);
+                    : " had not recovered when the run ended" + later(result, fault, time);
         }
         boolean partial = time.downtime() != null
                 && (time.downtime().partial() || ServiceReturn.of(time).degradation() != null);
@@ -298,11 +299,13 @@ public final class Story {
         return loss(
                         fault.rpo(),
                         DataLoss.MistakeDamage.of(fault),
-                        fault.findings().exposure())
+                        fault.findings().exposure(),
+                        fault.dataLoss().kind())
                 .sentences();
     }
 
-    private static DataLoss loss(RecoveryPoint rpo, DataLoss.MistakeDamage damage, RpoExposure exposure) {
+    private static DataLoss loss(
+            RecoveryPoint rpo, DataLoss.MistakeDamage damage, RpoExposure exposure, ExtentKind kind) {
         return new DataLoss(
                 rpo.lost(),
                 rpo.stillUnavailable(),
@@ -312,7 +315,8 @@ public final class Story {
                 rpo.seconds() == null ? 0 : rpo.seconds(),
                 damage,
                 exposure,
-                rpo.seconds() == null && !rpo.allUnavailable() && rpo.lost() == 0);
+                rpo.seconds() == null && !rpo.allUnavailable() && rpo.lost() == 0,
+                kind);
     }
 
     /** The cause of the longest outage that ended; empty if it is not known. */
@@ -411,7 +415,7 @@ public final class Story {
 
     /** The RPO with its counts: {@code 0 s (0 commits lost)}. */
     public static String rpo(RecoveryPoint rpo) {
-        DataLoss loss = loss(rpo, DataLoss.MistakeDamage.NONE, null);
+        DataLoss loss = loss(rpo, DataLoss.MistakeDamage.NONE, null, ExtentKind.MEASURED);
         return loss.rpo() + " (" + loss.counts() + ")";
     }
 

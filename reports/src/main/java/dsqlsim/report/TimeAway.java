@@ -47,7 +47,11 @@ record TimeAway(double from, double to, String label) {
         }
         if (service.after() == null) {
             return new TimeAway(
-                    from, Math.max(from, end), WorstOutage.isUnknown(fault) ? "RTO unknown" : "not recovered");
+                    from,
+                    Math.max(from, end),
+                    time.downtime() == null && !WorstOutage.isUnknown(fault)
+                            ? "not recovered"
+                            : "RTO " + FigureOverRuns.extent(fault, time).text());
         }
         boolean whole = ServiceReturn.of(fault).degradation() == null;
         return new TimeAway(

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleBinaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The headline figures of one architecture in a comparison. Each figure is the worst value over failed regions, client regions,
@@ -361,10 +362,15 @@ public record WorstCase(
                                 ? null
                                 : detail.orWorse(other.detail, worse(other).detail))
                 .findings(CaseFindings.of(
-                        RpoExposure.greater(
-                                findingsOrNone().exposure(),
-                                other.findingsOrNone().exposure()),
-                        List.of(service(), other.service())))
+                                RpoExposure.greater(
+                                        findingsOrNone().exposure(),
+                                        other.findingsOrNone().exposure()),
+                                List.of(service(), other.service()))
+                        .withWorst(
+                                Stream.of(this, other)
+                                        .map(each -> each.findingsOrNone().downtime()),
+                                Stream.of(this, other)
+                                        .map(each -> each.findingsOrNone().dataLoss())))
                 .build();
     }
 

@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.internal.OutageCause;
 import java.util.ArrayList;
@@ -16,9 +17,6 @@ import java.util.stream.Stream;
 record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, double seconds) {
     /** If at least this share of the unserved requests failed, the outage is reported as failures and not as delays. */
     private static final double MOSTLY = 0.9;
-
-    /** An open outage that is shorter than this says little about whether service would have recovered. */
-    private static final double SHORT_SECONDS = 30;
 
     /**
      * Returns the longest outage; of equally long ones, that of writes. It is empty if no recovery time is known, or if one of the
@@ -174,7 +172,10 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
             return (down == 0 ? "degraded" : "down for " + Figures.duration(down) + ", then degraded") + ": "
                     + Story.plural(time.operation()) + " in " + time.region();
         }
-        return subject()
+        return (time.seconds() == null && !value().startsWith(Story.unrecovered(time))
+                        ? Story.unrecovered(time) + ": "
+                        : "")
+                + subject()
                 + (isRepeated()
                         ? "; " + downtime().count() + " outages, "
                                 + Figures.duration(downtime().total()) + " in total"
@@ -216,13 +217,13 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
         if (Double.isInfinite(seconds)) {
             double begun = Story.begun(fault, time);
             double observed = result.run().simulated() - begun;
-            if (!runs && observed < SHORT_SECONDS) {
+            if (!runs && !fault.downtime().is(ExtentKind.UNTIL_REPAIR)) {
                 return effect() + " from " + Figures.instant(begun) + " until the run ended "
                         + Figures.duration(observed) + " later";
             }
             return runs
                     ? "did " + value().replace("recovered", "recover")
-                    : effect() + " from " + Figures.instant(begun) + " and did not recover";
+                    : effect() + " from " + Figures.instant(begun) + " until the repair";
         }
         if (isRepeated()) {
             Downtime downtime = downtime();
@@ -231,7 +232,7 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
                     + Figures.duration(downtime.total()) + " in total (longest: "
                     + (isSum() ? Figures.duration(downtime.longest()) : value()) + ")";
         }
-        return effect() + " for " + value() + Story.later(result, fault, time);
+        return effect() + (value().startsWith("until") ? " " : " for ") + value() + Story.later(result, fault, time);
     }
 
     private String effect() {

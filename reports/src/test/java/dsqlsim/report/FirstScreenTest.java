@@ -106,7 +106,7 @@ class FirstScreenTest {
     void aRunWithoutObjectivesDoesNotPass() {
         assertThat(screen(result(RunVerdict.MET, fault("zone", null, NO_LOSS, null, outage("write", null, null)))))
                 .startsWith("NOTHING EXPECTED ")
-                .contains("did not recover", "Nothing was expected")
+                .contains("not recovered", "Nothing was expected")
                 .doesNotContain("PASS");
     }
 

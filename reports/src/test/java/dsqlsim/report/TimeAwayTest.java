@@ -66,7 +66,8 @@ class TimeAwayTest {
         assertThat(Gist.of(late)).startsWith("Writes in us-east-1 were unavailable for 12 s, starting at 95 s.");
         assertThat(Story.recovery(late, late.faults().get(0)))
                 .containsExactly("Clients in us-east-1: writes were unavailable for 12 s, starting at 95 s.");
-        assertThat(Gist.of(with(time(95.0, null)))).contains("were unavailable from 95 s and did not recover.");
+        assertThat(Gist.of(with(time(95.0, null))))
+                .contains("were unavailable from 95 s until the run ended 205 s later.");
         assertThat(Gist.of(with(time(95.127, 12.0)))).contains(", starting at 95.1 s.");
         assertThat(Gist.of(with(time(60.2, 12.0)))).contains("were unavailable for 12 s.");
     }

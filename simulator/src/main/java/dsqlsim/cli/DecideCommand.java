@@ -10,6 +10,7 @@ import dsqlsim.ledger.AwsRegion;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.ComparisonReport;
+import dsqlsim.report.Extent;
 import dsqlsim.report.Figures;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
@@ -206,9 +207,8 @@ public final class DecideCommand implements Callable<Integer> {
         Output.error(err, "Preliminary figures from run 1 of " + scenario.repeat() + ":");
         for (WorstCase each : first.worst()) {
             if (each.ran()) {
-                String rto = !each.recovered()
-                        ? each.service().after() == null ? "not recovered" : "still degraded"
-                        : each.rto() == null ? "unknown" : Figures.duration(each.rto());
+                Extent downtime = each.findingsOrNone().downtime();
+                String rto = downtime == null ? Figures.duration(each.rto()) : downtime.text();
                 String rpo = each.allUnavailable() ? "all data unavailable" : Figures.duration(each.rpo());
                 Output.error(
                         err, String.format(Locale.ROOT, "  %-20s RTO %-14s RPO %s", each.architecture(), rto, rpo));

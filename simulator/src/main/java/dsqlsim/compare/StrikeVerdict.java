@@ -81,7 +81,12 @@ record StrikeVerdict(Task first, ShareVerdict<DesignRun> tested, DesignRun faile
         CaseFindings findings = worst.findingsOrNone();
         return worst.toBuilder()
                 .verdict(verdict)
-                .findings(new CaseFindings(findings.exposure(), findings.service(), deciding.tested.share()))
+                .findings(new CaseFindings(
+                        findings.exposure(),
+                        findings.service(),
+                        deciding.tested.share(),
+                        findings.downtime(),
+                        findings.dataLoss()))
                 .build();
     }
 }

@@ -28,6 +28,8 @@ record Doubt(DoubtKind kind, SeriesId series, double amount) {
         ENDED_WHILE_DEGRADED,
         /** The run ended a time into an outage that did not start with the last injection. */
         ENDED_IN_OUTAGE,
+        /** The run ended a time after a long outage, which may only have paused. */
+        ENDED_AFTER_OUTAGE,
         /** A lasting fault kept causing outages, so a longer run would add downtime. */
         RECURRING,
         /** The outage exceeds the objective only in a part that another fault may explain. The amount is that fault's index. */

@@ -22,6 +22,7 @@ final class DoubtText {
             case ENDED_WHILE_DOWN -> ended + " after the fault, before service recovered";
             case ENDED_WHILE_DEGRADED -> ended + " after the fault, while some requests still failed";
             case ENDED_IN_OUTAGE -> ended + " into the outage";
+            case ENDED_AFTER_OUTAGE -> ended + " after the outage, too soon to show that the recovery lasts";
             case RECURRING -> "outages were still recurring when the run ended";
             case SHARED ->
                 "the outage is shared with '"

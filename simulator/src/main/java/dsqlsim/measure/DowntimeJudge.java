@@ -38,6 +38,7 @@ final class DowntimeJudge {
      * @param unfinished the outage in progress when the run ended, counted or not; null without one
      * @param endedEarly true if the run ended before a recovery could be expected
      * @param met false if the series carries transactions, and sent none during any injection
+     * @param mayResume true if the last outage ended, but a longer run could add downtime
      */
     record SeriesDowntime(
             SeriesCharges counted,
@@ -45,7 +46,8 @@ final class DowntimeJudge {
             List<Doubt> doubts,
             ServiceOutage unfinished,
             boolean endedEarly,
-            boolean met) {
+            boolean met,
+            boolean mayResume) {
         /** The range of the downtime. It is infinite for an outage that outlasted both the objective and the run. */
         MeasuredRange range() {
             return doubts.isEmpty()
@@ -60,7 +62,7 @@ final class DowntimeJudge {
                     .map(each -> new Charge(each.outage().withSample(own), each.causes(), each.certainUntil()))
                     .toList();
             SeriesCharges same = other.counted.nanos() > counted.nanos() ? new SeriesCharges(series(), charges) : counted;
-            return new SeriesDowntime(same, provenNanos, doubts, unfinished, endedEarly, met);
+            return new SeriesDowntime(same, provenNanos, doubts, unfinished, endedEarly, met, mayResume);
         }
 
         SeriesId series() {
@@ -114,7 +116,14 @@ final class DowntimeJudge {
             aboutAbsence(counted).ifPresent(doubts::add);
         }
         boolean endedEarly = cutShort || doubts.stream().anyMatch(each -> each.kind() == DoubtKind.ENDED_AFTER_FAULT);
-        return new SeriesDowntime(counted, provenNanos, List.copyOf(doubts), open, endedEarly, metFault());
+        return new SeriesDowntime(
+                counted,
+                provenNanos,
+                List.copyOf(doubts),
+                open,
+                endedEarly,
+                metFault(),
+                open == null && aboutRelapse(counted).isPresent());
     }
 
     /** True if there is an objective, and a downtime meets it. */
@@ -207,7 +216,8 @@ final class DowntimeJudge {
             if (to < seen.runEnd && to + pauseNanos(to) >= seen.runEnd) {
                 return Optional.of(doubt(DoubtKind.SILENT_AT_END, seen.runEnd - to));
             }
-            return isRecurring(counted) ? Optional.of(doubt(DoubtKind.RECURRING, 0)) : aboutSilence();
+            Optional<Doubt> relapse = aboutRelapse(counted);
+            return relapse.isPresent() ? relapse : aboutSilence();
         }
         Injection first = seen.exposures.get(0).injection;
         long watchedNanos = seen.runEnd - first.at();
@@ -219,6 +229,23 @@ final class DowntimeJudge {
             return Optional.of(new Doubt(DoubtKind.FAILING_BEFORE, series, seen.normal.share()));
         }
         return aboutSilence();
+    }
+
+    /** Returns a doubt if the outages of a lasting fault may only have paused. A long one can pause for a tenth of its length. */
+    private Optional<Doubt> aboutRelapse(SeriesCharges counted) {
+        if (counted.charges().isEmpty() || !series.carriesTransactions()) {
+            return Optional.empty();
+        }
+        if (isRecurring(counted)) {
+            return Optional.of(doubt(DoubtKind.RECURRING, 0));
+        }
+        Charge last = counted.charges().get(counted.charges().size() - 1);
+        long servedNanos = seen.runEnd - last.outage().to();
+        boolean brief =
+                servedNanos < Math.min(RULES.lastingNanos(), last.outage().nanos() / 10);
+        return brief && last.causes().get(0).healed() == NEVER
+                ? Optional.of(doubt(DoubtKind.ENDED_AFTER_OUTAGE, servedNanos))
+                : Optional.empty();
     }
 
     /** True if a lasting fault caused at least three outages, and the next one is not overdue. */

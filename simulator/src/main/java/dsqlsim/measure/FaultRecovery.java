@@ -104,6 +104,11 @@ record FaultRecovery(RunOutages run, int fault, List<SeriesDowntime> clients, Re
                 : MeasuredRange.atLeast(provenNanos() / 1e9);
     }
 
+    /** True if the run shows the whole downtime. */
+    boolean isComplete() {
+        return Double.isFinite(range().most()) && clients.stream().noneMatch(SeriesDowntime::mayResume);
+    }
+
     /** The longest downtime that the requests prove. */
     long provenNanos() {
         return clients.stream().mapToLong(SeriesDowntime::provenNanos).reduce(0, Math::max);

@@ -1,5 +1,7 @@
 package dsqlsim.measure;
 
+import static dsqlsim.measure.OutageRules.RULES;
+
 import dsqlsim.report.FaultResult.LostTransaction;
 import dsqlsim.report.FaultResult.RecoveryPoint;
 import dsqlsim.txn.RestoredCluster.Damage;
@@ -195,6 +197,13 @@ final class Loss {
         long from = Math.min(missingFrom, earliest);
         long to = missingFrom == Long.MAX_VALUE ? latest : Math.max(latest, interruptedAt);
         return from == Long.MAX_VALUE ? 0 : Math.max(to - from, 1) / 1e9;
+    }
+
+    /** True if commits that followed the injection were being lost up to a time, apart from a gap that chance explains. */
+    boolean growsUntil(long nanos) {
+        long gapNanos = (latest - injectedAt) / Math.max(1, lost + overwritten);
+        return latest - injectedAt > RULES.windowNanos()
+                && nanos - latest < RULES.windowNanos() + RULES.significance() * gapNanos;
     }
 
     /** The RPO. It is unbounded if no commit is available or a mistake lasts, because data from before the run is affected too. */

@@ -6,6 +6,7 @@ import dsqlsim.kernel.internal.LoadScale.TypeScale;
 import dsqlsim.measure.TimelineCounts.SystemOverTime;
 import dsqlsim.measure.internal.BlockerLog;
 import dsqlsim.measure.internal.ControlRunner;
+import dsqlsim.measure.internal.NormalRun;
 import dsqlsim.measure.internal.ScenarioTraits;
 import dsqlsim.report.Figures;
 import dsqlsim.report.OutageEvidence;
@@ -78,6 +79,8 @@ public final class Recorder implements Observer {
     /** Null if the run cannot be repeated. */
     private ControlRunner runner;
 
+    private UsualFailures normal = new UsualFailures(null);
+
     public Recorder(MeasurePlan plan, Survivors survivors) {
         this.plan = plan;
         phases = new Phases(plan);
@@ -149,6 +152,15 @@ public final class Recorder implements Observer {
     /** Notes that a shortened run has reduced or restored the load. A reduced load is no part of a settled state. */
     public void loadChanged(boolean reduced, long now) {
         clients.slices.loadChanged(reduced, now);
+    }
+
+    /** Sets the run that measures the usual failures. Without one, the requests before the first fault do. */
+    public void compareWith(NormalRun run) {
+        normal = new UsualFailures(run);
+    }
+
+    List<Baseline> baselines() {
+        return router.baselines();
     }
 
     /** Sets the source of control runs. Without one, outages that several faults share stay uncertain. */
@@ -356,7 +368,7 @@ public final class Recorder implements Observer {
             if (ordered >= 0) {
                 phases.ordered(ordered, now);
                 windows.injected(ordered, now);
-                router.injected(now);
+                router.injected(now, normal);
                 audit.injected(ordered, now);
                 clients.slices.faultsChanged(now);
             }
@@ -374,7 +386,7 @@ public final class Recorder implements Observer {
         phases.injected(fault, now);
         actions.injected(fault, now);
         marks.injected(fault, now);
-        router.injected(now);
+        router.injected(now, normal);
         if (!windows.answers(fault)) {
             audit.injected(fault, now);
             clients.slices.faultsChanged(now);

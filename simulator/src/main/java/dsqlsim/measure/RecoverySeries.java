@@ -31,7 +31,7 @@ final class RecoverySeries {
     final StallFinder stalls;
 
     private final OperationLog log = new OperationLog();
-    private final Baseline before = new Baseline();
+    final Baseline before = new Baseline();
     private final List<Measurement> measurements = new ArrayList<>();
     /** By the time of an injection, the time of the first request after it. */
     private final LongMap firstRequests = new LongMap();
@@ -92,7 +92,12 @@ final class RecoverySeries {
     }
 
     /** Starts judging requests at the first fault. {@code listener} receives each lapse when it ends. */
-    void follow(MeasurePlan plan, FaultWindows faults, Phases phases, Consumer<ServiceOutage> listener) {
+    void follow(
+            MeasurePlan plan,
+            FaultWindows faults,
+            Phases phases,
+            UsualFailures normal,
+            Consumer<ServiceOutage> listener) {
         windows = faults;
         before.close();
         if (!before.known() && !id.carriesTransactions()) {
@@ -100,7 +105,7 @@ final class RecoverySeries {
         }
         for (FaultEntry fault : plan.faults()) {
             if (measurement(fault) == null) {
-                RequestJudge outages = outages(plan, fault, listener);
+                RequestJudge outages = outages(plan, fault, normal, listener);
                 TimesDuringFaults times = new TimesDuringFaults(
                         log, outages, phases, plan.faults().size());
                 measurements.add(new Measurement(fault, outages, times));
@@ -108,7 +113,8 @@ final class RecoverySeries {
         }
     }
 
-    private RequestJudge outages(MeasurePlan plan, FaultEntry fault, Consumer<ServiceOutage> listener) {
+    private RequestJudge outages(
+            MeasurePlan plan, FaultEntry fault, UsualFailures normal, Consumer<ServiceOutage> listener) {
         // A transaction type that hardly ran before the fault has no usual latency.
         boolean lenient = id.transaction() != null && !before.known() && fault.slowIsServed();
         long margin = lenient ? Math.max(fault.withinNanos(), RULES.lastingNanos()) : fault.withinNanos();
@@ -123,7 +129,8 @@ final class RecoverySeries {
         ServiceGrid grid = new ServiceGrid(origin, id.clients(), before.rate());
         SearchRules rules =
                 new SearchRules(limits, window, share, id.source() == SeriesSource.SUBSET, !id.carriesTransactions());
-        return new RequestJudge(log, before.sample(limits), windows, rules, slow, grid, listener);
+        return new RequestJudge(
+                log, normal.of(id, before.sample(limits), limits), windows, rules, slow, grid, listener);
     }
 
     /** Notes an injection, to measure the time until the next request. */

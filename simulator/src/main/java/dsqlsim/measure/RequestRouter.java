@@ -316,12 +316,17 @@ final class RequestRouter {
 
     // ---- faults
 
-    void injected(long now) {
+    /** The requests of each series before the first fault. */
+    List<Baseline> baselines() {
+        return all.stream().map(each -> each.before).toList();
+    }
+
+    void injected(long now, UsualFailures normal) {
         if (!injected) {
             injected = true;
             for (RecoverySeries each : all) {
                 boolean writes = each.id.index() < origins.length && each.id.index() % SERIES == WRITE;
-                each.follow(plan, windows, phases, writes ? this::writesAreBack : lapse -> {});
+                each.follow(plan, windows, phases, normal, writes ? this::writesAreBack : lapse -> {});
             }
         }
         all.stream().filter(each -> each.id.carriesTransactions()).forEach(each -> each.injected(now));

@@ -4,6 +4,7 @@ import dsqlsim.measure.MeasurePlan.ObjectiveTarget;
 import dsqlsim.measure.NotedEvents.Mark;
 import dsqlsim.measure.Tally.Scope;
 import dsqlsim.report.Contention;
+import dsqlsim.report.Extent;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.FaultWindow;
 import dsqlsim.report.OutageWithoutFault;
@@ -130,7 +131,8 @@ public final class ResultBuilder {
     /** Adds the settled state to each fault. {@code pools} gives the size of a workload's pool, or null if it has no limit. */
     public List<FaultResult> withSettledStates(List<FaultResult> faults, IntFunction<Integer> pools) {
         SettledStates states = new SettledStates(recorder);
-        List<String> ids = plan.faults().stream().map(MeasurePlan.FaultEntry::id).toList();
+        List<String> ids =
+                plan.faults().stream().map(MeasurePlan.FaultEntry::id).toList();
         return faults.stream()
                 .map(each -> each.toBuilder()
                         .detail(each.findings().withSettled(states.of(ids.indexOf(each.id()), pools)))
@@ -206,6 +208,7 @@ public final class ResultBuilder {
         FaultRecovery recovery = recorder.recoveries.of(fault);
         Loss loss = recorder.audit.loss(fault);
         FaultVerdicts verdicts = new FaultVerdicts(plan, objectives);
+        boolean growing = windows.get(windows.size() - 1).healed() == null && loss.growsUntil(recorder.endNanos());
         return FaultResult.builder()
                 .id(entry.id())
                 .kind(entry.kind())
@@ -223,7 +226,10 @@ public final class ResultBuilder {
                 .rtoUnknown(recovery.unknown())
                 .failingBefore(recovery.failingBefore())
                 .unjudged(verdicts.unjudged(fault, recovery, loss))
-                .build();
+                .build()
+                .withExtents(
+                        recovery.isComplete() ? null : Extent.of(recovery.provenNanos() / 1e9, false),
+                        growing ? Extent.of(loss.secondsGone(), false) : null);
     }
 
     private SystemEvent event(Mark mark) {

@@ -11,13 +11,16 @@ import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.measure.MeasurePlan;
 import dsqlsim.measure.internal.BlockerLog;
+import dsqlsim.measure.internal.NormalRun;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.restore.Restores;
+import dsqlsim.run.internal.NormalScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.trace.Tracer.Labels;
 import dsqlsim.trace.Tracer.Tracers;
 import dsqlsim.txn.Observer;
+import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.Clients;
 import dsqlsim.workload.Ids;
 import dsqlsim.workload.Keyspace;
@@ -131,10 +134,34 @@ public final class Experiment {
             if (scenario.expectations().stream().anyMatch(each -> each.phase().startsWith("settled "))) {
                 listeners.recorder.measureSettledPhases();
             }
+            if (!given.objectives().isEmpty()
+                    && given.workloads().stream().noneMatch(each -> each.arrivals() instanceof ArrivalsSpec.Schedule)) {
+                listeners.recorder.compareWith(normalRun(NormalScenario.of(given)));
+            }
             if (options.controlRuns()) {
                 listeners.recorder.controlWith(new ScenarioControls(this, given));
             }
         }
+    }
+
+    private NormalRun normalRun(Scenario normal) {
+        Scenario system = normal.toBuilder().source(null).settings(null).build();
+        return new NormalRun(
+                List.of(
+                        architecture,
+                        system,
+                        normal.settings().all(),
+                        normal.settings().scale()),
+                () -> {
+                    Experiment run = new Experiment(
+                            normal,
+                            architecture,
+                            normal.seed(),
+                            Options.STANDARD.withoutChecks().withoutControlRuns(),
+                            plan);
+                    run.play(EarlyEnd.NEVER);
+                    return run.listeners.recorder;
+                });
     }
 
     /** Prepares a control run: another scenario with the same architecture, seed and plan. */

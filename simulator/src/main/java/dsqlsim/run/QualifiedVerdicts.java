@@ -5,11 +5,14 @@ import dsqlsim.fault.Fault;
 import dsqlsim.fault.Operate;
 import dsqlsim.fault.Restore;
 import dsqlsim.report.ExpectationResult;
+import dsqlsim.report.Extent;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultDetail;
 import dsqlsim.report.FaultDetail.FailingLoad;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Judge;
+import dsqlsim.report.MistakeResult;
 import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.scenario.Scenario;
@@ -49,7 +52,16 @@ final class QualifiedVerdicts {
         int index = run.faults.indexOf(measured.id());
         FaultDetail detail =
                 new FaultDetail(exposure(index, measured), notCompleted(index, measured), failingLoad(measured));
-        return Judge.qualified(measured.toBuilder().detail(detail).build());
+        FaultResult fault = measured.toBuilder().detail(detail).build();
+        boolean diverges = fault.healed() == null
+                && detail.exposure() != null
+                && detail.exposure().cause().equals(RpoExposure.WRITE_CONFLICTS);
+        Extent loss = Extent.of(fault.dataLoss().seconds(), measured.dataLoss().is(ExtentKind.MEASURED) && !diverges);
+        boolean damaged = fault.leavesDamage() && !fault.mistake().state().equals(MistakeResult.RESTORING);
+        return Judge.qualified(
+                damaged
+                        ? fault.withExtents(measured.downtime().untilRepair(), loss.untilRepair())
+                        : fault.withExtents(measured.downtime(), loss));
     }
 
     /** Returns an operation that was rejected at once. Its RTO is unknown. */

@@ -108,6 +108,15 @@ class DowntimeJudgeTest {
                         .outage(196, OPEN)
                         .early()
                         .isAtLeast(0, "the run ended 4 s into the outage"),
+                new Row("an outage that may only have paused")
+                        .end(119)
+                        .outage(100, 118)
+                        .isAtLeast(18, "the run ended 1 s after the outage, too soon to show that the recovery lasts"),
+                new Row("an outage that ended with its fault")
+                        .end(119)
+                        .healed(118)
+                        .outage(100, 118)
+                        .isExactly(18),
                 new Row("recurring outages")
                         .outage(100, 103)
                         .outage(140, 143)

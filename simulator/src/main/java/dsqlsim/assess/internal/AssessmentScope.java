@@ -2,6 +2,7 @@ package dsqlsim.assess.internal;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
+import dsqlsim.failure.internal.FailureRun;
 import dsqlsim.failure.internal.FileFault;
 import dsqlsim.failure.internal.OperatorPolicy;
 import dsqlsim.failure.internal.RunFidelity;
@@ -45,6 +46,10 @@ final class AssessmentScope {
                 "A restore runs at one transaction per second and workload. Its length depends on the data size, and"
                         + " not on the load.");
         sentences.add(EverydayFailures.sizes(own.settings()));
+        sentences.add(
+                "The worst run of each miss continues until service returns, or until nothing is pending that could bring it back. It ends after "
+                        + Figures.count(FailureRun.FOLLOWING_TRANSACTIONS)
+                        + " transactions or 60 days at the latest, and then gives a lower bound ('at least').");
         if (systems.stream().anyMatch(each -> each.is(Family.DSQL))) {
             sentences.add(
                     own.settings().on("health.detector")

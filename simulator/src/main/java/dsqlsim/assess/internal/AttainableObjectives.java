@@ -4,6 +4,7 @@ import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.fault.Disruption;
 import dsqlsim.kernel.Durations;
 import dsqlsim.report.AssessmentAdvice.AttainableObjective;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -81,7 +82,7 @@ final class AttainableObjectives {
                     return Optional.empty();
                 }
                 trials.row(relaxed.get().system(), relaxed.get().row()).stream()
-                        .flatMap(trial -> Symptom.of(trial).stream())
+                        .flatMap(trial -> Symptom.of(trials.followed(trial)).stream())
                         .filter(other -> other.part() != ObjectivePart.PLACEMENT)
                         .forEach(missing::add);
             }
@@ -92,12 +93,12 @@ final class AttainableObjectives {
         return Optional.empty();
     }
 
-    /** Returns true if the run could not measure the downtime. That does not show that no limit is met. */
+    /** Returns true if the run gives only a lower bound. That does not show that no limit is met. */
     private static boolean isUnmeasured(Symptom symptom) {
-        boolean moving = symptom.effect().rto() == null
-                && symptom.evidence().switched()
-                && !symptom.effect().detail().permanent();
-        return !symptom.losesData() && (moving || UnjudgedRisks.isUnmeasured(symptom.effect()));
+        return (symptom.losesData()
+                        ? symptom.effect().dataLoss()
+                        : symptom.effect().downtime())
+                .is(ExtentKind.AT_LEAST);
     }
 
     private static void write(YamlMap objective, Map<ObjectivePart, Double> limits) {

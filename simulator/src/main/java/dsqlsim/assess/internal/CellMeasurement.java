@@ -4,6 +4,8 @@ import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.TransactionType;
 import dsqlsim.report.EffectDetail;
+import dsqlsim.report.Extent;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.internal.MeasuredOutage;
@@ -127,7 +129,14 @@ public record CellMeasurement(
                 overall,
                 rtoVerdict,
                 rpoVerdict,
-                effect.with(rpo, unknown, effect.detail()),
+                effect.with(
+                        rpo,
+                        unknown,
+                        rpo == null
+                                ? effect.detail()
+                                : effect.detail()
+                                        .withDataLoss(
+                                                new Extent(effect.dataLoss().kind(), rpo))),
                 evidence.withSpan(effect.rpo(), rpo),
                 duration,
                 normal,
@@ -137,6 +146,13 @@ public record CellMeasurement(
     /** Returns true if the database passed, and only the missing place of the application keeps the target from passing. */
     boolean isUnplaced() {
         return effect != null && EffectDetail.UNPLACED.equals(effect.unknown());
+    }
+
+    /** Returns true if the run ended before its outage or its data loss did, although something could still end them. */
+    boolean isCutShort() {
+        return effect != null
+                && (effect.downtime().is(ExtentKind.AT_LEAST)
+                        || effect.dataLoss().is(ExtentKind.AT_LEAST));
     }
 
     /** Returns the longest outage, for a range or a margin. */
@@ -171,7 +187,7 @@ public record CellMeasurement(
             return 0;
         }
         if (part == ObjectivePart.RPO) {
-            return effect.rpo() == null ? UNBOUNDED : effect.rpo();
+            return effect.rpo() == null || effect.dataLoss().is(ExtentKind.UNTIL_REPAIR) ? UNBOUNDED : effect.rpo();
         }
         if (effect.rto() != null) {
             return effect.rto();

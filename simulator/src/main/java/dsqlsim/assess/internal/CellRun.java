@@ -9,6 +9,7 @@ import dsqlsim.kernel.Simulation.EventListener;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
+import dsqlsim.run.internal.NormalScenario;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record CellRun(String text, long seed, RunStyle style, RunRequest request) implements Serializable {
     private static final int REMEMBERED_TEXTS = 32;
+
+    /** If a type fails more often without a fault, the document shows the run by which the verdicts were judged. */
+    private static final double USUAL_FAILURES = 0.01;
     /** The scenarios of the latest texts, the oldest first. Every replication of a target has the same text. */
     private static final Map<String, Scenario> PARSED = new LinkedHashMap<>();
 
@@ -47,10 +51,13 @@ public record CellRun(String text, long seed, RunStyle style, RunRequest request
         Scenario scenario = read();
         if (scenario.faults().isEmpty()) {
             Scenario scaled = request.model().apply(scenario, request.fidelity());
-            TransactionTally tally = new TransactionTally(scaled);
-            Options options = Options.STANDARD.withoutChecks().observing(tally).listening(listener);
-            RunResult result = Experiment.run(scaled, scenario.topology().design(), seed, options);
-            return MeasurementReader.ofBaseline(result, tally.types());
+            CellMeasurement brief = withoutFailure(scaled, seed, listener);
+            if (brief.normal().types().stream()
+                    .noneMatch(each -> each.failed() != null && each.failed() > USUAL_FAILURES)) {
+                return brief;
+            }
+            Scenario normal = NormalScenario.of(scaled);
+            return withoutFailure(normal, normal.seed(), listener);
         }
         Options options = FailureRun.checkedIfUnsafe(scenario).listening(listener);
         RunRequest asked = style == RunStyle.OPERATED ? request.awaitingOperator() : request;
@@ -61,6 +68,21 @@ public record CellRun(String text, long seed, RunStyle style, RunRequest request
                                 each.id().equals(scenario.faults().get(0).id()))
                 ? MeasurementReader.withoutEffect(scenario, outcome.result())
                 : new MeasurementReader(scenario, style, request.model().factor(request.fidelity()), outcome).read();
+    }
+
+    private static CellMeasurement withoutFailure(Scenario scenario, long itsSeed, @Nullable EventListener listener) {
+        TransactionTally tally = new TransactionTally(scenario);
+        Options options = Options.STANDARD.withoutChecks().observing(tally).listening(listener);
+        RunResult result = Experiment.run(scenario, scenario.topology().design(), itsSeed, options);
+        return MeasurementReader.ofBaseline(result, tally.types(result.run().simulated()));
+    }
+
+    /** Returns this run followed beyond its verdict. Its first try lasts for some seconds. */
+    CellRun followed(double seconds) {
+        String longer = Document.editable(text)
+                .put("duration", (long) Math.ceil(seconds) + "s")
+                .toString();
+        return new CellRun(longer, seed, style, request.followed());
     }
 
     CellRun as(RunRequest other) {

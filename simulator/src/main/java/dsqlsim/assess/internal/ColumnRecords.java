@@ -10,6 +10,7 @@ import dsqlsim.report.AssessmentResult.TransactionType;
 import dsqlsim.report.EffectDetail;
 import dsqlsim.report.EffectDetail.RunExtremes;
 import dsqlsim.report.EffectDetail.TransactionToll;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.Judge;
 import dsqlsim.report.Verdict;
 import dsqlsim.workload.WorkloadSpec;
@@ -64,7 +65,9 @@ record ColumnRecords(Trials trials) {
         Double rpo = extremes == null ? effect.rpo() : extremes.rpo();
         TransactionToll toll = new TransactionToll(
                 Double.isInfinite(downtime(effect)) ? null : (Long) (failed > 0 ? Math.round(failed) : work.errors()),
-                rpo == null ? null : (Long) (long) Math.ceil(writes * rpo),
+                rpo == null || !effect.dataLoss().is(ExtentKind.MEASURED)
+                        ? null
+                        : (Long) (long) Math.ceil(writes * rpo),
                 work.inDoubt());
         EffectDetail detail = effect.detail().ofCell(row.application(), toll, abortRate(row.worst()), extremes);
         return effect.with(effect.rpo(), effect.unknown(), detail);
@@ -87,18 +90,27 @@ record ColumnRecords(Trials trials) {
         List<CellMeasurement> runs = new ArrayList<>();
         row.targets().forEach(target -> target.runs().forEach(each -> runs.add(each.measured())));
         FailureEffect shown = row.effect();
-        double rto = downtime(shown);
+        FailureEffect worst = shown;
         Double rpo = shown.rpo();
         int missed = 0;
         for (CellMeasurement run : runs) {
             FailureEffect each = run.effect() == null ? shown : run.effect();
-            rto = Math.max(rto, downtime(each));
-            rpo = rpo == null || each.rpo() == null ? null : (Double) Math.max(rpo, each.rpo());
+            if (!worst.downtime().is(ExtentKind.UNTIL_REPAIR)
+                    && !worst.downtime().worse(each.downtime()).equals(worst.downtime())) {
+                worst = each;
+            }
+            // A run that ended during the recovery shows only a part of its loss.
+            Double own = each.dataLoss().is(ExtentKind.AT_LEAST)
+                    ? (Double) each.dataLoss().seconds()
+                    : each.rpo();
+            rpo = rpo == null || own == null ? null : (Double) Math.max(rpo, own);
             missed += run.verdict() == Verdict.MISSED ? 1 : 0;
         }
-        return rto == downtime(shown) && Objects.equals(rpo, shown.rpo())
+        double rto = downtime(worst);
+        return worst.equals(shown) && Objects.equals(rpo, shown.rpo())
                 ? null
-                : new RunExtremes(Double.isFinite(rto) ? (Double) rto : null, rpo, runs.size(), missed);
+                : new RunExtremes(
+                        Double.isFinite(rto) ? (Double) rto : null, rpo, runs.size(), missed, worst.downtime());
     }
 
     /** Returns the length of an outage; infinite if it did not end. */

@@ -21,6 +21,8 @@ import dsqlsim.report.Contention.TableAborts;
 import dsqlsim.report.Degradation;
 import dsqlsim.report.Downtime;
 import dsqlsim.report.EffectDetail;
+import dsqlsim.report.Extent;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -117,10 +119,17 @@ final class MeasurementReader {
         LongestOutage cause = LongestOutage.of(result, fault, outcome.last().down());
         RecoveryTime longest = cause.longest();
         ServiceReturn service = ServiceReturn.of(fault);
-        boolean ended = longest == null || longest.seconds() != null;
+        Extent downtime = fault.downtime();
+        boolean permanent = downtime.is(ExtentKind.UNTIL_REPAIR);
+        boolean ended = !permanent && (longest == null || longest.seconds() != null);
+        boolean summed = !permanent && isSum(longest);
         Double rto = ended && fault.rtoUnknown() == null ? (Double) (longest == null ? 0 : longest.seconds()) : null;
-        Double back = isSum(longest) ? longest.seconds() : service.after();
-        String degradation = service.degradation() == null || isSum(longest) ? null : brief(service.degradation());
+        Double back = summed ? longest.seconds() : service.after();
+        String degradation = service.degradation() == null || summed ? null : brief(service.degradation(), permanent);
+        if (permanent && back != null && degradation == null) {
+            degradation =
+                    longest != null && longest.operation().equals("connect") ? "new connections fail" : "outages recur";
+        }
         Map<String, Double> parts = longest == null ? Map.of() : longest.parts();
         ObjectiveResult objective = fault.objective();
         Verdict rtoVerdict = objective == null ? null : objective.rtoVerdict();
@@ -147,6 +156,12 @@ final class MeasurementReader {
                         : sample.using(Math.max(used, sample.used()));
             }
         }
+        if (style == RunStyle.SURGE) {
+            downtime = new Extent(
+                    downtime.kind(), rto != null ? rto : Math.min(downtime.seconds(), simulated - repairSeconds()));
+        } else if (style == RunStyle.FAILBACK && ended && fault.healed() != null && waitedForRepair()) {
+            downtime = downtime.untilRepair();
+        }
         String unknown = outcome.whyUnknown(fault);
         // The row chose the time of the repair, so the run does not show how long the recovery takes.
         if (style == RunStyle.FAILBACK && sample.passes() && rtoVerdict == Verdict.MET && waitedForRepair()) {
@@ -163,13 +178,13 @@ final class MeasurementReader {
                 parts,
                 unknown,
                 ServiceCurves.of(result, fault),
-                detail(ended, back == null ? null : abortRate(longest)));
+                detail(downtime, back == null ? null : abortRate(longest)));
         return new CellMeasurement(
                 sample.verdict(),
                 rtoVerdict,
                 objective == null ? null : objective.rpoVerdict(),
                 effect,
-                evidence(cause, unknown),
+                evidence(cause, ended && downtime.is(ExtentKind.UNTIL_REPAIR)),
                 outcome.seconds(),
                 null,
                 sample);
@@ -217,22 +232,19 @@ final class MeasurementReader {
         return fault.rpo().seconds() - earlier > 0.9 * dataAtRisk(fault);
     }
 
-    private EffectDetail detail(boolean ended, Double abortRate) {
-        boolean beforeObjective = fault.objective() != null
-                && fault.objective().rtoVerdict() == Verdict.MISSED
-                && result.run().simulated() < outcome.seconds();
-        boolean permanent =
-                !ended && !outcome.last().recovering() && (outcome.last().down() || beforeObjective);
+    private EffectDetail detail(Extent downtime, Double abortRate) {
         Double failback = style == RunStyle.FAILBACK && Double.isFinite(afterRepair()) ? (Double) afterRepair() : null;
         return new EffectDetail(
-                permanent,
+                fault.downtime().is(ExtentKind.UNTIL_REPAIR),
                 style == RunStyle.SURGE ? null : fault.findings().application(),
                 failback,
                 null,
                 scale < 1.01 ? null : (Long) Math.round(scale),
                 abortRate,
                 losesLaterWrites(fault),
-                null);
+                null,
+                downtime,
+                fault.dataLoss());
     }
 
     /** Returns by workload the failed transactions, as seconds of its whole load. The load of a long outage is reduced, so counts would be too low. */
@@ -283,17 +295,17 @@ final class MeasurementReader {
     }
 
     /** Returns a degradation in a few words: {@code 61 % of redeem transactions fail}. */
-    private static String brief(Degradation degradation) {
+    private static String brief(Degradation degradation, boolean permanent) {
         long percent = Math.max(1, Math.round(100 * degradation.shares().unserved()));
         boolean fails =
                 2 * degradation.shares().failed() >= degradation.shares().unserved();
         boolean named = degradation.transaction() != null;
         String requests = named ? degradation.transaction() + " transactions" : degradation.operation() + "s";
         return percent + " % of " + requests + (fails ? " fail" : " stall")
-                + (degradation.ended() ? " for " + Figures.duration(degradation.seconds()) : "");
+                + (degradation.ended() && !permanent ? " for " + Figures.duration(degradation.seconds()) : "");
     }
 
-    private RunEvidence evidence(LongestOutage cause, String unknown) {
+    private RunEvidence evidence(LongestOutage cause, boolean endedByRepair) {
         ServiceReturn service = ServiceReturn.of(fault);
         Degradation degradation = service.degradation();
         Downtime downtime = cause.longest() == null ? null : cause.longest().downtime();
@@ -302,7 +314,7 @@ final class MeasurementReader {
         result.workloads().forEach(workload -> workload.errors().forEach(each -> errors.add(each.cause())));
         List<TableAborts> tables =
                 result.contention() == null ? List.of() : result.contention().tables();
-        String outage = WAITED_FOR_REPAIR.equals(unknown)
+        String outage = endedByRepair
                 ? "Service did not return while the region was lost."
                 : outcome.shortfall() == null
                         ? outage(service, cause.longest())
@@ -352,6 +364,11 @@ final class MeasurementReader {
             return "The restore discards up to " + Figures.duration(span) + " of writes that followed the mistake,"
                     + " because the application keeps writing to the damaged database.";
         }
+        if (!fault.dataLoss().is(ExtentKind.MEASURED)) {
+            return fault.dataLoss().is(ExtentKind.UNTIL_REPAIR)
+                    ? "The data loss grows until the repair."
+                    : "The data loss is " + fault.dataLoss().text() + ", and was still growing.";
+        }
         RpoExposure exposure = fault.findings().exposure();
         if (exposure != null) {
             return new RpoExposure(span, exposure.cause(), exposure.setting()).sentence();
@@ -375,6 +392,9 @@ final class MeasurementReader {
 
     private String outage(ServiceReturn service, RecoveryTime longest) {
         boolean missedRto = fault.objective() != null && fault.objective().rtoVerdict() == Verdict.MISSED;
+        if (missedRto && !fault.downtime().is(ExtentKind.MEASURED)) {
+            return service.sentence(fault.downtime());
+        }
         if (missedRto && isSum(longest)) {
             return "Several outages add up to " + Figures.duration(longest.seconds()) + ".";
         }

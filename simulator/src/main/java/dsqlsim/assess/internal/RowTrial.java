@@ -43,7 +43,7 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
     record TestedFact(UserFact fact, String need, FoundMargin margin) {}
 
     static RowTrial of(Trials trials, SystemFile system, FailureRow row) {
-        List<TargetTrial> targets = trials.row(system, row);
+        List<TargetTrial> targets = trials.each(trials.row(system, row), trials::followed);
         TargetTrial worst = TargetTrial.worst(targets);
         // Each fact is tested on the worst target that it entered.
         List<TargetTrial> worstFirst = new ArrayList<>(targets);
@@ -185,8 +185,10 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
             if (other != null
                     && effect != null
                     && effect.rpo() != null
-                    && (other.rpo() == null || other.rpo() > effect.rpo())) {
-                effect = effect.with(other.rpo(), effect.unknown(), effect.detail());
+                    && (other.rpo() == null
+                            || !effect.dataLoss().worse(other.dataLoss()).equals(effect.dataLoss()))) {
+                effect = effect.with(
+                        other.rpo(), effect.unknown(), effect.detail().withDataLoss(other.dataLoss()));
             }
         }
         return effect;

@@ -3,6 +3,7 @@ package dsqlsim.assess.internal;
 import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.failure.internal.ShareTest.ShareVerdict;
 import dsqlsim.report.EffectDetail;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
 import java.util.Comparator;
@@ -60,6 +61,25 @@ record TargetTrial(
             share = new RunShare(share.runs(), share.met(), share.required(), EffectDetail.UNPLACED);
         }
         return new TargetTrial(place.system(), place.row(), place.target(), tested.runs(), shown, measured, share);
+    }
+
+    /** Returns this trial with a longer version of its shown run. The verdict stays. */
+    TargetTrial showing(TargetRun longer) {
+        CellMeasurement whole = longer.measured;
+        Double rpo = whole.effect().rpo();
+        if (rpo != null && measured.effect().dataLoss().is(ExtentKind.MEASURED)) {
+            rpo = Math.max(rpo, measured.effect().dataLoss().seconds());
+        }
+        List<TargetRun> all =
+                runs.stream().map(each -> each.equals(shown) ? longer : each).toList();
+        return new TargetTrial(
+                system,
+                row,
+                target,
+                all,
+                longer,
+                whole.ofTarget(measured.verdict(), rpo, whole.effect().unknown()),
+                share);
     }
 
     /** Returns the most harmful of some trials, and the first of equally harmful ones. */

@@ -70,8 +70,8 @@ final class TransactionTally implements Observer {
         of(plan, offeredAt).failed++;
     }
 
-    List<TransactionType> types() {
-        double seconds = (scenario.durationNanos() - scenario.warmupNanos()) / 1e9;
+    List<TransactionType> types(double endSeconds) {
+        double seconds = endSeconds - scenario.warmupNanos() / 1e9;
         List<TransactionType> types = new ArrayList<>();
         for (int w = 0; w < counts.size(); w++) {
             WorkloadSpec workload = scenario.workloads().get(w);

@@ -13,6 +13,7 @@ import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.failure.internal.ShareTest;
 import dsqlsim.fault.Disruption;
 import dsqlsim.ledger.Settings;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.RecoveryPhase;
@@ -36,6 +37,9 @@ final class Trials {
 
     /** From this RTO on, no seed can bring an election near the limit. */
     private static final double AMPLE_RTO_SECONDS = 30;
+
+    /** A followed run must show this share of the known downtime. The last requests of a run can overstate an outage. */
+    private static final double FOLLOWED_SHARE = 0.9;
 
     private final Function<CellRun, CellMeasurement> runner;
     private final Tasks tasks;
@@ -119,6 +123,35 @@ final class Trials {
             }
         }
         return failed ? tried : each(row.targets(), target -> target(system, row, target));
+    }
+
+    /** Follows the worst run of a miss, or of a target without an objective, so that its figures do not depend on the objective. */
+    TargetTrial followed(TargetTrial trial) {
+        CellMeasurement measured = trial.measured();
+        // A pass waits for alarms and lag limits, but a miss ends before they act.
+        boolean early = measured.verdict() == Verdict.MISSED
+                && measured.effect() != null
+                && !measured.effect().detail().permanent()
+                && DelayedEffects.arePossible(trial.system().scenario());
+        boolean open = measured.isCutShort() && (measured.verdict() == null || measured.verdict() == Verdict.MISSED);
+        return early || open ? trial.showing(followed(trial.shown())) : trial;
+    }
+
+    /** Returns the same run if the longer one, which can have a lighter form, contradicts it. */
+    private TargetRun followed(TargetRun cut) {
+        CellMeasurement before = cut.measured();
+        CellRun run = cut.run().followed(before.duration());
+        CellMeasurement after = measure(run);
+        boolean agrees = after.effect() != null
+                && after.verdict() == before.verdict()
+                && (after.effect().downtime().is(ExtentKind.UNTIL_REPAIR)
+                        || after.effect().downtime().seconds()
+                                >= FOLLOWED_SHARE * before.effect().downtime().seconds());
+        return agrees ? new TargetRun(cut.number(), run, after) : cut;
+    }
+
+    private MeasuredOutage wholeOutage(TargetRun run) {
+        return (run.measured().isCutShort() ? followed(run) : run).measured().outage();
     }
 
     /** Runs a target until its verdict is settled. A target without an objective has one run, whose figures are reported. */
@@ -259,13 +292,13 @@ final class Trials {
 
     /** Returns the range of a target's RTO over the seeds and the unpublished parameters; null if it has no RTO. */
     RecoveryRange range(TargetTrial trial) {
-        if (trial.measured().effect() == null || trial.measured().effect().rto() == null) {
+        if (trial.measured().effect() == null
+                || !trial.measured().effect().downtime().is(ExtentKind.MEASURED)) {
             return null;
         }
         Scenario scenario = trial.system().scenario();
-        List<Double> seeds = trial.runs().stream()
-                .map(each -> each.measured().outage().seconds())
-                .toList();
+        List<Double> seeds =
+                trial.runs().stream().map(each -> wholeOutage(each).seconds()).toList();
         return RangeStudy.of(
                 trial.target().style() == RunStyle.RESTORE
                         ? scenario
@@ -296,9 +329,8 @@ final class Trials {
                                 .unwatched()
                                 .awaitingAlarms(!hasSilentAlarm(trial))
                                 .forRangeOf(trial.measured().outage())))
-                .map(TargetRun::measured)
-                .orElse(trial.measured())
-                .outage();
+                .map(this::wholeOutage)
+                .orElse(trial.measured().outage());
         if (decision == null
                 || OperatorPolicy.statedNanos(trial.system().scenario(), true).isPresent()) {
             return outage;

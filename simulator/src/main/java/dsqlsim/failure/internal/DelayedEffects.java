@@ -26,6 +26,11 @@ public final class DelayedEffects {
         return applies && limit != Long.MAX_VALUE ? limit : 0;
     }
 
+    /** Returns true if a scenario has such a timer. */
+    public static boolean arePossible(Scenario scenario) {
+        return lagLimitNanos(scenario) > 0 || detectionNanos(scenario) > 0;
+    }
+
     /** Returns the longest time from a failure to an alarm that has an action; 0 without one. */
     static long detectionNanos(Scenario scenario) {
         return scenario.around().monitors().stream()

@@ -3,6 +3,8 @@ package dsqlsim.failure.internal;
 import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.kernel.Invariant;
+import dsqlsim.report.Extent;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryPoint;
@@ -61,7 +63,11 @@ public record FailureOutcome(
                         objective.rtoVerdict() != Verdict.MET || !RunExtension.isOpen(fault),
                         "a pass has an open outage");
                 used = Math.max(used, usedOfRto(fault, objective.rto()));
-                used = Math.max(used, ShareTest.used(dataAtRiskSeconds(fault), objective.rpo()));
+                boolean unbounded = fault.dataLoss().is(ExtentKind.UNTIL_REPAIR);
+                used = Math.max(
+                        used,
+                        ShareTest.used(
+                                unbounded ? Double.POSITIVE_INFINITY : dataAtRiskSeconds(fault), objective.rpo()));
                 CauseKind own = fault.findings().failingLoad() != null
                         ? CauseKind.QUEUE
                         : LongestOutage.of(result, fault, last.down()).kind();
@@ -111,6 +117,9 @@ public record FailureOutcome(
         if (shortfall != null) {
             return shortfall;
         }
+        if (Permanence.lossGrows(fault) && fault.objective().rpoVerdict() == Verdict.UNKNOWN) {
+            return "the data loss was still growing when the run ended";
+        }
         return fault.rtoUnknown() == null ? fault.findings().whyUnverified() : fault.rtoUnknown();
     }
 
@@ -150,7 +159,10 @@ public record FailureOutcome(
                 long lost = Math.max(each.rpo().lost(), Math.round(last.writesPerSecond() * age));
                 faults.add(each.toBuilder()
                         .rpo(new RecoveryPoint(lost, 0, Math.max(age, each.rpo().seconds()), false, List.of()))
-                        .build());
+                        .build()
+                        .withExtents(
+                                each.downtime(),
+                                Extent.of(Math.max(age, each.rpo().seconds()), true)));
             } else {
                 faults.add(each);
             }

@@ -37,6 +37,9 @@ public final class FailureRun {
     /** A run continues for this long after the RTO objective, so that a recovery just in time can be confirmed. */
     public static final long CONFIRMATION_NANOS = 20 * SECOND;
 
+    /** The transactions that a run may spend on following a miss to its end. */
+    public static final long FOLLOWING_TRANSACTIONS = 1_000_000;
+
     /** A heavier run watches its transaction types at the watch load only if that is this many times smaller. */
     private static final double WATCH_GAIN = 3;
 
@@ -78,7 +81,7 @@ public final class FailureRun {
         this.forWatching = apart && !screens ? Optional.of(request.model().forWatching(real)) : Optional.empty();
         this.judged = screens ? LoadScale.REAL : scale;
         this.thinning = scale.isReal() ? model.light().scale() : judged;
-        this.tries = new RunExtension(scenario, seed, options, judges(), this::evidence);
+        this.tries = new RunExtension(scenario, seed, options, request.proof(), this::evidence);
     }
 
     /** Prepares the watch of another run's transaction types. */
@@ -90,7 +93,7 @@ public final class FailureRun {
         this.forWatching = Optional.empty();
         this.judged = main.judged;
         this.thinning = main.judged;
-        this.tries = new RunExtension(scenario, seed, options, true, this::evidence);
+        this.tries = new RunExtension(scenario, seed, options, request.proof(), this::evidence);
     }
 
     /** Returns the options for runs whose safety results no report shows. Only clock faults and planted bugs can break a check. */
@@ -129,7 +132,11 @@ public final class FailureRun {
     }
 
     private boolean watches() {
-        return judges() && request.proof() != RunProof.OBJECTIVES;
+        return judges() && request.proof() != RunProof.OBJECTIVES && !follows();
+    }
+
+    private boolean follows() {
+        return request.proof() == RunProof.WHOLE_MISS;
     }
 
     /** A run that waits for a repair reduces its load, which hides a type that sometimes fails. One run at full size therefore keeps it. */
@@ -311,14 +318,16 @@ public final class FailureRun {
         boolean waits = request.awaitsAlarms() || DelayedEffects.raisedAlarm(first.result());
         long detection = answered || verdict == null || !waits ? 0 : DelayedEffects.detectionNanos(scenario);
         long delay = Math.max(detection, DelayedEffects.lagLimitNanos(scenario));
-        if (delay == 0 || !affected || verdict != null && verdict != Verdict.MET) {
+        if (delay == 0 || !affected || verdict != null && verdict != Verdict.MET && !follows()) {
             return first;
         }
         // A promoted region begins to lag only after the recovery.
         long end = (long)
                 Math.min((double) tries.recoveredNanos(first) + delay + 3 * CONFIRMATION_NANOS, (double) MAX_NANOS);
         Try later = end > first.endNanos() ? tries.longer(end, Shortening.WAITS) : first;
-        if (detection == 0 || !later.meetsObjectives() || !DelayedEffects.raisedAlarm(later.result())) {
+        if (detection == 0
+                || (follows() ? tries.isOpen(later) : !later.meetsObjectives())
+                || !DelayedEffects.raisedAlarm(later.result())) {
             return later;
         }
         Try acted = tries.longer(MAX_NANOS, Shortening.UNTIL_RECOVERED);

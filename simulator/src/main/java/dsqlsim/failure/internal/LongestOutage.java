@@ -25,7 +25,7 @@ public record LongestOutage(
         @Nullable String phase,
         @Nullable String subject,
         double unserved) {
-    /** Conflicts that leave this share of requests unserved do not pause for long enough to end an outage. */
+    /** Conflicts that add this much to the usual unserved share do not pause for long enough to end an outage. */
     private static final double PERSISTENT_SHARE = 0.15;
 
     /** Reads the cause from a result. {@code down} is true if the database was down when the run ended. */
@@ -71,9 +71,10 @@ public record LongestOutage(
     }
 
     /** Returns true if waiting cannot end the outage. A queue may still drain, and a small share of conflicts may pause by chance. */
-    boolean isPersistent() {
+    boolean isPersistent(FaultResult fault) {
+        double usual = fault.failingBefore() == null ? 0 : fault.failingBefore();
         return RecoveryPhase.lastsWithFault(phase)
-                || RecoveryPhase.CONTENTION.is(phase) && unserved >= PERSISTENT_SHARE;
+                || RecoveryPhase.CONTENTION.is(phase) && unserved - usual >= PERSISTENT_SHARE;
     }
 
     CauseKind kind() {

@@ -3,8 +3,9 @@ package dsqlsim.failure.internal;
 import static dsqlsim.failure.internal.FailureRun.CONFIRMATION_NANOS;
 
 import dsqlsim.architecture.Architecture.Family;
-import dsqlsim.event.EventTypes;
+import dsqlsim.failure.internal.RunRequest.RunProof;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Story;
@@ -13,6 +14,7 @@ import dsqlsim.run.Options;
 import dsqlsim.run.ShortRun;
 import dsqlsim.run.Shortening;
 import dsqlsim.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -26,9 +28,6 @@ final class RunExtension {
 
     /** A run that is too short is repeated with this many times its length since the last fault change. */
     static final int GROWTH = 4;
-
-    /** An outage of a running database is watched for this long before it can count as permanent. */
-    private static final long MIN_WATCH_NANOS = 120 * SECOND;
 
     /** If only the downtime is measured, an outage that outlasts the last repair is watched for this long. */
     private static final long AFTER_REPAIR_NANOS = 3_000 * SECOND;
@@ -60,15 +59,17 @@ final class RunExtension {
     private final long seed;
     private final Options options;
     private final boolean judging;
+    private final boolean following;
     private final Supplier<Optional<TypeEvidence>> evidence;
 
-    /** {@code evidence} gives the observer of each try. With {@code judging} false, no objective or budget limits a try. */
+    /** {@code evidence} gives the observer of each try. For {@link RunProof#DOWNTIME}, no objective or budget limits a try. */
     RunExtension(
-            Scenario scenario, long seed, Options options, boolean judging, Supplier<Optional<TypeEvidence>> evidence) {
+            Scenario scenario, long seed, Options options, RunProof proof, Supplier<Optional<TypeEvidence>> evidence) {
         this.scenario = scenario;
         this.seed = seed;
         this.options = options;
-        this.judging = judging;
+        this.judging = proof != RunProof.DOWNTIME;
+        this.following = proof == RunProof.WHOLE_MISS;
         this.evidence = evidence;
     }
 
@@ -118,6 +119,62 @@ final class RunExtension {
 
     /** Repeats a try with a later end while its outage is open, and a later end can show more. */
     Try followed(Try first, long firstLimit, Shortening firstShortening) {
+        Try tried = untilVerdict(first, firstLimit, firstShortening);
+        return judging ? untilEnd(marked(tried)) : tried;
+    }
+
+    /** Follows a miss if that was requested. It always follows a growing loss that has not missed, because that can end in an outage. */
+    private Try untilEnd(Try tried) {
+        List<FaultResult> faults = tried.result.faults();
+        Verdict verdict = Judge.objectives(faults, tried.result.workloads());
+        boolean loses = faults.stream().anyMatch(Permanence::lossGrows);
+        boolean wanted = following
+                ? loses || faults.stream().anyMatch(Permanence::continues)
+                : loses && verdict != null && verdict != Verdict.MISSED;
+        long lastChange = lastChangeNanos();
+        long grown = lastChange
+                + Math.max(Permanence.LONG_WATCH_NANOS + CONFIRMATION_NANOS, GROWTH * (tried.endNanos() - lastChange));
+        long limit = (long) Math.min(
+                (double) Math.min(MAX_NANOS, grown), affordableNanos(tried.run, FailureRun.FOLLOWING_TRANSACTIONS));
+        if (!wanted || limit < tried.endNanos() + CONFIRMATION_NANOS) {
+            return tried;
+        }
+        // A run may settle while it loses data, or between two recurring outages.
+        Shortening shortening = loses || !isOpen(tried) ? Shortening.WHILE_DOWN : Shortening.WAITS;
+        Try next = untilVerdict(again(limit, shortening), limit, shortening);
+        return next.endNanos() > tried.endNanos() ? untilEnd(marked(next)) : tried;
+    }
+
+    /** Marks each open outage and growing loss that lasts until the repair. */
+    private Try marked(Try tried) {
+        Permanence permanence = permanence(tried);
+        List<FaultResult> faults = new ArrayList<>();
+        double seconds = tried.seconds;
+        for (FaultResult fault : tried.result.faults()) {
+            ObjectiveResult objective = fault.objective();
+            boolean undecided = objective != null && objective.rtoVerdict() == Verdict.UNKNOWN;
+            boolean down = !undecided && Permanence.continues(fault) && permanence.outageLasts(fault);
+            boolean grows = Permanence.lossGrows(fault) && permanence.lossLasts(fault);
+            if (grows && objective != null && objective.rpoVerdict() == Verdict.UNKNOWN) {
+                seconds = Math.max(seconds, fault.at() + objective.rpo() + CONFIRMATION_NANOS / 1e9);
+            }
+            FaultResult kinds = fault.withExtents(
+                    down ? fault.downtime().untilRepair() : fault.downtime(),
+                    grows || (down && fault.rpo().allUnavailable())
+                            ? fault.dataLoss().untilRepair()
+                            : fault.dataLoss());
+            faults.add(grows ? Judge.qualified(kinds) : kinds);
+        }
+        return faults.equals(tried.result.faults())
+                ? tried
+                : new Try(tried.run, tried.types, tried.result.with(faults), seconds);
+    }
+
+    private Permanence permanence(Try tried) {
+        return new Permanence(scenario, tried, tried.endNanos() - lastChangeNanos());
+    }
+
+    private Try untilVerdict(Try first, long firstLimit, Shortening firstShortening) {
         Try tried = first;
         long limit = firstLimit;
         Shortening shortening = firstShortening;
@@ -146,12 +203,15 @@ final class RunExtension {
             } else if (!judging && reachedLimit && watched < AFTER_REPAIR_NANOS) {
                 limit = Math.min(grown, lastChange + AFTER_REPAIR_NANOS + SECOND);
                 shortening = Shortening.WAITS;
-            } else if (undecided && isPermanent(tried, watched)) {
+            } else if (undecided
+                    && tried.result.faults().stream()
+                            .filter(RunExtension::isOpen)
+                            .anyMatch(permanence(tried)::missesEveryLimit)) {
                 List<FaultResult> judged =
                         tried.result.faults().stream().map(Judge::neverRecovers).toList();
                 return new Try(run, tried.types, tried.result.with(judged), objectiveEnd / 1e9);
             } else if (undecided
-                    && (objectiveEnd <= affordable || watched < MIN_WATCH_NANOS)
+                    && (objectiveEnd <= affordable || watched < Permanence.MIN_WATCH_NANOS)
                     && !(shortening == waiting && limit >= objectiveEnd)) {
                 limit = shortening == Shortening.UNTIL_RECOVERED ? objectiveEnd : Math.min(objectiveEnd, grown);
                 shortening = waiting;
@@ -189,27 +249,6 @@ final class RunExtension {
                 .mapToLong(each -> each.atNanos() + Math.max(0, each.forNanos()))
                 .max()
                 .orElse(0);
-    }
-
-    /** Returns true if an outage cannot end, because no fault change, timer or operation is pending. */
-    private boolean isPermanent(Try tried, long watchedNanos) {
-        if (tried.run.recovering() || watchedNanos < 0) {
-            return false;
-        }
-        boolean lasts = scenario.faults().stream().anyMatch(each -> each.lasts() && !FileFault.isOrder(each));
-        // A run that ends just after a step of the recovery has not seen the effect of that step.
-        boolean justMoved = tried.result.events().stream()
-                .anyMatch(each -> each.at() * 1e9 > tried.endNanos() - 3 * CONFIRMATION_NANOS
-                        && List.of(EventTypes.TRAFFIC_SWITCHED, EventTypes.SCALED_UP, EventTypes.ZONE_REMOVED)
-                                .contains(each.type()));
-        return tried.run.down()
-                || lasts
-                        && !justMoved
-                        && watchedNanos >= MIN_WATCH_NANOS
-                        && tried.result.faults().stream()
-                                .filter(RunExtension::isOpen)
-                                .anyMatch(each -> LongestOutage.of(tried.result, each, false)
-                                        .isPersistent());
     }
 
     /** Returns the longest try that a verdict may cost. */

@@ -26,6 +26,8 @@ public record RunRequest(
     public enum RunProof {
         /** The end of every outage, without regard to objectives or budgets. */
         DOWNTIME,
+        /** The verdict on the objectives, and the end of every outage that the budget reaches. */
+        WHOLE_MISS,
         /** The verdict on the objectives, without the long watch of transaction types. */
         OBJECTIVES,
         /** That verdict, without a watch of the types that only the scale model makes rare. */
@@ -102,6 +104,12 @@ public record RunRequest(
     /** Returns this run without the long watch of transaction types. */
     public RunRequest unwatched() {
         return new RunRequest(number, model, fidelity, RunProof.OBJECTIVES, shortening, databaseFigure, awaitsAlarms);
+    }
+
+    /** Returns this run followed beyond its verdict, in a form no heavier than the scaled one. */
+    public RunRequest followed() {
+        RunFidelity form = isFullSize() ? RunFidelity.SCALED : fidelity;
+        return new RunRequest(number, model, form, RunProof.WHOLE_MISS, shortening, databaseFigure, awaitsAlarms);
     }
 
     /** Returns this run with a shorter watch. Its pass is no verdict. */

@@ -4,6 +4,7 @@ import dsqlsim.cli.internal.Driller.DrillRequest;
 import dsqlsim.kernel.Durations;
 import dsqlsim.report.DrillFacts;
 import dsqlsim.report.ExpectationResult;
+import dsqlsim.report.Extent;
 import dsqlsim.report.FaultDetail;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
@@ -80,13 +81,15 @@ final class MeasuredResult {
     private static FaultResult withDoubt(FaultResult fault, String doubt) {
         return fault.toBuilder()
                 .detail(new FaultDetail(null, doubt, fault.findings().failingLoad()))
-                .build();
+                .build()
+                .withExtents(fault.downtime(), fault.dataLoss());
     }
 
     private static FaultResult judged(FaultResult fault, DrillFacts measurement, double end, boolean hosted) {
         RecoveryPoint unknown = new RecoveryPoint(0, 0, null, false, List.of(), 0, 0, null, 0);
-        FaultResult audited =
-                measurement.audit() == null ? fault.toBuilder().rpo(unknown).build() : fault;
+        FaultResult audited = measurement.audit() == null
+                ? fault.toBuilder().rpo(unknown).build().withExtents(fault.downtime(), Extent.of(0, false))
+                : fault;
         ObjectiveResult stated = fault.objective();
         if (stated == null) {
             return audited;
