@@ -7,6 +7,13 @@ package dsqlsim.measure;
  * @param amount a time in nanoseconds, unless the kind states another meaning; 0 if the kind has none
  */
 record Doubt(DoubtKind kind, SeriesId series, double amount) {
+    boolean isSilenceBelow(long nanos) {
+        return switch (kind) {
+            case ALL_SILENT, SERIES_SILENT, SILENT_BEFORE_OUTAGE, SILENT_AFTER_OUTAGE -> amount < (double) nanos;
+            default -> false;
+        };
+    }
+
     enum DoubtKind {
         /** No transaction met the fault. */
         NO_REQUEST,

@@ -1,8 +1,10 @@
 package dsqlsim.run;
 
 import dsqlsim.architecture.Architecture;
+import dsqlsim.event.EventTypes;
 import dsqlsim.fault.ConnectionFailure;
 import dsqlsim.fault.Fault;
+import dsqlsim.fault.internal.ResponseRule;
 import dsqlsim.ledger.Settings.Setting;
 import dsqlsim.measure.ExpectationEvaluator;
 import dsqlsim.measure.ExpectationEvaluator.Expected;
@@ -24,6 +26,7 @@ import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.RunResult.ScenarioSource;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.ScalingResult;
+import dsqlsim.report.Verdict;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
@@ -32,6 +35,7 @@ import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The result of an experiment that is over. */
 final class ResultOfRun {
@@ -187,6 +191,26 @@ final class ResultOfRun {
                 Reproduction.line(scenario, of.simulation.seed(), of.options.checks()));
     }
 
+    /** Warns if a fault passes with an outage that began only with the response to it, and that a failover alone must not cause. */
+    private Optional<String> outageOfResponse(FaultResult fault) {
+        if (fault.objective() == null || fault.objective().rtoVerdict() != Verdict.MET || ResponseRule.ACTIONS.contains(fault.kind())) {
+            return Optional.empty();
+        }
+        boolean forbidden = objectives().stream()
+                .filter(each -> each.disruption().equals("region") && each.rtoSeconds() != null)
+                .anyMatch(each -> each.rtoSeconds() < fault.downtime().seconds());
+        double began = fault.rto().stream()
+                .filter(each -> each.downtime() != null)
+                .mapToDouble(each -> each.downtime().first())
+                .reduce(Double.MAX_VALUE, Math::min);
+        return builder.events().stream()
+                .filter(each -> forbidden && each.type().equals(EventTypes.OPERATOR_DECIDED))
+                .filter(each -> each.at() > fault.at() && began > fault.at() && each.at() <= began + fault.objective().within())
+                .findFirst()
+                .map(each -> "The outage of '" + fault.id() + "' began only after the action '" + each.subject()
+                        + "', which counts as a response to it. If the action is planned, test it without that fault.");
+    }
+
     private List<String> warnings(List<FaultResult> faults) {
         List<String> warnings = new ArrayList<>(builder.warnings());
         if (scenario.settings().asked("router.connect-rate")) {
@@ -203,6 +227,7 @@ final class ResultOfRun {
             }
         }
         warnings.addAll(unusedObjectives(faults));
+        faults.forEach(each -> outageOfResponse(each).ifPresent(warnings::add));
         scenario.failureObjectives().stream()
                 .filter(each -> scenario.faults().stream().noneMatch(each::covers))
                 .forEach(each -> warnings.add("The objective for the failure '" + each.failure()

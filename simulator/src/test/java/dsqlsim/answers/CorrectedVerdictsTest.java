@@ -168,6 +168,17 @@ class CorrectedVerdictsTest {
     }
 
     @Test
+    void anOutageThatOnlyAResponseCausedGetsAWarning() throws InvalidScenario {
+        String text = GLOBAL + """
+                faults: [{id: spare, at: 15s, crash: {role: reader, region: eu-west-1}}, {at: 20s, switchover: {to: eu-west-2}}]
+                objectives: {infrastructure: {rto: 10m}, region: {rto: 5s}}
+                """;
+
+        assertThat(new LoggedRun(text).result.warnings()).anyMatch(each -> each.contains("'spare' began only after"));
+        assertThat(new LoggedRun(text.replace("reader", "writer")).result.warnings()).noneMatch(each -> each.contains("began only after"));
+    }
+
+    @Test
     void aFailoverRespondsToTheOutageOfAHealedFault() throws InvalidScenario {
         RunResult result = new LoggedRun(
                         GLOBAL + """

@@ -2,10 +2,12 @@ package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.report.Extent;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
-import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.internal.OutageCause;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
 import org.junit.jupiter.api.Tag;
@@ -35,10 +37,24 @@ class ObjectiveOnlyJudgesTest implements AnswerProperty {
         return new LoggedRun(system.withFault() + UserSystem.objectives(limits)).result;
     }
 
+    /** Requires that a measured figure is measured again, or gets a lower bound that stays below it. */
+    static void requireSame(String subject, Extent one, Extent other, double toleranceSeconds) {
+        Extent measured = one.is(ExtentKind.MEASURED) ? one : other;
+        Extent compared = one.is(ExtentKind.MEASURED) ? other : one;
+        if (measured.is(ExtentKind.MEASURED)) {
+            String context = subject + ": " + one + " and " + other;
+            assertThat(compared.kind()).as(context).isNotEqualTo(ExtentKind.UNTIL_REPAIR);
+            double least = compared.is(ExtentKind.MEASURED) ? measured.seconds() - toleranceSeconds : 0;
+            assertThat(compared.seconds()).as(context).isBetween(least, measured.seconds() + toleranceSeconds);
+        }
+    }
+
     private static void requireSameFigures(RunResult lax, RunResult strict) {
         FaultResult one = lax.faults().get(0);
         FaultResult other = strict.faults().get(0);
         assertThat(other.rpo()).as("data loss").isEqualTo(one.rpo());
+        requireSame("downtime", one.downtime(), other.downtime(), 0);
+        requireSame("data loss", one.dataLoss(), other.dataLoss(), 0);
         if (one.rtoUnknown() == null && other.rtoUnknown() == null) {
             // A take-out that responds to no fault is a second one. Objectives decide how two faults share an outage.
             boolean single = lax.faults().stream().skip(1).allMatch(each -> each.objective() == null);

@@ -75,6 +75,13 @@ public final class Assessments {
                 .verdict());
     }
 
+    /** Returns the figures of a row as the matrix would show them if its first seed were the worst. */
+    public static CellMeasurement firstSeedOfRow(String text, String failure) {
+        TargetTrial trial = firstTarget(system(text, FEW_RUNS), failure);
+        TargetTrial.TargetRun first = trial.runs().get(0);
+        return trials().followed(new TargetTrial(trial.system(), trial.row(), trial.target(), List.of(first), first, first.measured(), trial.share())).measured();
+    }
+
     /** Runs the first target of a row until its verdict is settled. */
     static TargetTrial firstTarget(SystemFile system, String failure) {
         FailureRow row = row(system, failure);
