@@ -7,9 +7,9 @@ package dsqlsim.measure;
  * @param amount a time in nanoseconds, unless the kind states another meaning; 0 if the kind has none
  */
 record Doubt(DoubtKind kind, SeriesId series, double amount) {
-    boolean isSilenceBelow(long nanos) {
+    boolean isSilence() {
         return switch (kind) {
-            case ALL_SILENT, SERIES_SILENT, SILENT_BEFORE_OUTAGE, SILENT_AFTER_OUTAGE -> amount < (double) nanos;
+            case ALL_SILENT, SERIES_SILENT, SILENT_BEFORE_OUTAGE, SILENT_AFTER_OUTAGE -> true;
             default -> false;
         };
     }

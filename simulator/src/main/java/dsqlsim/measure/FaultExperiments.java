@@ -377,7 +377,10 @@ final class FaultExperiments {
                 candidates.addAll(without.tolerated());
             }
             for (ServiceOutage each : candidates) {
-                if (each.period().overlaps(outage.period()) && each.from() - outage.from() <= slackNanos(outage)) {
+                // The start of an outage is moved back to an injection shortly before it.
+                boolean moved = outage.from() == firstAt[fault] && Math.abs(each.to() - outage.to()) <= entry.withinNanos();
+                long leadNanos = Math.max(slackNanos(outage), moved ? RULES.lastingNanos() : 0);
+                if (each.period().overlaps(outage.period()) && each.from() - outage.from() <= leadNanos) {
                     Period common = new Period(Math.max(each.from(), outage.from()), Math.min(each.to(), outage.to()));
                     Sample there = without.grid().sample(common);
                     Sample here = run.series(without.id()).grid().sample(common);

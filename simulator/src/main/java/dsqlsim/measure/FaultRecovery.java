@@ -80,10 +80,10 @@ record FaultRecovery(RunOutages run, int fault, List<SeriesDowntime> clients, Re
 
     /** The reasons why the run does not determine the RTO, in the order of {@link #clients}. */
     List<Doubt> doubts() {
-        // Beside a proven miss, a shorter silence decides nothing. A lax objective would not have raised that doubt.
-        long missNanos = provenNanos() > entry().rtoNanos() ? provenNanos() : 0;
+        // Beside a proven miss, a silence decides nothing. A lax objective would not have raised that doubt.
+        boolean missed = provenNanos() > entry().rtoNanos();
         List<Doubt> doubts =
-                clients.stream().flatMap(each -> each.doubts().stream()).filter(each -> !each.isSilenceBelow(missNanos)).toList();
+                clients.stream().flatMap(each -> each.doubts().stream()).filter(each -> !(missed && each.isSilence())).toList();
         // A pool's successful connections do not show that transactions would have been served.
         boolean tested = clients.stream()
                 .anyMatch(each -> each.hasOutage() || (each.series().carriesTransactions() && each.met()));
