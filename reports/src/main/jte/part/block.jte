@@ -16,7 +16,7 @@
 @elseif(block instanceof KeyFigures key)
 <ul class="cards">
 @for(Headline figure : key.figures())
-<li class="card ${figure.tone().style()}"><a class="label" href="#def-${figure.definition()}">${figure.label()}</a><span class="value">${figure.value()}</span>@if(figure.status() != null)<span class="objective">Objective ${figure.objective()} <span class="tag">${figure.status().label()}</span></span>@endif<span class="note">${figure.note()}</span></li>
+<li data-metric="${figure.definition()}" class="card ${figure.tone().style()}"><a class="label" href="#def-${figure.definition()}">${figure.label()}</a><span class="value">${figure.value().replace(" -> ", " \u2192 ")}</span>@if(figure.status() != null)<span class="objective">Objective ${figure.objective()} <span class="tag">${figure.status().label()}</span></span>@endif<span class="note">${figure.note().replace("before -> ", "before \u2192 ")}</span></li>
 @endfor
 </ul>
 @elseif(block instanceof Picture picture)

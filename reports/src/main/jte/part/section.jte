@@ -1,14 +1,13 @@
 @import dsqlsim.report.ComposedReport.ReportBlock
 @import dsqlsim.report.ComposedReport.Section
 @param Section section
-<section id="${section.id()}" aria-label="${section.label()}" class="${section.folded() ? "folded" : ""}">
-@if(section.folded())$unsafe{"<details>"}<summary><h2>${section.title()}</h2></summary>
-@elseif(!section.title().isEmpty())<h2>${section.title()}</h2>@endif
+@param boolean nested = false
+@template.part.frame(id = section.id(), title = section.title(), label = section.label(), folded = section.folded(), nested = nested, content = @`
 @if(!section.lead().isEmpty())<p>${section.lead()}</p>@endif
 @for(ReportBlock block : section.blocks())
 @if(block instanceof Section inner)
 <article>
-<h3>${inner.title()}</h3>
+@if(nested)<h4>${inner.title()}</h4>@else<h3>${inner.title()}</h3>@endif
 <p class="soft">${inner.lead()}</p>
 @for(ReportBlock each : inner.blocks())
 @template.part.block(block = each)
@@ -18,5 +17,4 @@
 @template.part.block(block = block)
 @endif
 @endfor
-@if(section.folded())$unsafe{"</details>"}@endif
-</section>
+`)

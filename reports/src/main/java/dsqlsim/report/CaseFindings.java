@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param share the runs behind the verdict, for the failed region that decides it; null (and left out) if the worst run decides
  * @param downtime the worst downtime with its kind; null in older files
  * @param dataLoss the most data at risk with its kind; null in older files
+ * @param settled the state before and after the fault; null (and left out) without a fault
  */
 public record CaseFindings(
         @JsonInclude(JsonInclude.Include.NON_NULL) RpoExposure exposure,
@@ -22,11 +23,13 @@ public record CaseFindings(
         @JsonInclude(JsonInclude.Include.NON_NULL) Extent downtime,
 
         @JsonProperty("data-loss") @JsonInclude(JsonInclude.Include.NON_NULL)
-        Extent dataLoss) {
+        Extent dataLoss,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) SettledState settled) {
 
     /** Creates findings without the kinds of the downtime and the data loss. */
     public CaseFindings(RpoExposure exposure, ServiceReturn service, RunShare share) {
-        this(exposure, service, share, null, null);
+        this(exposure, service, share, null, null, null);
     }
     /** Creates findings without a share. */
     public CaseFindings(RpoExposure exposure, ServiceReturn service) {
@@ -45,11 +48,14 @@ public record CaseFindings(
         return of(exposure, faults.stream().map(ServiceReturn::of).toList())
                 .withWorst(
                         faults.stream().map(FaultResult::downtime),
-                        faults.stream().map(FaultResult::dataLoss));
+                        faults.stream().map(FaultResult::dataLoss),
+                        faults.stream().map(each -> each.findings().settled()));
     }
 
-    CaseFindings withWorst(Stream<Extent> downtimes, Stream<Extent> losses) {
-        return new CaseFindings(exposure, service, share, worst(downtimes), worst(losses));
+    CaseFindings withWorst(Stream<Extent> downtimes, Stream<Extent> losses, Stream<SettledState> states) {
+        SettledState state =
+                states.filter(Objects::nonNull).reduce(StateReport::worse).orElse(null);
+        return new CaseFindings(exposure, service, share, worst(downtimes), worst(losses), state);
     }
 
     private static Extent worst(Stream<Extent> all) {

@@ -136,11 +136,18 @@ final class ComparisonColumns {
     /** The table of a comparison has whole-run counts only if the runs are equally long. */
     private List<SummaryColumn> errors() {
         List<SummaryColumn> columns = new ArrayList<>();
-        columns.add(new SummaryColumn("Abort rate", each -> Figures.share(abortRate(each))));
+        columns.add(new SummaryColumn("Abort rate", this::abortRates));
         row("gave-up")
                 .ifPresent(row -> columns.add(
                         new SummaryColumn("Failed transactions", each -> Figures.value(cell(row, each), "count"))));
         return columns;
+    }
+
+    /** The abort rates before and after the fault, or else that of the whole run. */
+    String abortRates(WorstCase design) {
+        Double whole = abortRate(design);
+        return StateReport.abortRates(design.findingsOrNone().settled())
+                .orElse(whole == null ? Figures.NONE : Figures.coarseShare(whole));
     }
 
     /** The abort rate of the worst run; null without samples. */

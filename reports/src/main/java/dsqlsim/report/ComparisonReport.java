@@ -56,6 +56,7 @@ public final class ComparisonReport {
                         new MissCauses(comparison).section(),
                         report.rto(),
                         DowntimeByFault.of(comparison),
+                        StateReport.of(report.ranked()),
                         report.details(),
                         report.errors().collapsed(),
                         report.uncertainty(),
@@ -84,6 +85,7 @@ public final class ComparisonReport {
                 List.of(
                         new Section("assumed", "", assumed.isEmpty() ? List.of() : List.of(new ReportText(assumed))),
                         new MissCauses(comparison).section(),
+                        StateReport.of(report.ranked()),
                         report.details(),
                         report.errors(),
                         report.uncertainty(),

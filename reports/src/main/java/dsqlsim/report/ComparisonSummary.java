@@ -259,8 +259,8 @@ public final class ComparisonSummary {
                 .filter(each ->
                         each.ran() && columns.abortRate(each) != null && columns.abortRate(each) >= NOTABLE_ABORT_RATE)
                 .max(Comparator.comparingDouble(columns::abortRate))
-                .ifPresent(each -> sentences.add("Highest abort rate: " + each.architecture() + " ("
-                        + Figures.share(columns.abortRate(each)) + ")."));
+                .ifPresent(each -> sentences.add(
+                        "Highest abort rate: " + each.architecture() + " (" + columns.abortRates(each) + ")."));
         fastest()
                 .ifPresent(each -> sentences.add(
                         "Lowest commit p50: " + each.architecture() + " (" + columns.latency(each) + ")."));

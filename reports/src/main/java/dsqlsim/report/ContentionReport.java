@@ -34,6 +34,11 @@ final class ContentionReport {
     /** Without declared tables, the terminal shows contention from this share of attempts on. */
     private static final double NOTABLE = 0.01;
 
+    /** A result lists at most so many rows. */
+    private static final int ROWS_LISTED = 20;
+    /** The aborts of five transactions that happen to retry on one row together. */
+    private static final int BURST = 10;
+
     private final RunResult result;
     private final Contention contention;
     private final long aborts;
@@ -60,34 +65,63 @@ final class ContentionReport {
 
     private Section section() {
         String title = "Contention" + FigureOverRuns.firstRun(result);
-        boolean prominent = isProminent();
+        if (aborts <= BURST && !isProminent()) {
+            String few = "Too few aborts to show a pattern: " + aborts + ".";
+            return new Section("contention", title, List.of(new ReportText(few).only(DETAIL)));
+        }
+        List<RowAborts> hot = hotRows();
+        boolean several = contention.transactions().size() > 1;
+        boolean hasPairs = several || contention.tables().size() > 1;
+        String lead = hasPairs
+                ? worstPair()
+                : hot.isEmpty()
+                        ? "No single row stands out among the " + Figures.counted(aborts, "abort") + "."
+                        : label(hot.get(0)) + " causes " + shareText(hot.get(0).aborts()) + " of aborts";
+        boolean prominent = isProminent() && (hasPairs || !hot.isEmpty());
         Importance importance = prominent ? FIRST : DETAIL;
         List<ReportBlock> blocks = new ArrayList<>();
         if (!prominent) {
-            blocks.add(new ReportText(worstPair()).only(DETAIL));
+            blocks.add(new ReportText(lead).only(DETAIL));
         }
-        blocks.add(new ReportText(
-                        Tone.SOFT,
-                        "Rows are losers, and each \"lost to\" column counts the aborts that one winner caused.")
-                .only(DETAIL));
-        blocks.add(matrix().only(contention.transactions().size() > 1 ? importance : DETAIL));
+        if (several) {
+            String key = "Rows are losers, and each \"lost to\" column counts the aborts that one winner caused.";
+            blocks.add(new ReportText(Tone.SOFT, key).only(DETAIL));
+            blocks.add(matrix().only(importance));
+        }
         if (contention.injected() > 0) {
             blocks.add(new ReportText("Injected faults caused another "
                             + Figures.counted(contention.injected(), "conflict abort") + ".")
                     .only(importance));
         }
-        List<ReportBlock> rows = new ArrayList<>(List.of(rows(ROWS_ON_PAGE).only(DETAIL)));
+        List<ReportBlock> rows =
+                new ArrayList<>(List.of(rows(first(hot, ROWS_ON_PAGE)).only(DETAIL)));
         if (prominent) {
-            rows.add(rows(contention.rows().size()).only(Importance.BRIEF));
+            rows.add(rows(hot).only(Importance.BRIEF));
         }
         blocks.add(new Section("hottest-rows", "Hottest rows", rows));
-        blocks.add(new Section(
-                "tables-and-steps",
-                "Tables and steps",
-                List.of(tables().only(contention.tables().size() > 1 ? DETAIL : FULL), pairs().only(FULL))));
-        return prominent
-                ? new Section("contention", title, worstPair(), blocks)
-                : new Section("contention", title, blocks);
+        if (hasPairs) {
+            blocks.add(new Section(
+                    "tables-and-steps",
+                    "Tables and steps",
+                    List.of(tables().only(contention.tables().size() > 1 ? DETAIL : FULL), pairs().only(FULL))));
+        }
+        return prominent ? new Section("contention", title, lead, blocks) : new Section("contention", title, blocks);
+    }
+
+    /**
+     * The rows whose aborts exceed those of the last listed row by more than chance. Aborts come in bursts, because the retries of a
+     * backlog meet again, so the margin is wider than for a Poisson count.
+     */
+    private List<RowAborts> hotRows() {
+        List<RowAborts> rows = contention.rows();
+        long usual = rows.size() < ROWS_LISTED ? 0 : rows.get(rows.size() - 1).aborts();
+        return rows.stream()
+                .filter(each -> each.aborts() > usual + 6 * Math.sqrt((double) usual) + BURST)
+                .toList();
+    }
+
+    private String shareText(long count) {
+        return Figures.share(share(count), aborts);
     }
 
     private boolean isProminent() {
@@ -101,7 +135,7 @@ final class ContentionReport {
         Map<List<String>, Long> sums = sums(pair -> List.of(pair.loser(), pair.winner(), pair.table()));
         List<String> worst = descending(sums).get(0);
         return name(worst.get(0)) + " loses to " + name(worst.get(1)) + " on " + worst.get(2) + ": "
-                + Figures.share(share(sums.get(worst))) + " of aborts";
+                + shareText(sums.get(worst)) + " of aborts";
     }
 
     private ReportTable matrix() {
@@ -129,7 +163,7 @@ final class ContentionReport {
                 .only(DETAIL)
                 .count("gave up", TransactionAborts::gaveUp)
                 .only(DETAIL)
-                .share("aborted", TransactionAborts::abortRate);
+                .figure("aborted", each -> Figures.share(each.abortRate(), each.attempts()));
         for (String winner : shown) {
             String head = numbered.contains(winner) ? "#" + (numbered.indexOf(winner) + 1) : name(winner);
             table.column(CellKind.FIGURE, "lost to " + head, each -> {
@@ -160,10 +194,8 @@ final class ContentionReport {
         return new ReportText(worst ? Tone.STRONG : count == 0 ? Tone.SOFT : Tone.PLAIN, Figures.count(count));
     }
 
-    private ReportTable rows(int most) {
-        return withShare(
-                        new TableOf<>(first(contention.rows(), most)).code("hot row", ContentionReport::label),
-                        RowAborts::aborts)
+    private ReportTable rows(List<RowAborts> hot) {
+        return withShare(new TableOf<>(hot).code("hot row", ContentionReport::label), RowAborts::aborts)
                 .table("Hottest rows")
                 .atMost(ROWS_SHOWN);
     }
@@ -191,7 +223,7 @@ final class ContentionReport {
 
     private <T> TableOf<T> withShare(TableOf<T> table, Function<T, Long> count) {
         return table.count("aborts", count::apply)
-                .share("share", each -> share(count.apply(each)))
+                .figure("share", each -> shareText(count.apply(each)))
                 .drawn("of all aborts", each -> "", each -> bar(share(count.apply(each))))
                 .only(FULL);
     }

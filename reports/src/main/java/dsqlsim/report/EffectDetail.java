@@ -18,6 +18,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  * @param extremes only in a cell of which some run has more downtime or data at risk than the effect
  * @param downtime the downtime with its kind; null in older results
  * @param dataLoss the data at risk with its kind; null in older results
+ * @param settled the state before and after the failure. In a cell, its abort rates cover the worst target's runs.
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EffectDetail(
@@ -33,7 +34,8 @@ public record EffectDetail(
 
         RunExtremes extremes,
         Extent downtime,
-        @JsonProperty("data-loss") Extent dataLoss) {
+        @JsonProperty("data-loss") Extent dataLoss,
+        SettledState settled) {
     /** The reason why the loss of a workload's own region is unknown although the database passes. */
     public static final String UNPLACED = "the file does not say where the application runs";
 
@@ -56,7 +58,18 @@ public record EffectDetail(
             Double abortRate,
             boolean afterMistake,
             RunExtremes extremes) {
-        this(permanent, application, failback, transactions, scale, abortRate, afterMistake, extremes, null, null);
+        this(
+                permanent,
+                application,
+                failback,
+                transactions,
+                scale,
+                abortRate,
+                afterMistake,
+                extremes,
+                null,
+                null,
+                null);
     }
 
     /** Returns this detail with another data loss. */
@@ -71,7 +84,8 @@ public record EffectDetail(
                 afterMistake,
                 extremes,
                 downtime,
-                other);
+                other,
+                settled);
     }
 
     /** Returns this detail with the figures that only a cell has. */
@@ -82,7 +96,23 @@ public record EffectDetail(
     /** Returns the same, with the figures over several runs. */
     public EffectDetail ofCell(ServiceRecovery both, TransactionToll toll, Double meanAbortRate, RunExtremes all) {
         return new EffectDetail(
-                permanent, both, failback, toll, scale, meanAbortRate, afterMistake, all, downtime, dataLoss);
+                permanent, both, failback, toll, scale, meanAbortRate, afterMistake, all, downtime, dataLoss, settled);
+    }
+
+    /** Returns the same with another state before and after the failure. */
+    public EffectDetail withSettled(SettledState state) {
+        return new EffectDetail(
+                permanent,
+                application,
+                failback,
+                transactions,
+                scale,
+                abortRate,
+                afterMistake,
+                extremes,
+                downtime,
+                dataLoss,
+                state);
     }
 
     /**

@@ -16,6 +16,7 @@ import dsqlsim.report.FaultResult.RecoveryPoint;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.ReportTable.CellKind;
 import dsqlsim.report.ReportTable.TableOf;
+import dsqlsim.report.internal.OutageCause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -24,6 +25,8 @@ import java.util.stream.Stream;
 /** The sections on single faults of a run's report: what each was, what was lost, how long recovery took and why. */
 final class FaultReport {
     private static final int REASONS_MAX = 2;
+    /** Two breakdowns are alike if no phase differs by more than this share of the outage. */
+    private static final double ALIKE_SHARE = 0.1;
 
     private final RunResult result;
 
@@ -79,7 +82,10 @@ final class FaultReport {
             Story.range(result, fault).ifPresent(range -> blocks.add(new ReportText(range)));
         }
         boolean room = sections <= REASONS_MAX;
-        Story.why(result, fault).map(ReportText::new).ifPresent(why -> blocks.add(room ? why : why.only(DETAIL)));
+        Story.why(result, fault)
+                .filter(why -> !only || !why.contains(OutageCause.LARGEST_PHASE))
+                .map(ReportText::new)
+                .ifPresent(why -> blocks.add(room ? why : why.only(DETAIL)));
         blocks.add(new TableOf<>(rpo.transactions())
                 .name("transaction", LostTransaction::id)
                 .name("workload", LostTransaction::workload)
@@ -178,6 +184,26 @@ final class FaultReport {
         return Story.isStillDegraded(time) ? Tone.UNSURE : Tone.BAD;
     }
 
+    /** True if the last breakdown that is shown above a row is nearly the same. */
+    private static boolean repeats(RecoveryTime time, List<RecoveryTime> times) {
+        RecoveryTime shown = null;
+        for (RecoveryTime each : times.subList(0, times.indexOf(time))) {
+            if (!each.parts().isEmpty() && !isAlike(each, shown)) {
+                shown = each;
+            }
+        }
+        return isAlike(time, shown);
+    }
+
+    private static boolean isAlike(RecoveryTime a, RecoveryTime b) {
+        return b != null
+                && a.seconds() != null
+                && Stream.concat(a.parts().keySet().stream(), b.parts().keySet().stream())
+                        .allMatch(part -> Math.abs(a.parts().getOrDefault(part, 0.0)
+                                        - b.parts().getOrDefault(part, 0.0))
+                                < ALIKE_SHARE * a.seconds());
+    }
+
     /** The same with a line for each operation, and all there is to say of it. */
     private ReportTable recovery(
             String title, String who, List<RecoveryTime> times, Function<RecoveryTime, String> figure) {
@@ -196,8 +222,8 @@ final class FaultReport {
         }
         return table.drawn(
                         "breakdown" + FigureOverRuns.firstRun(result),
-                        OutageParts::sum,
-                        time -> OutageParts.bar(time, longest))
+                        time -> repeats(time, times) ? "similar to the above" : OutageParts.sum(time),
+                        time -> repeats(time, times) || time.parts().isEmpty() ? "" : OutageParts.bar(time, longest))
                 .figure("p95 before / during", Story::slower)
                 .only(FULL)
                 .table(title)

@@ -202,7 +202,8 @@ public final class Gist {
         return Figures.count(succeeded) + " of " + Figures.count(offered - open) + " transactions succeeded"
                 + (aborted == 0
                         ? ""
-                        : ", and " + Figures.share((double) aborted / (aborted + committed)) + " of attempts aborted")
+                        : ", and " + Figures.share((double) aborted / (aborted + committed), aborted + committed)
+                                + " of attempts aborted")
                 + FigureOverRuns.firstRun(result) + "." + unfinished + " No fault was injected.";
     }
 
@@ -248,7 +249,15 @@ public final class Gist {
     private static String aborts(RunResult result) {
         Double rate =
                 FigureOverRuns.highest(result, "abort-rate", result.metrics().get("abort-rate"));
-        return rate == null || rate < NOTABLE_ABORT_RATE ? "" : " " + Figures.share(rate) + " of attempts aborted.";
+        if (rate == null || rate < NOTABLE_ABORT_RATE) {
+            return "";
+        }
+        return Optional.ofNullable(CaseFindings.of(result.faults()).settled())
+                .filter(each -> each.status() == SettledState.SettledStatus.SETTLED)
+                .flatMap(StateReport::abortRates)
+                .map(rates -> " The abort rate went from " + rates.replace("->", "to") + FigureOverRuns.firstRun(result)
+                        + ".")
+                .orElse(" " + Figures.coarseShare(rate) + " of attempts aborted.");
     }
 
     /** A schema change causes errors but seldom an outage, so the errors are the outcome. */

@@ -8,7 +8,7 @@ import java.util.List;
 /** The matrix of an assessment in a terminal. Rows are printed as they arrive, so the columns have fixed widths. */
 final class MatrixLines {
     private static final int WIDTH = 100;
-    private static final List<Integer> COLUMNS = List.of(13, 12, 18, 18, 9);
+    private static final List<Integer> COLUMNS = List.of(13, 12, 18, 18, 15);
 
     private MatrixLines() {}
 
@@ -32,7 +32,7 @@ final class MatrixLines {
                         ink.tone(AssessmentWords.tone(cell), AssessmentWords.status(cell)),
                         effect == null ? "none" : AssessmentWords.downtime(effect),
                         effect == null ? "none" : AssessmentWords.dataLoss(effect),
-                        AssessmentWords.abortRate(cell),
+                        StateReport.abortRates(cell),
                         AssessmentWords.objective(objectives, cell).orElse(Figures.NONE)),
                 "");
         notes(cell).forEach(each -> screen.wrap(Ink.safe(each), " ".repeat(2 + COLUMNS.get(0))));

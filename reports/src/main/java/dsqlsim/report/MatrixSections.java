@@ -30,7 +30,13 @@ final class MatrixSections {
                         ? "A range covers the random variation and the plausible values of unpublished timers. "
                         : "")
                 + "RTO is the limit on downtime, and RPO the limit on data loss.";
-        if (cells.stream().anyMatch(each -> !AssessmentWords.abortRate(each).equals(Figures.NONE))) {
+        if (cells.stream().anyMatch(each -> !StateReport.abortRates(each).equals(Figures.NONE))) {
+            table.column(CellKind.NAME, "Abort rate before and after", StateReport::summary);
+            note =
+                    "The states before and after are those of the workload with the highest abort rate. Small differences are chance. "
+                            + note;
+        } else if (cells.stream()
+                .anyMatch(each -> !AssessmentWords.abortRate(each).equals(Figures.NONE))) {
             table.figure(
                     "Abort rate (normally "
                             + AssessmentWords.abortRate(result.own().transactions()) + ")",

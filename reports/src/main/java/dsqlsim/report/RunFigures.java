@@ -25,13 +25,13 @@ final class RunFigures {
 
     List<Headline> all() {
         List<Headline> figures = recovery();
+        abortsAroundFaults().or(this::aborts).ifPresent(figures::add);
         WorstOutage.of(result, result.faults())
                 .filter(each -> result.faults().stream().noneMatch(each::isOutlastedBy))
                 .flatMap(WorstOutage::degraded)
                 .ifPresent(each -> figures.addAll(twoFigures(each)));
         availability().ifPresent(figures::add);
         failed().ifPresent(figures::add);
-        aborts().ifPresent(figures::add);
         commit().ifPresent(figures::add);
         if (result.cost() != null) {
             Double total = FigureOverRuns.highest(result, "cost", result.cost().total());
@@ -250,6 +250,26 @@ final class RunFigures {
         return open > BACKLOG_SHARE * sum(result, each -> each.transactions().offered());
     }
 
+    /** The abort rate before the faults, and in the worst state after one. */
+    private Optional<Headline> abortsAroundFaults() {
+        SettledState state = CaseFindings.of(result.faults()).settled();
+        return StateReport.abortRates(state).flatMap(rates -> {
+            String name = StateReport.worst(state).orElseThrow().workload();
+            String note = "before -> " + StateReport.label(state) + FigureOverRuns.firstRun(result);
+            // The two figures omit the aborts during a repaired fault, and those of other runs.
+            boolean partial =
+                    state.status() == SettledState.SettledStatus.REPAIRED || FigureOverRuns.isRepeated(result);
+            String whole = aborts().filter(each -> partial)
+                    .map(each -> "; whole run " + each.value())
+                    .orElse("");
+            return result.workloads().stream()
+                    .filter(each -> each.name().equals(name))
+                    .findFirst()
+                    .map(each -> new Headline(
+                            "Abort rate", "abort-rate", rates, note + where(each) + whole + codes(each), Tone.PLAIN));
+        });
+    }
+
     private Optional<Headline> aborts() {
         return result.workloads().stream()
                 .filter(each -> abortRate(result, each) != null)
@@ -257,8 +277,9 @@ final class RunFigures {
                 .map(each -> new Headline(
                         "Abort rate",
                         "abort-rate",
-                        Figures.share(abortRate(result, each)),
-                        "of attempts" + (abortRate(result, each) > 0 ? where(each) + codes(each) : ""),
+                        Figures.share(abortRate(result, each), each.attempts().total()),
+                        (result.faults().isEmpty() ? "of attempts" : "whole run")
+                                + (abortRate(result, each) > 0 ? where(each) + codes(each) : ""),
                         Tone.PLAIN));
     }
 

@@ -28,8 +28,10 @@ import dsqlsim.report.StateLane.Windows;
 import dsqlsim.report.Timeline.Series;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -60,13 +62,14 @@ public final class RunReport {
                 report.head(requirements),
                 List.of(
                         report.answer(requirements),
+                        StateReport.of(result),
                         report.errors(),
                         report.faults(),
                         ContentionReport.of(result),
                         ScalingReport.of(result),
                         report.events().collapsed(),
                         report.availability(),
-                        new WorkloadReport(result).section().collapsed(),
+                        new WorkloadReport(result).section(),
                         report.safety(),
                         report.expectations(),
                         report.replications(),
@@ -159,13 +162,12 @@ public final class RunReport {
     private Section events() {
         List<ReportBlock> blocks = new ArrayList<>();
         Story.leaders(result).ifPresent(sentence -> blocks.add(new ReportText(sentence)));
-        int all = result.events().size();
-        blocks.add(events("Key events", highlights()).only(DETAIL));
-        blocks.add(events(
-                        all > EVENTS_MAX
-                                ? "First " + EVENTS_MAX + " of " + Figures.count(all) + " events"
-                                : "All events",
-                        result.events().subList(0, Math.min(EVENTS_MAX, all)))
+        List<List<SystemEvent>> all = grouped(result.events());
+        blocks.add(events("Key events", grouped(highlights())).only(DETAIL));
+        String title = all.size() > EVENTS_MAX
+                ? "First " + EVENTS_MAX + " of " + Figures.count(all.size()) + " events"
+                : "All events";
+        blocks.add(events(title, all.subList(0, Math.min(EVENTS_MAX, all.size())))
                 .only(FULL));
         blocks.add(new TableOf<>(result.failoverGaps())
                 .moment("at", FailoverGap::at)
@@ -178,10 +180,37 @@ public final class RunReport {
         return new Section("events", "System events" + FigureOverRuns.firstRun(result), blocks);
     }
 
-    private static ReportTable events(String title, List<SystemEvent> events) {
-        return new TableOf<>(events)
-                .moment("at", SystemEvent::at)
-                .prose("event", Story::happened, each -> each.fault() == null ? Tone.PLAIN : Tone.STRONG)
+    /** Groups the repetitions of each frequent event between two changes of the faults. */
+    private static List<List<SystemEvent>> grouped(List<SystemEvent> events) {
+        List<List<SystemEvent>> groups = new ArrayList<>();
+        Map<String, List<SystemEvent>> open = new HashMap<>(); // Looked up, never iterated.
+        for (SystemEvent event : events) {
+            if (event.fault() != null) {
+                open.clear();
+            }
+            boolean repeats = event.detail() == null && ChartData.FREQUENT.contains(event.type());
+            List<SystemEvent> group =
+                    repeats ? open.computeIfAbsent(event.type(), type -> new ArrayList<>()) : new ArrayList<>();
+            if (group.isEmpty()) {
+                groups.add(group);
+            }
+            group.add(event);
+        }
+        return groups;
+    }
+
+    private static String happened(List<SystemEvent> group) {
+        SystemEvent last = group.get(group.size() - 1);
+        return group.size() == 1
+                ? Story.happened(last)
+                : last.type().replace('-', ' ') + ": " + Figures.count(group.size()) + " times until "
+                        + Figures.moment(last.at());
+    }
+
+    private static ReportTable events(String title, List<List<SystemEvent>> groups) {
+        return new TableOf<>(groups)
+                .moment("at", each -> each.get(0).at())
+                .prose("event", RunReport::happened, each -> each.get(0).fault() == null ? Tone.PLAIN : Tone.STRONG)
                 .table(title);
     }
 
@@ -227,7 +256,7 @@ public final class RunReport {
         List<String> idle = checks(SafetyResult::idle);
         List<String> unguaranteed = checks(check -> check.verdict() == SafetyVerdict.NOT_PROMISED);
         String lead = fine.size() + " of " + (result.safety().size() - idle.size() - unguaranteed.size())
-                + " checks passed" + (idle.isEmpty() ? "" : "; not exercised: " + String.join(", ", idle));
+                + " checks passed" + (idle.isEmpty() ? "" : "; " + idle.size() + " more had nothing to examine");
         List<ReportBlock> blocks = new ArrayList<>();
         if (!fine.isEmpty()) {
             blocks.add(new ReportText("Passed: " + String.join(", ", fine) + ".").only(DETAIL));

@@ -3,6 +3,7 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,6 +27,25 @@ public record SettledState(
     /** Returns the two states of a workload. */
     public Optional<StateChange> of(String workload) {
         return workloads.stream().filter(each -> each.workload.equals(workload)).findFirst();
+    }
+
+    /** Returns this state with the abort rates of all given runs that have its status. */
+    public SettledState withAbortsOf(List<SettledState> runs) {
+        List<StateChange> pooled = new ArrayList<>();
+        for (StateChange own : workloads) {
+            List<StateChange> alike = runs.stream()
+                    .filter(each -> each.status == status)
+                    .flatMap(each -> each.of(own.workload).stream())
+                    .toList();
+            pooled.add(new StateChange(
+                    own.workload,
+                    own.pool,
+                    own.before.withAbortsOf(
+                            alike.stream().map(StateChange::before).toList()),
+                    own.after.withAbortsOf(
+                            alike.stream().map(StateChange::after).toList())));
+        }
+        return new SettledState(status, from, to, pooled);
     }
 
     /** The finding that the system settled, or the reason why it did not. Only {@link #SETTLED} has the phase {@code settled <id>}. */
@@ -87,5 +107,17 @@ public record SettledState(
             @JsonProperty("commit-p50") Double commitP50,
             @JsonProperty("commit-p99") Double commitP99,
             Double served,
-            Double connections) {}
+            Double connections) {
+        private StateFigures withAbortsOf(List<StateFigures> runs) {
+            long all = 0;
+            double aborted = 0;
+            for (StateFigures each : runs) {
+                if (each.abortRate != null) {
+                    all += each.attempts;
+                    aborted += each.attempts * each.abortRate;
+                }
+            }
+            return all == 0 ? this : new StateFigures(all, aborted / all, commitP50, commitP99, served, connections);
+        }
+    }
 }

@@ -133,13 +133,22 @@ public record Timeline(
          *
          * @param zone left out of what is everywhere in its region
          * @param shard the shard or partition it belongs to, left out where there is none
+         * @param spare true if it does not exist until a recovery creates it; left out otherwise
          */
         public record Part(
                 @JsonProperty(required = true) String name,
                 @JsonProperty(required = true) String role,
                 @JsonProperty(required = true) String region,
                 @JsonInclude(JsonInclude.Include.NON_NULL) String zone,
-                @JsonInclude(JsonInclude.Include.NON_NULL) Integer shard) {}
+                @JsonInclude(JsonInclude.Include.NON_NULL) Integer shard,
+
+                @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+                boolean spare) {
+            /** A node that exists from the start. */
+            public Part(String name, String role, String region, String zone, Integer shard) {
+                this(name, role, region, zone, shard, false);
+            }
+        }
 
         /**
          * The failures from a moment on, until the next state.
@@ -147,16 +156,27 @@ public record Timeline(
          * @param down nodes that crashed or lost power
          * @param still nodes that are paused
          * @param cuts pairs of places, from and to, between which nothing gets through: regions, or zones
+         * @param lossy pairs of places whose links lose or delay messages; left out if empty
+         * @param degraded nodes that are slowed, or have faulty links that no pair of places covers; left out if empty
          */
         public record State(
                 @JsonProperty(required = true) double at,
                 @JsonProperty(required = true) List<String> down,
                 @JsonProperty(required = true) List<String> still,
-                @JsonProperty(required = true) List<List<String>> cuts) {
+                @JsonProperty(required = true) List<List<String>> cuts,
+                @JsonInclude(JsonInclude.Include.NON_EMPTY) List<List<String>> lossy,
+                @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> degraded) {
             public State {
                 down = Frozen.list(down);
                 still = Frozen.list(still);
                 cuts = Frozen.list(cuts);
+                lossy = Frozen.list(lossy);
+                degraded = Frozen.list(degraded);
+            }
+
+            /** A state without partial failures. */
+            public State(double at, List<String> down, List<String> still, List<List<String>> cuts) {
+                this(at, down, still, cuts, List.of(), List.of());
             }
         }
     }

@@ -17,6 +17,8 @@ final class TimelinePicture {
     private static final int GAP = 52;
     private static final int SAMPLE = 22;
     private static final int COLUMNS = 300;
+    /** A share needs more attempts for each point than a rate. */
+    private static final int SHARE_COLUMNS = 60;
 
     private final Timeline timeline;
     private final CoarseTimeline coarse;
@@ -42,9 +44,9 @@ final class TimelinePicture {
     private String drawRun(RunResult result) {
         windows(result, TOP + 12 + 4 * PANEL + 3 * GAP);
         throughput();
-        availability();
-        latency("Transaction");
         abortRate();
+        latency("Transaction");
+        availability();
         return finish();
     }
 
@@ -162,14 +164,15 @@ final class TimelinePicture {
     }
 
     private void abortRate() {
+        CoarseTimeline wider = CoarseTimeline.atMost(timeline, SHARE_COLUMNS);
         List<List<Double>> all =
-                coarse.workloads().stream().map(coarse::abortRate).toList();
+                wider.workloads().stream().map(wider::abortRate).toList();
         Scale scale = Scale.linear(Math.max(0.01, highest(all)));
         frame("Abort rate", scale, "share");
         workloadNames();
         int colour = 0;
         for (List<Double> rate : all) {
-            line(rate, scale, "w" + colour++ % 6);
+            line(wider, rate, scale, "w" + colour++ % 6);
         }
         panels++;
     }
@@ -239,12 +242,16 @@ final class TimelinePicture {
     }
 
     private void line(List<Double> values, Scale scale, String style) {
+        line(coarse, values, scale, style);
+    }
+
+    private void line(CoarseTimeline buckets, List<Double> values, Scale scale, String style) {
         StringBuilder path = new StringBuilder();
         boolean drawing = false;
         for (int i = 0; i < values.size(); i++) {
             if (values.get(i) != null) {
                 path.append(drawing ? 'L' : 'M')
-                        .append(number(x(coarse.start(i))))
+                        .append(number(x(buckets.start(i))))
                         .append(' ');
                 path.append(number(y(values.get(i), scale))).append(drawing ? "" : "h0.5");
             }

@@ -4,7 +4,6 @@ import dsqlsim.event.EventTypes;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.Timeline.SystemMap;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,24 +15,23 @@ import java.util.TreeSet;
 /**
  * The state of the picture of the places from a time on.
  *
- * @param down nodes that are down
- * @param still nodes that are paused
+ * @param nodes the state of each node that is not simply up: down, still, drained, degraded or absent
  * @param cuts pairs of places that can't reach each other, each as {@code from|to}
+ * @param lossy pairs of places whose links lose or delay messages, likewise
  * @param evicted regions that are no members of the quorum
- * @param drained nodes that are drained, alone or with their zone
  * @param leaders nodes that lead a shard
  * @param text all of it in a sentence
  */
 record TopologyMoment(
         double at,
-        Set<String> down,
-        Set<String> still,
+        Map<String, String> nodes,
         Set<String> cuts,
+        Set<String> lossy,
         Set<String> evicted,
-        Set<String> drained,
         Set<String> leaders,
         String text) {
     private static final int MOMENTS_MAX = 300;
+    static final String ABSENT = "absent";
     private static final String PLANE = "control-plane.";
 
     /** Every moment at which something of it changed, in the order of time. */
@@ -55,6 +53,9 @@ record TopologyMoment(
         return switch (event.type()) {
             case EventTypes.LEADER_ELECTED,
                     EventTypes.LEADER_LOST,
+                    EventTypes.STANDBY_PROMOTED,
+                    EventTypes.RESTORED,
+                    EventTypes.RESTARTED,
                     EventTypes.EVICTION_DECIDED,
                     EventTypes.READMITTED,
                     EventTypes.PART_SUSPECTED,
@@ -64,7 +65,8 @@ record TopologyMoment(
         };
     }
 
-    private static TopologyMoment at(double time, RunResult result) {
+    /** The state after all events up to a time. */
+    static TopologyMoment at(double time, RunResult result) {
         SystemMap.State state = new SystemMap.State(0, List.of(), List.of(), List.of());
         for (SystemMap.State each : result.timeline().topology().states()) {
             state = each.at() <= time ? each : state;
@@ -73,36 +75,60 @@ record TopologyMoment(
         Set<String> evicted = new LinkedHashSet<>();
         Set<String> drained = new LinkedHashSet<>();
         List<String> happened = new ArrayList<>();
+        Map<String, String> nodes = new TreeMap<>();
+        state.degraded().forEach(each -> nodes.put(each, "degraded"));
+        state.still().forEach(each -> nodes.put(each, "still"));
+        state.down().forEach(each -> nodes.put(each, "down"));
+        Set<String> absent = new LinkedHashSet<>();
+        for (SystemMap.Part each : result.timeline().topology().parts()) {
+            if (each.spare()) {
+                absent.add(each.name());
+            } else if (each.role().equals("database")) {
+                leaders.put(0, each.name()); // The first primary of a self-managed database is not elected.
+            }
+        }
         for (SystemEvent event : result.events()) {
             if (event.at() <= time) {
-                apply(event, leaders, evicted, drained);
+                // A lost leader that is never replaced leads again after the fault.
+                if (!event.type().equals(EventTypes.LEADER_LOST) || event.at() >= state.at()) {
+                    apply(event, leaders, evicted, drained);
+                }
+                absent.remove(event.node());
+                if (event.at() > state.at() && event.type().equals(EventTypes.RESTARTED) && event.node() != null) {
+                    nodes.remove(event.node());
+                }
                 if (event.at() == time && (tells(event) || event.fault() != null)) {
                     happened.add(Story.happened(event));
                 }
             }
         }
-        Set<String> cuts = new LinkedHashSet<>();
-        state.cuts().forEach(pair -> cuts.add(String.join("|", pair)));
-        Set<String> drainedNodes = new LinkedHashSet<>();
-        result.timeline().topology().parts().stream()
-                .filter(each -> !each.role().equals("client")
-                        && (drained.contains(each.name()) || drained.contains(each.zone())))
-                .forEach(each -> drainedNodes.add(each.name()));
+        for (SystemMap.Part each : result.timeline().topology().parts()) {
+            if ((drained.contains(each.name()) || drained.contains(each.zone()))
+                    && !state.down().contains(each.name())) {
+                nodes.put(each.name(), "drained");
+            }
+        }
+        absent.forEach(each -> nodes.put(each, ABSENT));
         return new TopologyMoment(
                 time,
-                new LinkedHashSet<>(state.down()),
-                new LinkedHashSet<>(state.still()),
-                cuts,
+                nodes,
+                joined(state.cuts()),
+                joined(state.lossy()),
                 evicted,
-                drainedNodes,
                 new LinkedHashSet<>(leaders.values()),
                 text(state, leaders, evicted, drained, happened));
+    }
+
+    private static Set<String> joined(List<List<String>> pairs) {
+        return new LinkedHashSet<>(
+                pairs.stream().map(pair -> String.join("|", pair)).toList());
     }
 
     private static void apply(
             SystemEvent event, Map<Integer, String> leaders, Set<String> evicted, Set<String> drained) {
         switch (event.type()) {
             case EventTypes.LEADER_ELECTED -> leaders.put(event.shard(), event.node());
+            case EventTypes.STANDBY_PROMOTED, EventTypes.RESTORED -> leaders.put(0, event.node());
             case EventTypes.LEADER_LOST -> leaders.remove(event.shard());
             case EventTypes.EVICTION_DECIDED -> evicted.add(region(event));
             case EventTypes.READMITTED -> evicted.remove(region(event));
@@ -124,7 +150,9 @@ record TopologyMoment(
             Set<String> drained,
             List<String> happened) {
         List<String> parts = new ArrayList<>();
-        parts.add(happened.isEmpty() ? "start of the run" : String.join("; ", happened));
+        if (!happened.isEmpty()) {
+            parts.add(String.join("; ", happened));
+        }
         Map<String, Set<String>> cut = new LinkedHashMap<>();
         state.cuts()
                 .forEach(pair -> cut.computeIfAbsent(pair.get(0), any -> new LinkedHashSet<>())
@@ -132,6 +160,7 @@ record TopologyMoment(
         cut.forEach((from, to) -> parts.add(from + " cannot reach " + String.join(", ", to)));
         add(parts, state.down().size(), "down");
         add(parts, state.still().size(), "paused");
+        add(parts, state.degraded().size(), "degraded");
         evicted.forEach(each -> parts.add(each + " is evicted"));
         drained.forEach(each -> parts.add(each + " is drained"));
         parts.add(leaders.size() == 1 ? "1 shard has a leader" : leaders.size() + " shards have a leader");
@@ -156,18 +185,8 @@ record TopologyMoment(
     }
 
     int trouble() {
-        return down.size() + still.size() + cuts.size() + 2 * evicted.size() + drained.size();
-    }
-
-    /** The nodes, places and links that a picture marks, each with how. */
-    Map<String, String> marked() {
-        Map<String, String> marks = new TreeMap<>();
-        leaders.forEach(each -> marks.put(each, "leads"));
-        drained.forEach(each -> marks.put(each, "drained"));
-        down.forEach(each -> marks.put(each, "down"));
-        still.forEach(each -> marks.put(each, "still"));
-        evicted.forEach(each -> marks.put(each, "evicted"));
-        cuts.forEach(each -> marks.put(each, "cut"));
-        return Collections.unmodifiableMap(marks);
+        long failed =
+                nodes.values().stream().filter(each -> !each.equals(ABSENT)).count();
+        return (int) failed + cuts.size() + lossy.size() + 2 * evicted.size();
     }
 }

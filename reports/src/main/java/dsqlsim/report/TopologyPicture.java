@@ -1,221 +1,250 @@
 package dsqlsim.report;
 
 import dsqlsim.report.Timeline.SystemMap;
+import dsqlsim.report.Timeline.SystemMap.Part;
+import dsqlsim.report.Timeline.SystemMap.PlacedRegion;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.TreeMap;
 
-/** Regions, zones and nodes as a picture: a column for each zone, a row for each role, arcs for the links between places. */
+/**
+ * The topology as a picture that fits a phone. It has a row for each role, and a cell for the nodes of each zone. A regional component
+ * spans its zones. Links between regions are arcs above them, and faulty links between zones are arcs below.
+ */
 final class TopologyPicture {
-    private static final double LEFT = 112;
-    private static final double GLYPH = 12;
-    private static final double STEP = 16;
-    private static final int PER_LINE_MIN = 4;
-    private static final int PER_LINE_MAX = 6;
-    private static final double GAP = 14;
-    /** Room for the arcs above the regions. */
-    private static final double ARCS = 46;
+    private static final double WIDTH = 330;
+    private static final double LEFT = 84;
+    private static final double MIN_REGION = 72;
+    private static final double GAP = 6;
+    private static final double PAD = 3;
+    private static final double HEAD = 28;
+    private static final double ROW = 17;
+    private static final double CELL = 13;
+    private static final int LEADERS_NAMED = 2;
 
-    private static final double HEAD = 44;
+    /** The order of the rows follows a commit. Other roles come last. */
+    private static final List<String> ORDER =
+            List.of("router", "query processor", "adjudicator", "instance", "journal", "crossbar", "storage");
 
-    private final SystemMap topology;
-    private final Map<String, String> marks;
-    private final List<String> roles;
-    private final int perLine;
-    private final double zoneWidth;
-    private final Svg svg = new Svg();
+    private static final List<String> INSTANCES = List.of("writer", "reader", "database", "standby", "spare");
+    private static final List<String> OUTSIDE =
+            List.of("client", "desk", "health-checker", "health-page", "name-server");
 
-    private TopologyPicture(SystemMap topology, TopologyMoment moment) {
-        this.topology = topology;
-        this.marks = moment.marked();
-        Set<String> all = new LinkedHashSet<>();
-        topology.parts().stream()
-                .map(SystemMap.Part::role)
-                .filter(role -> !role.equals("client"))
-                .forEach(all::add);
-        roles = List.copyOf(all);
-        perLine = Math.max(PER_LINE_MIN, Math.min(PER_LINE_MAX, fullest()));
-        zoneWidth = perLine * STEP + 10;
-    }
+    /** The style class of a cell, region or link at some moment, and the text on it. */
+    record Marking(String style, String label) {}
 
-    /** An SVG element that shows one moment. */
-    static String draw(SystemMap topology, TopologyMoment moment) {
-        return new TopologyPicture(topology, moment).draw(moment);
-    }
+    private final List<PlacedRegion> regions;
+    private final List<String> rows = new ArrayList<>();
+    private final Map<String, List<Part>> cells = new LinkedHashMap<>();
+    private final double regionWidth;
+    private final double top;
+    private final double bottom;
 
-    /** How many nodes of a role are in one zone at most. */
-    private int fullest() {
-        return topology.regions().stream()
-                .flatMap(region -> region.zones().stream()
-                        .flatMap(zone -> roles.stream()
-                                .map(role -> parts(region, zone, role).size())))
-                .max(Integer::compare)
-                .orElse(1);
-    }
-
-    private String draw(TopologyMoment moment) {
-        double bottom = ARCS + HEAD;
-        double[] rows = new double[roles.size()];
-        for (int i = 0; i < rows.length; i++) {
-            rows[i] = bottom;
-            bottom += lines(roles.get(i)) * STEP + 7;
-        }
-        for (int i = 0; i < topology.regions().size(); i++) {
-            region(i, rows, bottom);
-        }
-        for (int i = 0; i < rows.length; i++) {
-            svg.text("role", "end", LEFT - 10, rows[i] + GLYPH - 2, roles.get(i));
-        }
-        arcs();
-        return svg.picture("places", x(topology.regions().size()), bottom + 8, "Topology: " + moment.text());
-    }
-
-    /** How many lines of glyphs the fullest cell of a row has. */
-    private int lines(String role) {
-        int most = 1;
-        for (SystemMap.PlacedRegion region : topology.regions()) {
-            List<String> cells = new ArrayList<>(region.zones());
-            cells.add(null);
-            for (String zone : cells) {
-                int room = zone == null ? perLine * region.zones().size() : perLine;
-                most = Math.max(most, (parts(region, zone, role).size() + room - 1) / room);
-            }
-        }
-        return most;
-    }
-
-    private List<SystemMap.Part> parts(SystemMap.PlacedRegion region, String zone, String role) {
-        return topology.parts().stream()
-                .filter(part ->
-                        part.region().equals(region.name()) && part.role().equals(role))
-                .filter(part -> zone == null ? part.zone() == null : zone.equals(part.zone()))
+    TopologyPicture(SystemMap topology) {
+        List<Part> parts = topology.parts().stream()
+                .filter(each -> !OUTSIDE.contains(each.role()))
                 .toList();
-    }
-
-    // ---- places
-
-    private void region(int index, double[] rows, double bottom) {
-        SystemMap.PlacedRegion region = topology.regions().get(index);
-        double left = x(index);
-        double width = region.zones().size() * zoneWidth;
-        open("place", region.name());
-        svg.rect("region", left, ARCS, width, bottom - ARCS);
-        svg.text("name", "start", left + 8, ARCS + 17, region.name() + (region.witness() ? " (witness)" : ""));
-        svg.text("mark", "end", left + width - 8, ARCS + 17, "evicted");
-        svg.close();
-        for (int zone = 0; zone < region.zones().size(); zone++) {
-            svg.text(
-                    "zone",
-                    "start",
-                    left + zone * zoneWidth + 8,
-                    ARCS + 34,
-                    region.zones().get(zone));
-            if (zone > 0) {
-                svg.line("between", left + zone * zoneWidth, ARCS + 24, left + zone * zoneWidth, bottom);
-            }
-            for (int row = 0; row < rows.length; row++) {
-                glyphs(
-                        parts(region, region.zones().get(zone), roles.get(row)),
-                        left + zone * zoneWidth + 8,
-                        rows[row],
-                        perLine);
+        for (Part part : parts) {
+            String place = part.zone() == null ? part.region() : part.zone();
+            cells.computeIfAbsent(row(part) + " in " + place, key -> new ArrayList<>())
+                    .add(part);
+            if (!rows.contains(row(part))) {
+                rows.add(row(part));
             }
         }
-        for (int row = 0; row < rows.length; row++) {
-            glyphs(
-                    parts(region, null, roles.get(row)),
-                    left + 8,
-                    rows[row],
-                    perLine * region.zones().size());
-        }
+        rows.sort((a, b) -> rank(a) - rank(b));
+        regions = topology.regions().stream()
+                .filter(region -> parts.stream().anyMatch(each -> each.region().equals(region.name())))
+                .toList();
+        regionWidth = Math.max(MIN_REGION, (WIDTH - LEFT) / Math.max(1, regions.size()) - GAP);
+        top = regions.size() == 1 ? 2 : 9.0 * regions.size();
+        bottom = top + HEAD + rows.size() * ROW;
     }
 
-    private void glyphs(List<SystemMap.Part> parts, double left, double top, int inLine) {
-        for (int i = 0; i < parts.size(); i++) {
-            SystemMap.Part part = parts.get(i);
-            double x = left + i % inLine * STEP;
-            int line = i / inLine;
-            double y = top + line * STEP;
-            open("node", part.name());
-            svg.title(part.name()).rect("glyph", x, y, GLYPH, GLYPH);
-            if (part.shard() != null) {
-                svg.text("shard", "middle", x + GLYPH / 2, y + 9, String.valueOf(part.shard()));
+    private static String row(Part part) {
+        return INSTANCES.contains(part.role())
+                ? "instance"
+                : part.role().replace("replication", "repl.").replace('-', ' ');
+    }
+
+    private static int rank(String row) {
+        return ORDER.contains(row) ? ORDER.indexOf(row) : ORDER.size();
+    }
+
+    // ---- states
+
+    /** The cells, regions and links that a moment marks, by their attribute {@code data-of}. */
+    Map<String, Marking> markings(TopologyMoment moment) {
+        Map<String, Marking> all = new TreeMap<>();
+        cells.forEach((key, parts) -> all.put(key, marking(parts, moment)));
+        moment.evicted().forEach(each -> all.put(each, new Marking("evicted", "evicted")));
+        moment.lossy().forEach(each -> markLink(all, each, "lossy"));
+        moment.cuts().forEach(each -> markLink(all, each, "cut"));
+        return all;
+    }
+
+    private Marking marking(List<Part> parts, TopologyMoment moment) {
+        List<String> states = parts.stream()
+                .map(each -> moment.nodes().getOrDefault(each.name(), ""))
+                .filter(each -> !each.equals(TopologyMoment.ABSENT))
+                .toList();
+        for (String state : List.of("down", "still", "drained", "degraded")) {
+            long count = states.stream().filter(state::equals).count();
+            if (count > 0) {
+                return new Marking(
+                        state,
+                        count < states.size() ? count + "/" + states.size() : state.equals("down") ? "\u00d7" : "");
             }
-            svg.close();
+        }
+        String writer = regions.size() > 2 ? "W" : "writer";
+        List<String> led = parts.stream()
+                .filter(each -> moment.leaders().contains(each.name()))
+                .map(each -> each.shard() == null || INSTANCES.contains(each.role())
+                        ? writer
+                        : each.shard().toString())
+                .toList();
+        if (led.isEmpty()) {
+            return new Marking(states.isEmpty() ? TopologyMoment.ABSENT : "up", "");
+        }
+        return new Marking("leads", led.size() > LEADERS_NAMED ? led.get(0) + "\u2026" : String.join(",", led));
+    }
+
+    /** Both directions share an arc. A fault between zones of two regions is a partial fault of the regions' link. */
+    private void markLink(Map<String, Marking> all, String pair, String style) {
+        String a = pair.substring(0, pair.indexOf('|'));
+        String b = pair.substring(a.length() + 1);
+        if (regionOf(a).equals(a) || regionOf(a).equals(regionOf(b))) {
+            all.put(link(a, b), new Marking(style, style));
+        } else {
+            all.putIfAbsent(link(regionOf(a), regionOf(b)), new Marking(style, "partly " + style));
         }
     }
 
-    // ---- links
+    private String regionOf(String place) {
+        return regions.stream()
+                .filter(each -> each.zones().contains(place))
+                .map(PlacedRegion::name)
+                .findFirst()
+                .orElse(place);
+    }
 
-    private void arcs() {
-        for (int a = 0; a < topology.regions().size(); a++) {
-            SystemMap.PlacedRegion region = topology.regions().get(a);
-            for (int b = a + 1; b < topology.regions().size(); b++) {
+    private static String link(String a, String b) {
+        return a.compareTo(b) < 0 ? a + " and " + b : b + " and " + a;
+    }
+
+    // ---- drawing
+
+    /** Returns an SVG element that shows one moment. */
+    String draw(TopologyMoment moment) {
+        Map<String, Marking> markings = markings(moment);
+        Svg svg = new Svg();
+        for (int i = 0; i < rows.size(); i++) {
+            svg.text("role", "end", LEFT - 5, top + HEAD + i * ROW + 10, rows.get(i));
+        }
+        for (int i = 0; i < regions.size(); i++) {
+            region(svg, markings, i);
+            for (int other = i + 1; other < regions.size(); other++) {
+                double inset = other == i + 1 ? regionWidth / 8 : 0;
+                String link = link(regions.get(i).name(), regions.get(other).name());
                 arc(
-                        region.name(),
-                        topology.regions().get(b).name(),
-                        middle(a),
-                        middle(b),
-                        ARCS,
-                        14 + 12.0 * (b - a - 1));
+                        svg,
+                        open(svg, markings, "link", link),
+                        middle(i) + inset,
+                        middle(other) - inset,
+                        top,
+                        -10.0 * (other - i));
             }
-            for (int one = 0; one < region.zones().size(); one++) {
-                for (int two = one + 1; two < region.zones().size(); two++) {
-                    double from = x(a) + one * zoneWidth + 74;
-                    arc(
-                            region.zones().get(one),
-                            region.zones().get(two),
-                            from,
-                            x(a) + two * zoneWidth + 60,
-                            ARCS + 26,
-                            7);
-                }
+        }
+        return svg.picture("places", left(regions.size()), bottom + 24, "Topology: " + moment.text());
+    }
+
+    private void region(Svg svg, Map<String, Marking> markings, int index) {
+        PlacedRegion region = regions.get(index);
+        List<String> zones = region.zones();
+        double start = left(index) + PAD;
+        double width = (regionWidth - 2 * PAD) / zones.size();
+        String label = open(svg, markings, "place", region.name());
+        svg.rect("region", left(index), top, regionWidth, bottom - top)
+                .text(
+                        region.name().length() * 6.5 > regionWidth ? "name long" : "name",
+                        "middle",
+                        middle(index),
+                        top + 12,
+                        region.name())
+                .text("mark", "middle", middle(index), bottom + 12, label)
+                .close();
+        if (region.witness()) {
+            svg.text("zone", "middle", middle(index), top + 23, "witness");
+        }
+        cells(svg, markings, region.name(), start, width * zones.size());
+        for (int i = 0; i < zones.size(); i++) {
+            double x = start + (i + 0.5) * width;
+            if (!region.witness()) {
+                String name = zones.get(i);
+                svg.text(
+                        "zone",
+                        "middle",
+                        x,
+                        top + 23,
+                        name.length() * 6 < width ? name : name.replace(region.name(), ""));
+            }
+            cells(svg, markings, zones.get(i), start + i * width, width);
+            for (int other = i + 1; other < zones.size(); other++) {
+                String state = open(svg, markings, "link zonal", link(zones.get(i), zones.get(other)));
+                arc(svg, state, x, x + (other - i) * width, bottom, 9.0 * Math.min(2, other - i));
             }
         }
     }
 
-    /** Both directions between two places as one arc; cut if either is. */
-    private void arc(String a, String b, double from, double to, double y, double height) {
-        boolean cut = marks.containsKey(a + "|" + b) || marks.containsKey(b + "|" + a);
-        svg.open("class=\"link" + (cut ? " cut" : "") + "\" data-a=\"" + Svg.escaped(a) + "\" data-b=\""
-                + Svg.escaped(b) + "\"");
-        svg.title(a + " and " + b);
+    private void cells(Svg svg, Map<String, Marking> markings, String place, double x, double width) {
+        for (int i = 0; i < rows.size(); i++) {
+            String key = rows.get(i) + " in " + place;
+            if (cells.containsKey(key)) {
+                double y = top + HEAD + i * ROW;
+                String label = open(svg, markings, "node", key);
+                svg.rect("glyph", x + 1.5, y, width - 3, CELL)
+                        .text("mark", "middle", x + width / 2, y + 10, label)
+                        .close();
+            }
+        }
+    }
+
+    /** Draws a link into its open group, and closes that. A negative depth bends it upwards. */
+    private static void arc(Svg svg, String label, double from, double to, double y, double depth) {
+        double control = y + depth * 4 / 3;
         svg.path(
-                "arc",
-                String.format(
-                        Locale.ROOT,
-                        "M%.1f %.1fC%.1f %.1f %.1f %.1f %.1f %.1f",
-                        from,
-                        y,
-                        from,
-                        y - height * 1.4,
-                        to,
-                        y - height * 1.4,
-                        to,
-                        y));
-        double x = (from + to) / 2;
-        double top = y - height * 1.05;
-        svg.path("cross", String.format(Locale.ROOT, "M%.1f %.1fl9 9m0 -9l-9 9", x - 4.5, top - 4.5))
+                        "arc",
+                        String.format(
+                                Locale.ROOT,
+                                "M%.1f %.1fC%.1f %.1f %.1f %.1f %.1f %.1f",
+                                from,
+                                y,
+                                from,
+                                control,
+                                to,
+                                control,
+                                to,
+                                y))
+                .text("mark", "middle", (from + to) / 2, y + depth + 3, label)
                 .close();
     }
 
-    private void open(String style, String of) {
-        String mark = marks.get(of);
-        svg.open("class=\"" + style + (mark == null ? "" : " " + mark) + "\" data-of=\"" + Svg.escaped(of) + "\"");
+    /** Opens the group of a cell, region or link, and returns its label. */
+    private static String open(Svg svg, Map<String, Marking> markings, String kind, String key) {
+        Marking marking = markings.getOrDefault(key, new Marking("up", ""));
+        svg.open("class=\"" + kind + " " + marking.style + "\" data-of=\"" + Svg.escaped(key) + "\"")
+                .title(key);
+        return marking.label;
     }
 
-    private double x(int region) {
-        double x = LEFT;
-        for (int i = 0; i < region; i++) {
-            x += topology.regions().get(i).zones().size() * zoneWidth + GAP;
-        }
-        return x;
+    private double left(int region) {
+        return LEFT + region * (regionWidth + GAP);
     }
 
     private double middle(int region) {
-        return x(region) + topology.regions().get(region).zones().size() * zoneWidth / 2;
+        return left(region) + regionWidth / 2;
     }
 }

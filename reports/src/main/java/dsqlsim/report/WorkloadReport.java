@@ -6,7 +6,6 @@ import static dsqlsim.report.ComposedReport.Importance.FULL;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ReportTable.TableOf;
-import dsqlsim.report.RunResult.HotKey;
 import dsqlsim.report.RunResult.PhaseResult;
 import dsqlsim.report.RunResult.RegionResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
@@ -32,7 +31,8 @@ final class WorkloadReport {
 
     Section section() {
         List<ReportBlock> blocks = new ArrayList<>();
-        blocks.add(transactions());
+        boolean hasStates = CaseFindings.of(result.faults()).settled() != null;
+        blocks.add(hasStates ? transactions().only(DETAIL) : transactions());
         blocks.add(attempts());
         result.workloads().forEach(each -> blocks.add(latencies("Client latency: " + each.name(), of(each))));
         blocks.add(latencies("Wait times inside the database", all(result.waits())));
@@ -52,16 +52,14 @@ final class WorkloadReport {
                 .rate("throughput", each -> each.workload.throughput())
                 .share("availability", each -> each.workload.availabilityTime())
                 .share("success after retries", each -> each.workload.availability())
-                .share("abort rate", each -> each.workload.abortRate())
+                .figure("abort rate", each -> abortRate(each.workload))
                 .table("Results by phase")
                 .only(FULL));
-        blocks.add(new TableOf<>(result.hotKeys())
-                .name("key", HotKey::key)
-                .count("commits", HotKey::commits)
-                .count("aborts", HotKey::aborts)
-                .table("Keys with the most aborts")
-                .only(FULL));
-        return new Section("workloads", "Workloads" + FigureOverRuns.firstRun(result), blocks);
+        return new Section("workloads", "Whole run" + FigureOverRuns.firstRun(result), blocks);
+    }
+
+    private static String abortRate(WorkloadResult workload) {
+        return Figures.share(workload.abortRate(), workload.attempts().total());
     }
 
     /** The fate of transactions, and how long commits took on calm days and in faults. */
@@ -73,7 +71,7 @@ final class WorkloadReport {
                 .share("success after retries", WorkloadResult::availability)
                 .only(DETAIL)
                 .count("failed", each -> each.transactions().gaveUp())
-                .share("abort rate", WorkloadResult::abortRate)
+                .figure("abort rate", WorkloadReport::abortRate)
                 .duration("commit p50", each -> CommitTimes.calm(result, each).p50())
                 .duration("p99", each -> CommitTimes.calm(result, each).p99());
         if (CommitTimes.apart(result)) {

@@ -370,7 +370,9 @@ public record WorstCase(
                                 Stream.of(this, other)
                                         .map(each -> each.findingsOrNone().downtime()),
                                 Stream.of(this, other)
-                                        .map(each -> each.findingsOrNone().dataLoss())))
+                                        .map(each -> each.findingsOrNone().dataLoss()),
+                                Stream.of(this, other)
+                                        .map(each -> each.findingsOrNone().settled())))
                 .build();
     }
 

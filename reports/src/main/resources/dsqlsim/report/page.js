@@ -12,8 +12,8 @@
   var heated = 0; // Which heat map is shown.
   var view = [data.from, end];
   var charts = {};
-  var POINTS = 420;
-  var GRID_TOP = 46;
+  var POINTS = 200;
+  var GRID_TOP = 38;
   var STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
 
   // ---- numbers for people
@@ -66,12 +66,12 @@
     return sum;
   }
 
-  function joined(all, how) {
-    var step = factor();
+  function joined(all, how, wider) {
+    var step = wider || factor();
     var points = [];
     for (var from = 0; from < all.length; from += step) {
       var some = all.slice(from, from + step).filter(function (v) { return v !== null && v !== undefined; });
-      points.push([round(data.from + from * data.bucket), some.length ? how(some) : null]);
+      points.push([round(data.from + (from + (step - 1) / 2) * data.bucket), some.length ? how(some) : null]);
     }
     return points;
   }
@@ -95,9 +95,12 @@
     return clips ? top : null;
   }
 
+  /** A point covers about 200 attempts, so that single aborts do not hide the level. */
   function abortRate(workload) {
-    var aborted = joined(values('aborted', workload), mean);
-    return joined(values('committed', workload), mean).map(function (point, i) {
+    var enough = 200 / (mean(values('committed', workload)) * data.bucket) || 1;
+    var step = Math.max(factor(), Math.round(Math.min(enough, (view[1] - view[0]) / data.bucket / 40)));
+    var aborted = joined(values('aborted', workload), mean, step);
+    return joined(values('committed', workload), mean, step).map(function (point, i) {
       var a = aborted[i] ? aborted[i][1] || 0 : 0;
       var all = a + (point[1] || 0);
       return [point[0], all === 0 ? null : a / all];
@@ -112,11 +115,10 @@
 
   function windows() {
     var areas = [];
-    data.faults.forEach(function (fault, i) {
-      fault.windows.forEach(function (w, repetition) {
+    data.faults.forEach(function (fault) {
+      fault.windows.forEach(function (w) {
         areas.push([
-          {xAxis: w[0], itemStyle: {color: ink('--fault'), opacity: 0.5}, name: fault.id,
-           label: {show: repetition === 0, position: 'insideBottom', distance: 3, offset: [0, -15 * (i % 3)], color: ink('--soft'), fontSize: 11}},
+          {xAxis: w[0], itemStyle: {color: ink('--fault'), opacity: 0.35}, label: {show: false}},
           {xAxis: Math.max(w[1], w[0] + data.bucket)}]);
       });
     });
@@ -132,7 +134,7 @@
         areas.push([
           {xAxis: fault.outage[0], name: fault.label,
            itemStyle: {color: ink('--outage'), opacity: 0.6},
-           label: {show: hasRoom(fault), position: 'top', distance: 8, color: ink('--bad'), fontSize: 11}},
+           label: {show: hasRoom(fault), position: 'top', distance: 5, color: ink('--bad'), fontSize: 11}},
           {xAxis: fault.outage[1]}]);
       }
     });
@@ -188,7 +190,10 @@
       backgroundColor: ink('--raised'), borderColor: ink('--line'), textStyle: {color: ink('--ink'), fontSize: 12},
       formatter: function (items) {
         var at = items[0].value[0];
-        var happened = data.events.filter(function (e) { return e.at >= at && e.at < at + factor() * data.bucket; });
+        var happened = data.events.filter(function (e) { return Math.abs(e.at - at - data.bucket / 2) <= factor() * data.bucket / 2; });
+        data.faults.forEach(function (fault) {
+          if (fault.windows.some(function (w) { return w[0] <= at && at < w[1]; })) happened.push({what: fault.id + ' is active'});
+        });
         return '<b>' + duration(at) + '</b>' + items.map(function (item) {
           return '<br>' + item.marker + escaped(item.seriesName) + ' <b>' + format(item.value[1]) + '</b>';
         }).join('') + happened.slice(0, 4).map(function (e) { return '<br>› ' + escaped(e.what); }).join('');
@@ -278,20 +283,20 @@
       animation: false,
       aria: {enabled: true},
       textStyle: {fontFamily: getComputedStyle(document.body).fontFamily},
-      grid: {left: narrow() ? 52 : 62, right: 16, top: GRID_TOP, bottom: last ? 72 : 26},
-      legend: {top: 2, left: narrow() ? 0 : 56, type: 'scroll', itemWidth: narrow() ? 16 : 26, itemGap: narrow() ? 6 : 12, itemHeight: 8,
+      grid: {left: narrow() ? 52 : 62, right: 16, top: GRID_TOP, bottom: last ? 52 : 22},
+      legend: {top: 2, right: 10, type: 'scroll', itemWidth: narrow() ? 16 : 26, itemGap: narrow() ? 6 : 12, itemHeight: 8,
                itemStyle: {opacity: 0}, textStyle: {color: ink('--ink'), fontSize: 12},
                pageTextStyle: {color: ink('--soft')}, pageIconColor: ink('--ink')},
       tooltip: tip(format),
       axisPointer: {lineStyle: {color: ink('--soft')}},
       dataZoom: [
-        {type: 'slider', show: last, bottom: 8, height: 26, startValue: view[0], endValue: view[1], filterMode: 'none',
+        {type: 'slider', show: last, bottom: 8, height: 18, startValue: view[0], endValue: view[1], filterMode: 'none',
          labelFormatter: duration, textStyle: text, borderColor: ink('--line'), brushSelect: false},
         {type: 'inside', startValue: view[0], endValue: view[1], filterMode: 'none', zoomOnMouseWheel: 'ctrl',
          moveOnMouseMove: false, moveOnMouseWheel: false, preventDefaultMouseMove: false}],
       xAxis: {type: 'value', min: data.from, max: end, axisLabel: Object.assign({formatter: duration, hideOverlap: true}, text),
               axisLine: {lineStyle: {color: ink('--line')}}, splitLine: {show: false}},
-      yAxis: Object.assign({axisLabel: Object.assign({formatter: format}, text), splitNumber: 4,
+      yAxis: Object.assign({axisLabel: Object.assign({formatter: format}, text), splitNumber: 3,
                             splitLine: {lineStyle: {color: ink('--line')}}}, axis),
       series: series
     };
@@ -318,7 +323,7 @@
         bands.push(band(name + ' p50', values('latency-p50', name), values('latency-p90', name), colour(i), 0.14));
         bands.push(band(name + ' p99', values('latency-p90', name), values('latency-p99', name), colour(i), 0.07));
       });
-      return options(duration, {type: 'log', logBase: 10}, series.concat(bands), false);
+      return options(duration, {type: 'log', logBase: 10}, series.concat(bands), true);
     },
     'heat': function () {
       var o = options(duration, {type: 'log', logBase: 10}, [ground(), heatCells(data.heatmaps[heated])], false);
@@ -357,15 +362,25 @@
       }), false);
     },
     'abort-rate': function () {
-      var upToAll = function (range) { return range.max > 0 && range.max <= 0.8 ? null : 1; };
-      return options(share, {type: 'value', min: 0, max: upToAll}, workloads.map(function (name, i) {
+      var level = highest(data.levels.map(function (l) { return l[2]; }).concat(0));
+      var top = function (range) { // The peak of a backlog is clipped, so that it cannot flatten the two levels.
+        var limit = [0.03, 0.06, 0.09, 0.15, 0.3].find(function (each) { return each > 2.5 * level; });
+        var clips = data.levels.length && range.max > 2 * limit;
+        document.getElementById('abort-peak').textContent = clips ? '(peaks up to ' + Math.round(100 * range.max) + ' % are clipped)' : '';
+        return clips ? limit : range.max > 0.8 ? 1 : range.max > 0.03 ? null : 0.03;
+      };
+      var levels = ground();
+      levels.markLine = {symbol: 'none', silent: true, precision: 6, lineStyle: {color: ink('--ink'), type: 'dashed'},
+        label: {position: 'middle', distance: 20, formatter: '{b}', color: ink('--ink'), fontWeight: 600, backgroundColor: ink('--page'), padding: 2},
+        data: data.levels.map(function (l) { return [{name: l[3], coord: [l[0], l[2]]}, {coord: [l[1], l[2]]}]; })};
+      return options(share, {type: 'value', min: 0, max: top}, workloads.map(function (name, i) {
         return line(name, abortRate(name), {color: colour(i)});
-      }), false);
+      }).concat(levels), false);
     },
     'availability': function () {
-      return options(share, {type: 'value', min: 0, max: 1, interval: 0.25}, workloads.map(function (name, i) {
+      return options(share, {type: 'value', min: 0, max: 1, interval: 0.5}, workloads.map(function (name, i) {
         return line(name, joined(values(data.availability, name), mean), {color: colour(i), step: false});
-      }), true);
+      }), false);
     }
   };
 
@@ -384,7 +399,7 @@
 
   var shownFactor = factor();
   function moved() {
-    var zoom = charts.availability.getOption().dataZoom[0];
+    var zoom = charts.latency.getOption().dataZoom[0];
     view = [zoom.startValue, zoom.endValue];
     if (factor() !== shownFactor) {
       shownFactor = factor();
@@ -397,7 +412,7 @@
   }
 
   function show(from, to) {
-    charts.availability.dispatchAction({type: 'dataZoom', dataZoomIndex: 0,
+    charts.latency.dispatchAction({type: 'dataZoom', dataZoomIndex: 0,
       startValue: Math.max(data.from, from), endValue: Math.min(end, to)});
   }
 
@@ -479,7 +494,7 @@
     zoomButtons();
     choiceButtons();
     echarts.connect(Object.keys(charts).map(function (id) { return charts[id]; }));
-    charts.availability.on('datazoom', moved);
+    charts.latency.on('datazoom', moved);
     root.classList.add('drawn');
   }
   drawNext();

@@ -5,7 +5,6 @@
   var box = document.getElementById('places-time');
   var range = box.querySelector('input');
   var caption = document.getElementById('places-caption');
-  var marks = ['leads', 'down', 'still', 'evicted', 'drained'];
   var at = data.first;
 
   function index(seconds) {
@@ -20,12 +19,9 @@
     at = i;
     var moment = data.moments[i];
     document.querySelectorAll('#places [data-of]').forEach(function (each) {
-      marks.forEach(function (mark) { each.classList.toggle(mark, moment.marks[each.dataset.of] === mark); });
-    });
-    document.querySelectorAll('#places .link').forEach(function (each) {
-      var there = each.dataset.a + '|' + each.dataset.b;
-      var back = each.dataset.b + '|' + each.dataset.a;
-      each.classList.toggle('cut', moment.marks[there] === 'cut' || moment.marks[back] === 'cut');
+      var mark = moment.marks[each.dataset.of] || ['up', ''];
+      each.classList.replace(each.classList[each.classList.length - 1], mark[0]);
+      each.querySelector('.mark').textContent = mark[1];
     });
     caption.textContent = 'At ' + label(seconds) + (seconds > moment.at ? ', since ' + label(moment.at) : '') + ': ' + moment.text;
     range.value = String(Math.round(1000 * seconds / data.end));

@@ -144,8 +144,9 @@ class AssessmentReportTest {
 
         assertThat(documents().get(0)).contains("zone: RTO 33 s, RPO 0 s", "slow: RTO 60 s", "back within 33 s");
         assertThat(AssessmentReport.header() + "\n" + AssessmentReport.line(cells.get(0), objectives, false))
-                .isEqualTo("  Failure      Verdict     Downtime          Data loss         Aborts   Objective\n"
-                        + "  zone         FAIL        90 s              none              -        RTO 33 s, RPO 0 s");
+                .isEqualTo(
+                        "  Failure      Verdict     Downtime          Data loss         Aborts         Objective\n"
+                                + "  zone         FAIL        90 s              none              -              RTO 33 s, RPO 0 s");
         assertThat(BaselineChanges.between(earlier, result()).others())
                 .singleElement()
                 .asString()

@@ -43,4 +43,12 @@ class FiguresTest {
         assertThat(Figures.value(0.5, "share")).isEqualTo("50 %");
         assertThat(Figures.value(3.0, null)).isEqualTo("3");
     }
+
+    @Test
+    void aSampledShareHasOnlyTheDigitsThatItsErrorAllows() {
+        assertThat(Figures.share(4 / 7920.0, 7920)).isEqualTo("0.05 %");
+        assertThat(Figures.share(0.02913, 3000)).isEqualTo("2.9 %");
+        assertThat(Figures.share(0.02913, 3_000_000)).isEqualTo("2.91 %");
+        assertThat(Figures.share(1 - 1 / 6000.0, 6000)).isEqualTo("99.98 %");
+    }
 }

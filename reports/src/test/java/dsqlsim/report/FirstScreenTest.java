@@ -86,7 +86,7 @@ class FirstScreenTest {
                 .contains("| RTO (region faults) | **45 s** | 30 s | **FAIL** |");
         assertThat(HtmlReport.render(result))
                 .contains("<span class=\"badge\">FAIL</span>", "<li>Objective missed: RTO (region faults)")
-                .contains("<li class=\"card good\"><a class=\"label\" href=\"#def-rto\">RTO (zone faults)");
+                .contains("class=\"card good\"><a class=\"label\" href=\"#def-rto\">RTO (zone faults)");
     }
 
     @Test

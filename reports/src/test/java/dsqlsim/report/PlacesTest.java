@@ -54,7 +54,7 @@ class PlacesTest {
     @Test
     void theWorstMomentAsAPicture() throws IOException {
         List<TopologyMoment> moments = TopologyMoment.of(result());
-        Golden.check("places.svg", TopologyPicture.draw(TOPOLOGY, moments.get(TopologyMoment.worst(moments))));
+        Golden.check("places.svg", new TopologyPicture(TOPOLOGY).draw(moments.get(TopologyMoment.worst(moments))));
     }
 
     @Test

@@ -86,7 +86,8 @@ record StrikeVerdict(Task first, ShareVerdict<DesignRun> tested, DesignRun faile
                         findings.service(),
                         deciding.tested.share(),
                         findings.downtime(),
-                        findings.dataLoss()))
+                        findings.dataLoss(),
+                        findings.settled()))
                 .build();
     }
 }

@@ -12,9 +12,9 @@ final class StateCounts {
     /** The sum of the latencies of the finished transactions. */
     double latencyNanos;
 
-    /** The time for which attempts held a connection. It counts where they end, so that a later outage adds nothing. */
+    /** The time for which answered attempts held a connection. It counts where they end, so that a later outage adds nothing. */
     double heldNanos;
-    /** The transactions that ended in this slice after their last attempt had a connection. */
+    /** The transactions that ended in this slice after their last attempt was answered. */
     long released;
 
     /** The committed and aborted attempts, without weights. */

@@ -58,6 +58,7 @@ final class StateSlices {
     private final long[] writesSince;
     private TimeSlice current;
     private long nextNanos;
+    private long faultChangeNanos;
     private boolean disturbed;
     private boolean reduced;
 
@@ -73,6 +74,7 @@ final class StateSlices {
     /** Begins a series because a fault was injected or healed. */
     void faultsChanged(long now) {
         disturbed = true;
+        faultChangeNanos = now;
         begin(now, now);
     }
 
@@ -110,14 +112,19 @@ final class StateSlices {
             counts.aborted += weight;
             counts.attempts++;
         }
-        if (attempt.beganAt >= 0) {
+        if (wasAnswered(attempt)) {
             current.of(attempt.plan.workload).heldNanos += (double) weight * (attempt.endedAt - attempt.beganAt);
         }
     }
 
+    /** An attempt that hung on a dead connection can end long after the recovery. Its time is no need of the load. */
+    private static boolean wasAnswered(Attempt attempt) {
+        return attempt.beganAt >= 0 && (attempt.outcome == Outcome.COMMITTED || attempt.outcome.aborted());
+    }
+
     /** Notes the last attempt of a transaction. */
     void released(Attempt last) {
-        if (last.beganAt >= 0) {
+        if (wasAnswered(last)) {
             current.of(last.plan.workload).released += weight(last.plan);
         }
     }
@@ -127,10 +134,13 @@ final class StateSlices {
         int weight = weight(wanted);
         StateCounts counts = at(offeredAt).of(workload);
         open[workload]--;
-        counts.finished += weight;
-        counts.latencyNanos += (double) weight * (now - offeredAt);
-        if (served) {
-            counts.served += weight;
+        // The fate of a transaction that a fault overtakes says nothing about the earlier state.
+        if (offeredAt >= faultChangeNanos) {
+            counts.finished += weight;
+            counts.latencyNanos += (double) weight * (now - offeredAt);
+            if (served) {
+                counts.served += weight;
+            }
         }
         if (served && !wanted.readOnly()) {
             long gap = now - Math.max(lastWriteNanos[workload], current.origin);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 
 /** The places of a world's nodes, the states that faults put them in, and the bounds of their clocks. */
 final class PlaceStates {
@@ -16,10 +17,14 @@ final class PlaceStates {
     private final World world;
     private final Geography geography;
     private final List<SystemMap.State> states = new ArrayList<>();
+    private final List<Node> spares;
 
     PlaceStates(World world) {
         this.world = world;
         this.geography = world.geography();
+        this.spares = world.nodes().stream()
+                .filter(each -> each.isSpare() || each.role.equals("spare"))
+                .toList();
     }
 
     /** The widest bound of the clocks of a region just now, in seconds. */
@@ -40,14 +45,19 @@ final class PlaceStates {
         }
         List<String> down = new ArrayList<>();
         List<String> still = new ArrayList<>();
+        List<String> degraded = new ArrayList<>();
+        List<List<String>> cuts = links(world::isCut);
+        List<List<String>> lossy = links((from, to) -> world.hasLinkFault(from, to) && !world.isCut(from, to));
         for (Node node : world.nodes()) {
             if (!node.up()) {
                 down.add(node.name);
             } else if (node.paused()) {
                 still.add(node.name);
+            } else if (world.isSlowed(node) || (cuts.isEmpty() && lossy.isEmpty() && hasOnlyFaultyLinks(node))) {
+                degraded.add(node.name);
             }
         }
-        states.add(new SystemMap.State(world.now() / 1e9, down, still, cuts()));
+        states.add(new SystemMap.State(world.now() / 1e9, down, still, cuts, lossy, degraded));
     }
 
     SystemMap topology() {
@@ -62,31 +72,42 @@ final class PlaceStates {
                         node.role,
                         geography.regionName(node.region),
                         node.zone < 0 ? null : geography.zoneName(node.region, node.zone),
-                        node.shard < 0 ? null : (Integer) node.shard))
+                        node.shard < 0 ? null : (Integer) node.shard,
+                        spares.contains(node)))
                 .toList();
         return new SystemMap(regions, parts, states);
     }
 
-    // ---- cuts
+    // ---- links
 
-    /** Regions between which nothing gets through; where that is said of no two regions, zones. */
-    private List<List<String>> cuts() {
-        List<List<String>> cuts = pairs(sites(false));
-        return cuts.isEmpty() ? pairs(sites(true)) : cuts;
+    /** The pairs of regions between which every link is faulty; if there are none, the pairs of zones. */
+    private List<List<String>> links(BiPredicate<Node, Node> faulty) {
+        List<List<String>> regions = pairs(sites(false), faulty);
+        return regions.isEmpty() ? pairs(sites(true), faulty) : regions;
     }
 
-    private List<List<String>> pairs(Map<String, List<Node>> sites) {
-        List<List<String>> cuts = new ArrayList<>();
+    private static List<List<String>> pairs(Map<String, List<Node>> sites, BiPredicate<Node, Node> faulty) {
+        List<List<String>> pairs = new ArrayList<>();
         sites.forEach((from, senders) -> sites.forEach((to, receivers) -> {
-            if (!from.equals(to) && cut(senders, receivers)) {
-                cuts.add(List.of(from, to));
+            if (!from.equals(to)
+                    && senders.stream().allMatch(a -> receivers.stream().allMatch(b -> faulty.test(a, b)))) {
+                pairs.add(List.of(from, to));
             }
         }));
-        return cuts;
+        return pairs;
     }
 
-    private boolean cut(List<Node> senders, List<Node> receivers) {
-        return senders.stream().allMatch(from -> receivers.stream().allMatch(to -> world.isCut(from, to)));
+    private boolean hasOnlyFaultyLinks(Node node) {
+        boolean found = false;
+        for (Node other : world.nodes()) {
+            if (!other.outside() && !other.role.equals(node.role)) {
+                if (!world.hasLinkFault(node, other) && !world.hasLinkFault(other, node)) {
+                    return false;
+                }
+                found = true;
+            }
+        }
+        return found;
     }
 
     private Map<String, List<Node>> sites(boolean zones) {

@@ -116,6 +116,11 @@ public abstract class Node {
         return false;
     }
 
+    /** True for an instance that a recovery can create, but that does not exist yet. */
+    public boolean isSpare() {
+        return false;
+    }
+
     public final int incarnation() {
         return incarnation;
     }

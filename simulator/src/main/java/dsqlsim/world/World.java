@@ -126,6 +126,16 @@ public final class World {
         return traffic;
     }
 
+    /** True if a fault cuts the link now, or delays, loses or repeats its messages. */
+    public boolean hasLinkFault(Node from, Node to) {
+        return rules.stream().anyMatch(rule -> rule.matches(from, to));
+    }
+
+    /** True if a fault slows a node or its disk now. */
+    public boolean isSlowed(Node node) {
+        return !node.slowdowns.isEmpty();
+    }
+
     /** True if what is sent from one to the other now has to wait, or is lost: a fault cuts the link. */
     public boolean isCut(Node from, Node to) {
         for (LinkRule rule : rules) {
@@ -138,7 +148,8 @@ public final class World {
 
     /** True if packets pass in both directions. TCP needs both, because a sender stops without acknowledgements. */
     public boolean connects(Node one, Node other) {
-        return rules.isEmpty() || !(link(one, other).dropsAll() || link(other, one).dropsAll());
+        return rules.isEmpty()
+                || !(link(one, other).dropsAll() || link(other, one).dropsAll());
     }
 
     /** Samples the time that distance and impairments add to the opening of a connection after its first round trip. */

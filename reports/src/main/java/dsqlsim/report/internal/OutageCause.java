@@ -26,6 +26,9 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
     /** The attempts per transaction, over a whole run, from which retries count as a cause of overload. */
     public static final double STORM_ATTEMPTS = 1.5;
 
+    /** The start of a clause that only names the longest phase. */
+    public static final String LARGEST_PHASE = "the largest share of the time goes to ";
+
     /** Reads the cause of a recovery time from its evidence. */
     public static OutageCause of(RunResult result, RecoveryTime time) {
         OutageEvidence evidence =
@@ -91,7 +94,7 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
             case UPGRADE -> "an in-place upgrade takes the database offline";
             case FAULT -> "service does not recover by itself";
             case UNEXPLAINED -> "no recorded event explains it";
-            default -> "the largest share of the time goes to " + phase.label();
+            default -> LARGEST_PHASE + phase.label();
         };
         return new OutageCause(phase, subject, clause);
     }

@@ -132,6 +132,11 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         }
     }
 
+    @Override
+    public boolean isSpare() {
+        return state == InstanceState.ABSENT;
+    }
+
     /** Exists from now on, as a reader. */
     void create() {
         state = InstanceState.READER;
@@ -159,7 +164,9 @@ final class DbInstance extends Instance implements LogWriter.Owner {
     }
 
     private boolean connectsToQuorum() {
-        return Arrays.stream(cluster.volume.copies).filter(each -> world.connects(this, each)).count()
+        return Arrays.stream(cluster.volume.copies)
+                        .filter(each -> world.connects(this, each))
+                        .count()
                 >= AuroraConfig.WRITE_QUORUM;
     }
 

@@ -12,6 +12,7 @@ import dsqlsim.report.EffectDetail.RunExtremes;
 import dsqlsim.report.EffectDetail.TransactionToll;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.Judge;
+import dsqlsim.report.SettledState;
 import dsqlsim.report.Verdict;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
@@ -20,6 +21,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /** Converts the runs of one system to the records of its column in the result. */
 record ColumnRecords(Trials trials) {
@@ -70,17 +72,30 @@ record ColumnRecords(Trials trials) {
                         : (Long) (long) Math.ceil(writes * rpo),
                 work.inDoubt());
         EffectDetail detail = effect.detail().ofCell(row.application(), toll, abortRate(row.worst()), extremes);
+        if (detail.settled() != null) {
+            List<SettledState> runs = alike(row.worst())
+                    .map(EffectDetail::settled)
+                    .filter(Objects::nonNull)
+                    .toList();
+            detail = detail.withSettled(detail.settled().withAbortsOf(runs));
+        }
         return effect.with(effect.rpo(), effect.unknown(), detail);
     }
 
-    /** Returns the mean abort rate of the runs that have the same form of the model as the shown one. */
-    private static Double abortRate(TargetTrial trial) {
-        OptionalDouble mean = trial.runs().stream()
+    /** Returns the details of the runs that have the same form of the model as the shown one. */
+    private static Stream<EffectDetail> alike(TargetTrial trial) {
+        return trial.runs().stream()
                 .filter(each -> each.run().request().fidelity()
                         == trial.shown().run().request().fidelity())
                 .map(each -> each.measured().effect())
-                .filter(each -> each != null && each.detail().abortRate() != null)
-                .mapToDouble(each -> each.detail().abortRate())
+                .filter(Objects::nonNull)
+                .map(FailureEffect::detail);
+    }
+
+    private static Double abortRate(TargetTrial trial) {
+        OptionalDouble mean = alike(trial)
+                .filter(each -> each.abortRate() != null)
+                .mapToDouble(EffectDetail::abortRate)
                 .average();
         return mean.isEmpty() ? null : (Double) mean.getAsDouble();
     }

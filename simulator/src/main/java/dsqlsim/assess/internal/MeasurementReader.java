@@ -244,7 +244,8 @@ final class MeasurementReader {
                 losesLaterWrites(fault),
                 null,
                 downtime,
-                fault.dataLoss());
+                fault.dataLoss(),
+                fault.findings().settled());
     }
 
     /** Returns by workload the failed transactions, as seconds of its whole load. The load of a long outage is reduced, so counts would be too low. */

@@ -1,0 +1,94 @@
+package dsqlsim.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.kit.Dsqlsim;
+import dsqlsim.report.HtmlReport;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The pictures of simulated failovers, and the noise that a page leaves out. */
+class FailoverPageTest {
+    private static final String DSQL =
+            "dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2, shards: 2";
+
+    private static String page(int seconds, String topology, String load, String fault) {
+        return HtmlReport.render(Dsqlsim.yaml("""
+                dsqlsim: 1
+                duration: %ds
+                topology: {architecture: %s}
+                workload: [{name: orders, region: us-east-1, transactions: {reads: 1, writes: 1}, %s}]
+                faults: [{at: 5s, %s}]
+                """.formatted(seconds, topology, load, fault))
+                .set("self-managed.standby", "async")
+                .set("self-managed.failover", "automatic")
+                .run()
+                .result());
+    }
+
+    private static List<String> scenes(String page) {
+        return List.of(page.substring(page.indexOf("id=\"failover\""), page.indexOf("id=\"time\""))
+                .split("</figure>", -1));
+    }
+
+    @Test
+    void aRegionLossIsToldInThreeScenesWithoutNoise() {
+        String page = page(20, DSQL, "arrivals: 100/s, keys: {space: 300}", "region-outage: us-east-2");
+        List<String> scenes = scenes(page);
+        assertThat(scenes.get(0))
+                .contains("node leads\" data-of=\"adjudicator in us-east-2a")
+                .doesNotContain("node down");
+        assertThat(scenes.get(1))
+                .contains("node down\" data-of=\"journal in us-east-2\"")
+                .doesNotContain("evicted");
+        assertThat(scenes.get(2)).contains("After the recovery", "place evicted");
+        assertThat(scenes.get(3))
+                .containsSubsequence("detects", "evicts", "elects", "recover", "waits for the witness");
+        assertThat(page)
+                .contains("No single row stands out")
+                .doesNotContain("Hottest rows", "loses to", "largest share");
+        assertThat(page.split("<section ", -1)).hasSize(1 + 8);
+        for (String anchor : List.of(
+                "answer",
+                "errors",
+                "time",
+                "faults",
+                "contention",
+                "size",
+                "events",
+                "workloads",
+                "safety",
+                "places",
+                "assumptions",
+                "limits",
+                "definitions",
+                "again")) {
+            assertThat(page).containsOnlyOnce(" id=\"" + anchor + "\"");
+        }
+    }
+
+    @Test
+    void aHotRowIsNamed() {
+        assertThat(page(6, DSQL, "arrivals: 50/s, keys: {space: 2}", "region-outage: us-west-2"))
+                .containsPattern("main.[01]. causes [5-9][0-9] % of aborts");
+    }
+
+    @Test
+    void aLossyLinkIsVisible() {
+        String page = HtmlReport.render(
+                Dsqlsim.scenario("lossy-peer").set("duration", "20s").run().result());
+        assertThat(scenes(page).get(1)).contains("link lossy\" data-of=\"us-east-1 and us-east-2");
+    }
+
+    @Test
+    void theWriterMovesToAnotherZone() {
+        for (String architecture : List.of("aurora-multi-az", "self-managed")) {
+            List<String> scenes = scenes(
+                    page(120, architecture + ", regions: [us-east-1]", "arrivals: 5/s", "zone-outage: us-east-1a"));
+            assertThat(scenes.get(0))
+                    .contains("leads\" data-of=\"instance in us-east-1a", "absent\" data-of=\"instance in us-east-1c");
+            assertThat(scenes.get(1)).doesNotContain("node leads");
+            assertThat(scenes.get(2)).contains("leads\" data-of=\"instance in us-east-1b");
+        }
+    }
+}
