@@ -7,11 +7,12 @@ workload:
     region: eu-west-1
     arrivals: 20/s
     client: [dsql-jdbc, hikaricp]
-    connections: {pool: 100}
-    timeout: 5s
+    connections: {pool: 150}
+    timeout: 10s
+    routing: {failover: [eu-west-2]}
     transactions: {reads: 2, writes: 2, work: 20ms}
     application: {standby: eu-west-2, switch: accelerator}
 objectives:
   infrastructure: {rto: 2m, rpo: 0s}
-  zone: {rto: 2m, rpo: 0s}
+  zone: {rto: 2m, rpo: 0s, within: 3s}
   region: {rto: 5m, rpo: 0s, within: 3s}
