@@ -235,12 +235,14 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
             verdict = Verdict.UNKNOWN;
             cause = UNPLACED;
         }
-        boolean exact =
-                !outcome.last().shortened() && outcome.seconds() == result.run().simulated()
+        RunResult plain = violated ? result : outcome.last().trial().result();
+        boolean exact = !outcome.last().shortened()
+                && outcome.seconds() == result.run().simulated()
+                && outcome.shortfall() == null
+                && (violated || Judge.objectives(plain.faults(), plain.workloads()) == outcome.verdict())
                 && scenario.settings().scale().heartbeatNanos() == 0;
         Draft whole = varied.copy().put("duration", (long) Math.ceil(outcome.seconds()) + "s");
-        return new FailureTry(
-                varied.text(), whole.text(), result, verdict, cause, exact && outcome.shortfall() == null);
+        return new FailureTry(varied.text(), whole.text(), exact ? plain : result, verdict, cause, exact);
     }
 
     private String cause(Scenario scenario, FailureOutcome outcome) {
@@ -293,8 +295,9 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
         List<String> details = new ArrayList<>(Judge.of(result).reasons());
         Optional<FaultResult> missed = missed(result, shown.verdict());
         missed.filter(each -> each.objective().rtoVerdict() == Verdict.MISSED)
-                .map(each -> LongestOutage.of(result, each, false).longest())
-                .map(each -> OutageCause.of(result, each))
+                .map(each -> LongestOutage.of(result, each, false))
+                .filter(each -> each.longest() != null)
+                .map(each -> symptom(result, each))
                 .filter(each ->
                         each.phase() != RecoveryPhase.FAULT && !each.title().equals(shown.cause()))
                 .ifPresent(each -> details.add(each.title() + "."));
@@ -317,6 +320,14 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
                 OTHER_SEEDS,
                 failed.size() - 1,
                 command.apply(shown.text()));
+    }
+
+    /** A saturated resource is named even if a degraded part is the cause, because the user can enlarge it. */
+    private static OutageCause symptom(RunResult result, LongestOutage outage) {
+        OutageCause cause = OutageCause.of(result, outage.longest());
+        return cause.phase() == RecoveryPhase.FAULT && RecoveryPhase.SATURATION.is(outage.phase())
+                ? OutageCause.of(RecoveryPhase.SATURATION, outage.subject())
+                : cause;
     }
 
     /** Explains a try, with sparse heartbeats for the other seeds. The figures still come from real ones. */
