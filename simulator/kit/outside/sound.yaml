@@ -12,6 +12,7 @@ workload:
     routing: {failover: [eu-west-2]}
     transactions: {reads: 2, writes: 2, work: 20ms}
     application: {standby: eu-west-2, switch: accelerator}
+settings: {application.zonal-shift: 30s}
 objectives:
   infrastructure: {rto: 2m, rpo: 0s}
   zone: {rto: 2m, rpo: 0s, within: 3s}
