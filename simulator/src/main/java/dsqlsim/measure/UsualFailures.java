@@ -30,7 +30,7 @@ final class UsualFailures {
         this.run = run;
     }
 
-    /** Returns the requests that describe a series without faults. A run keeps its own if chance does not explain the difference. */
+    /** Returns the requests that describe a series without faults. A run keeps its own if the system gets worse only later, because later failures must not excuse an outage. */
     Sample of(SeriesId series, Sample own, LatencyLimits limits) {
         boolean failing = own.unserved() > 1 && own.share() > RULES.reportedShare() && !own.mostlyUnserved();
         if (run == null || own.requests() >= ENOUGH_REQUESTS || !failing || !series.carriesTransactions()) {
@@ -39,8 +39,7 @@ final class UsualFailures {
         Sample usual = baselines().get(series.index()).sample(limits);
         // Conflicts fail requests in groups, so a sample holds fewer independent observations than requests.
         Sample independent = new Sample(own.requests() / 2, own.unserved() / 2);
-        boolean differs = independent.differsFrom(usual) || usual.differsFrom(independent);
-        return differs || usual.requests() <= own.requests() ? own : usual;
+        return usual.differsFrom(independent) || usual.requests() <= own.requests() ? own : usual;
     }
 
     private List<Baseline> baselines() {
