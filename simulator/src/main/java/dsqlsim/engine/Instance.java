@@ -132,6 +132,9 @@ public abstract class Instance extends Node implements LockingDatabase {
         return keepAliveLane;
     }
 
+    /** A session has ended without a request of its client. */
+    protected void ended(SqlSession session) {}
+
     /** A commit has been installed. */
     protected void installed(Redo redo) {}
 

@@ -469,6 +469,7 @@ public final class SqlSession extends Locker implements ServerEnd {
         instance.simulation().cancel(execute);
         committing = null;
         start = -1;
+        instance.ended(this);
     }
 
     private void reply(int what, int number, long after) {

@@ -1,6 +1,8 @@
 package dsqlsim.run;
 
 import dsqlsim.application.internal.ApplicationTier;
+import dsqlsim.fault.Fault;
+import dsqlsim.fault.Partition;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.ServiceRecovery;
@@ -74,7 +76,7 @@ final class ServiceFigures {
                             : each.withApplication(ApplicationSpec.EXTERNAL));
         }
         Scenario control =
-                scenario.without(List.of()).toBuilder().workloads(external).build();
+                scenario.without(List.of()).toBuilder().workloads(external).faults(scenario.faults().stream().map(ServiceFigures::withClients).toList()).build();
         boolean openEnded = run.isTimed() && scenario.durationNanos() >= ShortRun.MAX_RECOVERY_NANOS;
         return ShortRun.of(
                         control,
@@ -101,5 +103,22 @@ final class ServiceFigures {
             }
         }
         return longest;
+    }
+
+    /** No application reaches an isolated server, so the external clients that stand for it must not either. */
+    private static Fault withClients(Fault fault) {
+        if (!(fault.action() instanceof Partition cut) || cut.other() != null) {
+            return fault;
+        }
+        return new Fault(
+                fault.id(),
+                fault.kind(),
+                fault.atNanos(),
+                fault.forNanos(),
+                fault.everyNanos(),
+                fault.count(),
+                fault.disruption(),
+                new Partition(cut.side(), null, cut.direction(), true, cut.clientsOnly()),
+                fault.line());
     }
 }

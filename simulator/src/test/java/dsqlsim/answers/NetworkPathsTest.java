@@ -25,6 +25,8 @@ class NetworkPathsTest {
 
         assertThat(failedShare(run, 15)).isEqualTo(1);
         assertThat(rto(run)).isInfinite();
+        assertThat(run.result.faults().get(0).findings().application().sentences())
+                .contains("The database was not fully back");
     }
 
     @ParameterizedTest
@@ -158,6 +160,17 @@ class NetworkPathsTest {
         assertThat(rto(run)).isBetween(30.0, 45.0);
         assertThat(run.result.faults().get(0).rto())
                 .anySatisfy(each -> assertThat(each.parts().get("repoint")).isCloseTo(30, within(1.0)));
+    }
+
+    @Test
+    void aLostClientReleasesItsForwardedLocks() throws InvalidScenario {
+        LoggedRun run = run(
+                "aurora-global",
+                "for: 18s, partition: {isolate: [us-east-2], clients: only}",
+                FORWARDING,
+                "workload=[{region: us-east-2, clients: 1, transactions: {writes: 1, work: 500ms}, keys: {space: 1}, timeout: 2s}]");
+
+        assertThat(failedShare(run, 35)).isZero();
     }
 
     private static LoggedRun run(String architecture, String fault, String... overrides) throws InvalidScenario {

@@ -484,6 +484,11 @@ final class DbInstance extends Instance implements LogWriter.Owner {
     }
 
     @Override
+    protected void ended(SqlSession session) {
+        forwarding.onEnded(session);
+    }
+
+    @Override
     protected void forwarded(SqlSession session, SqlReply reply) {
         forwarding.onReply(session, reply);
     }

@@ -132,10 +132,18 @@ final class Forwarding {
     private void give(Forwarded state, ClientRequest what, int statement) {
         self.world().simulation().cancel(state);
         boolean ends = what == ClientRequest.CLOSE || what == ClientRequest.ROLLBACK;
-        if (!ends || state.remote != null) {
-            DbInstance to = ends ? (DbInstance) state.remote.instance : writer();
+        // The first statement may still be on its way to open the session.
+        if (!ends || state.remote != null || state.attempt != null) {
+            DbInstance to = ends && state.remote != null ? (DbInstance) state.remote.instance : writer();
             state.running = what == ClientRequest.STATEMENT ? statement : -1;
             self.tell(to, new Forward(self, state.session, state.attempt, what, statement, ++state.given), self.now());
+        }
+    }
+
+    /** Closes the primary's end of a lost session, which releases its locks. A host without power cannot do that. */
+    void onEnded(SqlSession lost) {
+        if (lost.attachment instanceof Forwarded state && (self.up() || !self.lostPower())) {
+            give(state, ClientRequest.CLOSE, 0);
         }
     }
 
