@@ -507,6 +507,7 @@ public record AssessmentResult(
      *
      * @param endpoints the home endpoint, then the failover endpoints
      * @param timeout null if attempts have no time limit
+     * @param poolByZone the connections of each zone of an application; empty for external clients
      */
     public record ClientGroup(
             @JsonProperty(required = true) String name,
@@ -515,11 +516,27 @@ public record AssessmentResult(
             @JsonProperty(required = true) List<String> libraries,
             Double timeout,
             int attempts,
-            int pool) {
+            int pool,
+
+            @JsonProperty("pool-by-zone") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+            Map<String, Integer> poolByZone) {
 
         public ClientGroup {
             endpoints = Frozen.list(endpoints);
             libraries = Frozen.list(libraries);
+            poolByZone = Frozen.map(poolByZone);
+        }
+
+        /** Clients whose pool is not divided. */
+        public ClientGroup(
+                String name,
+                String region,
+                List<String> endpoints,
+                List<String> libraries,
+                Double timeout,
+                int attempts,
+                int pool) {
+            this(name, region, endpoints, libraries, timeout, attempts, pool, Map.of());
         }
     }
 

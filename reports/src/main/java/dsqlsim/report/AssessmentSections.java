@@ -143,7 +143,12 @@ final class AssessmentSections {
                 .name("Libraries", each -> each.libraries().isEmpty() ? "default" : String.join(", ", each.libraries()))
                 .figure("Timeout", each -> each.timeout() == null ? "none" : AssessmentWords.time(each.timeout()))
                 .count("Attempts", ClientGroup::attempts)
-                .count("Pool", ClientGroup::pool)
+                .figure(
+                        "Pool",
+                        each -> Figures.count(each.pool())
+                                + (each.poolByZone().isEmpty()
+                                        ? ""
+                                        : " (" + WorkloadReport.byZone(each.poolByZone()) + ")"))
                 .table("Clients")
                 .asRecords();
         ReportTable transactions = new TableOf<>(own.transactions())

@@ -4,6 +4,7 @@ import static dsqlsim.report.ComposedReport.Importance.DETAIL;
 import static dsqlsim.report.ComposedReport.Importance.FULL;
 
 import dsqlsim.report.ComposedReport.ReportBlock;
+import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.RunResult.PhaseResult;
@@ -29,10 +30,23 @@ final class WorkloadReport {
 
     private record OperationLatency(String operation, LatencyStats stats) {}
 
+    /** Such as {@code 1 in us-east-1a, 0 in us-east-1b}. */
+    static String byZone(Map<String, Integer> pool) {
+        return String.join(
+                ", ",
+                pool.entrySet().stream()
+                        .map(each -> Figures.count(each.getValue()) + " in " + each.getKey())
+                        .toList());
+    }
+
     Section section() {
         List<ReportBlock> blocks = new ArrayList<>();
         boolean hasStates = CaseFindings.of(result.faults()).settled() != null;
         blocks.add(hasStates ? transactions().only(DETAIL) : transactions());
+        result.workloads().stream()
+                .filter(each -> !each.poolByZone().isEmpty())
+                .forEach(each -> blocks.add(
+                        new ReportText("Pool of " + each.name() + " by zone: " + byZone(each.poolByZone()))));
         blocks.add(attempts());
         result.workloads().forEach(each -> blocks.add(latencies("Client latency: " + each.name(), of(each))));
         blocks.add(latencies("Wait times inside the database", all(result.waits())));

@@ -18,6 +18,7 @@ import java.util.Map;
  * @param latency by operation, see {@link LatencyStats}
  * @param errors unsuccessful attempts and transactions by cause; only causes that occurred
  * @param outageWithoutFault null (and left out) if there was none, and in the results of phases
+ * @param poolByZone the connections of each zone of an application; empty for external clients, and in the results of phases
  */
 @JsonPropertyOrder({
     "name",
@@ -31,7 +32,8 @@ import java.util.Map;
     "throughput",
     "latency",
     "errors",
-    "outage-without-fault"
+    "outage-without-fault",
+    "pool-by-zone"
 })
 public record WorkloadResult(
         @JsonProperty(required = true) String name,
@@ -53,11 +55,63 @@ public record WorkloadResult(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ErrorCount> errors,
 
         @JsonProperty("outage-without-fault") @JsonInclude(JsonInclude.Include.NON_NULL)
-        OutageWithoutFault outageWithoutFault) {
+        OutageWithoutFault outageWithoutFault,
+
+        @JsonProperty("pool-by-zone") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        Map<String, Integer> poolByZone) {
 
     public WorkloadResult {
         latency = Frozen.map(latency);
         errors = Frozen.list(errors);
+        poolByZone = Frozen.map(poolByZone);
+    }
+
+    /** Returns this result with the division of its pool. */
+    public WorkloadResult withPoolByZone(Map<String, Integer> shares) {
+        return new WorkloadResult(
+                name,
+                region,
+                transactions,
+                attempts,
+                abortRate,
+                retryAmplification,
+                availability,
+                availabilityTime,
+                throughput,
+                latency,
+                errors,
+                outageWithoutFault,
+                shares);
+    }
+
+    /** A result whose pool is not divided. */
+    public WorkloadResult(
+            String name,
+            String region,
+            Transactions transactions,
+            Attempts attempts,
+            Double abortRate,
+            Double retryAmplification,
+            Double availability,
+            Double availabilityTime,
+            Double throughput,
+            Map<String, LatencyStats> latency,
+            List<ErrorCount> errors,
+            OutageWithoutFault outageWithoutFault) {
+        this(
+                name,
+                region,
+                transactions,
+                attempts,
+                abortRate,
+                retryAmplification,
+                availability,
+                availabilityTime,
+                throughput,
+                latency,
+                errors,
+                outageWithoutFault,
+                Map.of());
     }
 
     /** A result that has no outage without a fault. */

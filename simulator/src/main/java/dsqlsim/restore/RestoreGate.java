@@ -68,7 +68,7 @@ final class RestoreGate implements Gateway {
         readOnly = false;
         List<Connection> open = new ArrayList<>();
         for (Connection each : new ArrayList<>(connections.keySet())) {
-            if (each.openedAt < 0) {
+            if (each.openedAt < 0 && each.siteRegion == siteRegion(each)) {
                 connections.put(each, restored);
             } else {
                 // Idle connections close first, so that no retry is sent to the old cluster.
@@ -89,13 +89,16 @@ final class RestoreGate implements Gateway {
         connection.client.lost(connection);
     }
 
+    private int siteRegion(Connection connection) {
+        if (connection.clientRegion == home) {
+            return 0;
+        }
+        return connection.clientRegion == 0 ? home : connection.siteRegion;
+    }
+
     @Override
     public void connect(Connection connection) {
-        if (connection.clientRegion == home) {
-            connection.siteRegion = 0;
-        } else if (connection.clientRegion == 0) {
-            connection.siteRegion = home;
-        }
+        connection.siteRegion = siteRegion(connection);
         connections.put(connection, current);
         behind.connect(connection);
     }

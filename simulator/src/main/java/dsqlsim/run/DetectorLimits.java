@@ -31,7 +31,11 @@ final class DetectorLimits {
 
     /** Returns a warning for each client region in which a partial fault caused an outage that the detector did not end. */
     static List<String> warnings(
-            Scenario scenario, Architecture architecture, List<FaultResult> faults, List<SystemEvent> events) {
+            Scenario scenario,
+            Architecture architecture,
+            List<FaultResult> faults,
+            List<SystemEvent> events,
+            boolean degradedApplication) {
         if (architecture.family() != Architecture.Family.DSQL) {
             return List.of();
         }
@@ -46,7 +50,9 @@ final class DetectorLimits {
                     .anyMatch(each -> each.type().equals(EventTypes.PART_DRAINED)
                             || each.type().equals(EventTypes.EVICTION_DECIDED));
             for (RecoveryTime time : fault.rto()) {
+                // The database cannot drain the application's instances in the same zone.
                 if (partial
+                        && !(removed && degradedApplication)
                         && outlastsDetection(fault, time, dueSeconds)
                         && isSymptom(time, removed)
                         && !usesEvictedRegion(scenario, time.region(), events)) {

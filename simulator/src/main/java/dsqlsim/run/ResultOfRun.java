@@ -32,6 +32,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.internal.PoolDivision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +116,7 @@ final class ResultOfRun {
                         .run(summary())
                         .verdict(verdict)
                         .metrics(scalars)
-                        .workloads(workloads)
+                        .workloads(withPools(workloads))
                         .regions(regions)
                         .waits(builder.waits())
                         .incidents(builder.incidents())
@@ -211,13 +212,26 @@ final class ResultOfRun {
                         + "', which counts as a response to it. If the action is planned, test it without that fault.");
     }
 
+    private List<WorkloadResult> withPools(List<WorkloadResult> results) {
+        List<WorkloadResult> all = new ArrayList<>(results);
+        for (int i = 0; i < scenario.workloads().size(); i++) {
+            all.set(
+                    i,
+                    all.get(i)
+                            .withPoolByZone(
+                                    PoolDivision.byZone(scenario.workloads().get(i), of.world.geography())));
+        }
+        return all;
+    }
+
     private List<String> warnings(List<FaultResult> faults) {
         List<String> warnings = new ArrayList<>(builder.warnings());
         if (scenario.settings().asked("router.connect-rate")) {
             warnings.addAll(builder.unserved(() -> scenario.settings().number("router.connect-rate")));
         }
         warnings.addAll(of.deployment.stoppedForGood());
-        List<String> undetected = DetectorLimits.warnings(scenario, of.architecture, faults, builder.events());
+        List<String> undetected = DetectorLimits.warnings(
+                scenario, of.architecture, faults, builder.events(), of.surroundings.application.hadDegradedZone());
         warnings.addAll(undetected);
         // More capacity does not replace a degraded part.
         if (undetected.isEmpty()) {

@@ -38,7 +38,7 @@ final class ServiceFigures {
         if (strategies.isEmpty() || faults.isEmpty()) {
             return faults;
         }
-        List<FaultResult> ofDatabase = application.wasDisturbed() ? control() : faults;
+        List<FaultResult> ofDatabase = application.wasDisturbed() || application.hadDegradedZone() ? control() : faults;
         List<FaultResult> all = new ArrayList<>();
         for (FaultResult fault : faults) {
             FaultResult same = ofDatabase.stream()
@@ -75,8 +75,12 @@ final class ServiceFigures {
                             ? each.atStandby(run.architecture.span().several())
                             : each.withApplication(ApplicationSpec.EXTERNAL));
         }
-        Scenario control =
-                scenario.without(List.of()).toBuilder().workloads(external).faults(scenario.faults().stream().map(ServiceFigures::withClients).toList()).build();
+        Scenario control = scenario.without(List.of()).toBuilder()
+                .workloads(external)
+                .faults(scenario.faults().stream()
+                        .map(ServiceFigures::withClients)
+                        .toList())
+                .build();
         boolean openEnded = run.isTimed() && scenario.durationNanos() >= ShortRun.MAX_RECOVERY_NANOS;
         return ShortRun.of(
                         control,

@@ -1694,6 +1694,13 @@ application.accelerator-delay:
   plausible: 15s to 90s
   inferred: unpublished; one public drill moved its users after 58 s, of which the load balancer's checks took about 20 s
 
+application.zonal-shift:
+  note: Time until traffic leaves an application zone whose links to other zones are cut or impaired, although it passes its health checks.
+  duration: never
+  or: never
+  plausible: 10s to 1h
+  documented: "Application Load Balancer user guide: zonal shift is disabled by default"
+
 application.keep-alive:
   note: Lifetime of a user's connection to the application. While the old region answers, a user follows a traffic switch only with the next connection. Use 0s for a probe that connects for each request.
   duration: 1h

@@ -40,8 +40,29 @@ class NetworkPathsTest {
 
         assertThat(failedShare(run, 15)).isCloseTo((double) b / pool, within(0.01));
         assertThat(rto(run)).isEqualTo(b == 0 ? 0 : Double.POSITIVE_INFINITY);
-        assertThat(run.result.warnings())
-                .anyMatch(each -> each.contains("%d in us-east-1a, %d in us-east-1b, %d in us-east-1c".formatted(a, b, c)));
+        assertThat(run.result.workloads().get(0).poolByZone().values()).containsExactly(a, b, c);
+        assertThat(run.result.warnings().toString().contains("smaller than the number of zones"))
+                .isEqualTo(c == 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "dsql-single-region | impair: {isolate: [us-east-1c], loss: 50%}",
+                "aurora-multi-az | partition: {between: [us-east-1a, us-east-1c]}"
+            })
+    void onlyAZonalShiftRemovesADegradedZone(String architecture, String fault) throws InvalidScenario {
+        LoggedRun kept = run(architecture, fault, HOSTED);
+
+        assertThat(rto(kept)).isInfinite();
+        assertThat(kept.result.faults().get(0).findings().application().database())
+                .isLessThan(20);
+        assertThat(kept.result.warnings())
+                .anyMatch(each -> each.contains("application.zonal-shift"))
+                .noneMatch(each -> each.contains("detector"));
+        assertThat(rto(run(architecture, fault, HOSTED, "application.zonal-shift=30s")))
+                .isBetween(27.0, 35.0);
     }
 
     @Test
@@ -69,21 +90,28 @@ class NetworkPathsTest {
     @ValueSource(strings = {"aurora-multi-az", "dsql-single-region", "self-managed", "active-active-lww"})
     void newConnectionsWorkAsSoonAsTheNetworkDoes(String architecture) throws InvalidScenario {
         for (String fault : List.of("partition: {clients: only", "impair: {loss: 100%, clients: true")) {
-                assertThat(rto(run(architecture, "for: 14s, " + fault + ", isolate: [us-east-1]}")))
-                        .as(fault)
-                        .isBetween(13.0, 16.0);
+            assertThat(rto(run(architecture, "for: 14s, " + fault + ", isolate: [us-east-1]}")))
+                    .as(fault)
+                    .isBetween(13.0, 16.0);
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"dsql-single-region, dns", "aurora-multi-az, dns", "self-managed, dns", "active-active-lww, dns", "aurora-multi-az, proxy"})
+    @CsvSource({
+        "dsql-single-region, dns",
+        "aurora-multi-az, dns",
+        "self-managed, dns",
+        "active-active-lww, dns",
+        "aurora-multi-az, proxy"
+    })
     void aDistantConnectionCostsItsRoundTrips(String architecture, String driver) throws InvalidScenario {
         assertThat(firstAnswer(architecture, driver, "125ms", 5) - firstAnswer(architecture, driver, "125ms", 1))
                 .isCloseTo(4 * 0.25, within(0.03));
         assertThat(firstAnswer(architecture, driver, "1ms", 5)).isEqualTo(firstAnswer(architecture, driver, "1ms", 1));
     }
 
-    private static double firstAnswer(String architecture, String driver, String delay, int roundTrips) throws InvalidScenario {
+    private static double firstAnswer(String architecture, String driver, String delay, int roundTrips)
+            throws InvalidScenario {
         LoggedRequest first = run(
                         architecture,
                         "",
@@ -127,7 +155,8 @@ class NetworkPathsTest {
 
         assertThat(failedShare(run, 0)).isEqualTo(1);
         assertThat(run.result.warnings()).anyMatch(each -> each.contains("SERIALIZABLE"));
-        assertThat(failedShare(run("aurora-global", "", FORWARDING, "isolation=serializable"), 0)).isZero();
+        assertThat(failedShare(run("aurora-global", "", FORWARDING, "isolation=serializable"), 0))
+                .isZero();
     }
 
     @ParameterizedTest
@@ -143,7 +172,8 @@ class NetworkPathsTest {
                 "workload.app.connections={fill: full, pool: " + pool + "}");
 
         assertThat(failedShare(run, 0) > 0).isEqualTo(fails);
-        assertThat(run.result.warnings().toString().contains("forwarding-share")).isEqualTo(fails);
+        assertThat(run.result.warnings().toString().contains("forwarding-share"))
+                .isEqualTo(fails);
     }
 
     @Test
@@ -175,13 +205,18 @@ class NetworkPathsTest {
 
     private static LoggedRun run(String architecture, String fault, String... overrides) throws InvalidScenario {
         boolean twoRegions = List.of("aurora-global", "active-active-lww").contains(architecture);
-        return new LoggedRun("""
+        return new LoggedRun(
+                """
                 dsqlsim: 1
                 duration: 100s
                 topology: {architecture: %s, regions: [us-east-1%s]}
                 workload: [{name: app, region: us-east-1, arrivals: 10/s, transactions: {writes: 1}, timeout: 2s}]
                 faults: [%s]
-                """.formatted(architecture, twoRegions ? ", us-east-2" : "", fault.isEmpty() ? "" : "{at: 15s, " + fault + "}"), overrides);
+                """.formatted(
+                                architecture,
+                                twoRegions ? ", us-east-2" : "",
+                                fault.isEmpty() ? "" : "{at: 15s, " + fault + "}"),
+                overrides);
     }
 
     private static double rto(LoggedRun run) {

@@ -93,7 +93,8 @@ public final class UserSystem {
         return own.any("", "", "backup.stop-writes: on, ")
                 + own.any("", "", "", "backup.assumed-size: 200MB, ")
                 + (seed % 7 < 5 ? "" : "operator.decision-time: " + own.any("70s, ", "3m, "))
-                + own.any("", "", "", "network.connect-round-trips: 7, ", "aurora-global.forwarding-share: 10%, ");
+                + own.any("", "", "", "network.connect-round-trips: 7, ", "aurora-global.forwarding-share: 10%, ")
+                + own.any("", "", "application.zonal-shift: 15s, ");
     }
 
     /** Moves DSQL's peers further apart than the witness, or gives a global database regional endpoints that do not forward. */

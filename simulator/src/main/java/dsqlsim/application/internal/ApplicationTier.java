@@ -7,6 +7,7 @@ import dsqlsim.ledger.Settings;
 import dsqlsim.surroundings.Order;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.internal.Hosting;
+import dsqlsim.workload.internal.PoolDivision;
 import dsqlsim.world.Node;
 import dsqlsim.world.World;
 import java.util.ArrayList;
@@ -67,11 +68,13 @@ public final class ApplicationTier {
             }
             int users = world.geography().regionIndex(spec.region());
             Distribution healthCheck = settings.distribution("application.health-check");
+            long zonalShift = settings.nanos("application.zonal-shift");
             List<RegionalFleet> fleets = new ArrayList<>();
-            fleets.add(new RegionalFleet(grid, steps, spec, users, healthCheck));
+            fleets.add(new RegionalFleet(grid, steps, spec, users, healthCheck, zonalShift));
             TrafficSwitch traffic = null;
             if (spec.application().standby() != null) {
-                fleets.add(new RegionalFleet(grid, steps, spec.atStandby(regionalEndpoints), users, healthCheck));
+                fleets.add(new RegionalFleet(
+                        grid, steps, spec.atStandby(regionalEndpoints), users, healthCheck, zonalShift));
                 boolean hasOwnOrder = orders.stream()
                         .anyMatch(each -> each.action().equals("take-out")
                                 && each.region().equals(spec.region()));
@@ -178,12 +181,17 @@ public final class ApplicationTier {
         return hosted().anyMatch(HostedWorkload::wasDisturbed);
     }
 
+    /** True if instances have served users at some time although their zone had faulty links to other zones. */
+    public boolean hadDegradedZone() {
+        return hosted().flatMap(each -> each.fleets().stream()).anyMatch(each -> !each.degradedZones.isEmpty());
+    }
+
     /** True if the workload with an index has a standby, and its home region failed or its users moved at some time. */
     public boolean neededStandby(int workload) {
         return workloads.get(workload) != null && workloads.get(workload).neededStandby();
     }
 
-    /** One sentence for each standby that rejects requests for good, for each unfinished switch, for each divided pool, and for each workload that a fault spared by default. */
+    /** One sentence for each standby that rejects requests for good, for each unfinished switch, for each pool that can hide a fault, and for each workload that a fault spared by default. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         hosted().filter(HostedWorkload::lacksCapacity)
@@ -204,7 +212,19 @@ public final class ApplicationTier {
         }
         divided.forEach(each -> warnings.add(each + ": a partition cut off only some zones of its clients. External"
                 + " clients share one pool, so their requests can avoid it. Set 'application' or 'zone'."));
-        hosted().forEach(each -> each.fleets().get(0).poolDivision().ifPresent(warnings::add));
+        for (HostedWorkload each : hosted().toList()) {
+            RegionalFleet home = each.fleets().get(0);
+            if (home.keepsDegradedZone()) {
+                warnings.add(each.spec.name() + ": the load balancer kept the application in "
+                        + String.join(" and ", home.degradedZones)
+                        + ", whose links to other zones were cut or impaired. If you move traffic away from such a zone,"
+                        + " set application.zonal-shift under 'settings'.");
+            }
+            if (PoolDivision.byZone(each.spec, world.geography()).containsValue(0)) {
+                warnings.add(each.spec.name() + ": connections.pool is smaller than the number of zones. A zone"
+                        + " without a connection gets requests only after the load balancer has removed another.");
+            }
+        }
         return warnings;
     }
 }

@@ -3,6 +3,8 @@ package dsqlsim.application.internal;
 import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.world.Geography;
 import dsqlsim.world.World;
+import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /** One application host in each zone, which all workloads share, and the users of each region. */
 final class InstanceGrid {
@@ -44,6 +46,21 @@ final class InstanceGrid {
         ClientSite host = host(region, zone);
         ClientSite user = users(userRegion);
         return host.up() && world.connects(user, host);
+    }
+
+    /** True if a zone has more cut or impaired links to the other zones of its region than some other zone has. */
+    boolean isDegraded(int region, int zone) {
+        long own = faultyLinks(region, zone);
+        return own > 0
+                && IntStream.range(0, hosts[simulated[region]].length)
+                        .anyMatch(other -> faultyLinks(region, other) < own);
+    }
+
+    private long faultyLinks(int region, int zone) {
+        ClientSite host = host(region, zone);
+        return Arrays.stream(hosts[simulated[region]])
+                .filter(other -> other != host && (!world.connects(host, other) || world.impaired(host, other)))
+                .count();
     }
 
     void swap(int region, int other) {

@@ -6,14 +6,15 @@ import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.txn.Attempt;
 import dsqlsim.workload.WorkloadSpec;
-import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
 import dsqlsim.workload.internal.Hosting;
 import dsqlsim.workload.internal.Hosting.ZoneInstances;
+import dsqlsim.workload.internal.PoolDivision;
 import dsqlsim.world.Geography;
 import dsqlsim.world.World;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** The instances of one workload in one region, and their load balancer. */
 final class RegionalFleet implements Hosting.Fleet {
@@ -28,6 +29,8 @@ final class RegionalFleet implements Hosting.Fleet {
         int changes;
 
         boolean removed;
+        /** The time since which it answers its health checks despite faulty links to other zones; -1 while it does not. */
+        long degradedSinceNanos = -1;
 
         ZoneTarget(int zone) {
             this.zone = zone;
@@ -61,12 +64,16 @@ final class RegionalFleet implements Hosting.Fleet {
     }
 
     final int region;
+    /** The names of the zones that were degraded at some time. */
+    final Set<String> degradedZones = new TreeSet<>();
+
     private final World world;
     private final InstanceGrid grid;
     private final PendingSteps steps;
     private final WorkloadSpec spec;
     private final int userRegion;
     private final Distribution healthCheck;
+    private final long zonalShiftNanos;
     private final long key;
     private final List<ZoneTarget> targets = new ArrayList<>();
     private List<ZoneTarget> balanced;
@@ -79,13 +86,20 @@ final class RegionalFleet implements Hosting.Fleet {
 
     private Runnable onChange = () -> {};
 
-    RegionalFleet(InstanceGrid grid, PendingSteps steps, WorkloadSpec spec, int userRegion, Distribution healthCheck) {
+    RegionalFleet(
+            InstanceGrid grid,
+            PendingSteps steps,
+            WorkloadSpec spec,
+            int userRegion,
+            Distribution healthCheck,
+            long zonalShiftNanos) {
         this.world = grid.world;
         this.grid = grid;
         this.steps = steps;
         this.spec = spec;
         this.userRegion = userRegion;
         this.healthCheck = healthCheck;
+        this.zonalShiftNanos = zonalShiftNanos;
         Geography places = world.geography();
         region = places.regionIndex(spec.region());
         key = Randomness.key(Randomness.key(Randomness.key(world.seed(), "load-balancer"), spec.name()), spec.region());
@@ -118,10 +132,34 @@ final class RegionalFleet implements Hosting.Fleet {
                             () -> remove(target, change));
                 }
             }
+            checkLinks(target);
         }
         servingSinceNanos = isServing() ? Math.min(servingSinceNanos, world.now()) : Long.MAX_VALUE;
         rebalance();
         return changed;
+    }
+
+    /** Health checks do not find a degraded zone. Only a zonal shift removes it, until its links are repaired. */
+    private void checkLinks(ZoneTarget target) {
+        if (!target.serving || targets.size() == 1 || !grid.isDegraded(region, target.zone)) {
+            target.degradedSinceNanos = -1;
+            target.removed &= !target.serving;
+        } else if (target.degradedSinceNanos < 0) {
+            long since = world.now();
+            target.degradedSinceNanos = since;
+            degradedZones.add(world.geography().zoneName(region, target.zone));
+            if (zonalShiftNanos != Long.MAX_VALUE) {
+                steps.after(zonalShiftNanos, () -> {
+                    if (target.degradedSinceNanos == since) {
+                        remove(target, target.changes);
+                    }
+                });
+            }
+        }
+    }
+
+    boolean keepsDegradedZone() {
+        return zonalShiftNanos == Long.MAX_VALUE && !degradedZones.isEmpty();
     }
 
     private void remove(ZoneTarget target, int change) {
@@ -142,32 +180,13 @@ final class RegionalFleet implements Hosting.Fleet {
 
     /** Divides the pool among the zones that the load balancer uses. Without a healthy zone, it uses all. */
     private void rebalance() {
-        balanced = isServing() ? targets.stream().filter(each -> !each.removed).toList() : targets;
+        boolean anyHealthy = targets.stream().anyMatch(each -> each.serving && !each.removed);
+        balanced = anyHealthy ? targets.stream().filter(each -> !each.removed).toList() : targets;
         for (ZoneTarget target : targets) {
             int position = balanced.indexOf(target);
-            target.connections = position < 0 ? 0 : share(position, balanced.size());
+            target.connections = position < 0 ? 0 : PoolDivision.share(spec, position, balanced.size());
         }
         onChange.run();
-    }
-
-    private int share(int position, int zones) {
-        return (spec.connections().pool() + zones - 1 - position) / zones;
-    }
-
-    /** Describes the division of the pool in normal operation. It is empty for one zone, and for a large pool without a fault. */
-    Optional<String> poolDivision() {
-        int pool = spec.connections().pool();
-        if (targets.size() == 1 || (pool >= ConnectionsSpec.DEFAULT.pool() && world.faultChanges() == 0)) {
-            return Optional.empty();
-        }
-        List<String> shares = targets.stream()
-                .map(each -> share(each.zone, targets.size()) + " in "
-                        + world.geography().zoneName(region, each.zone))
-                .toList();
-        return Optional.of(spec.name() + ": the pool of " + pool + " is divided by zone: " + String.join(", ", shares)
-                + (pool < targets.size()
-                        ? ". A zone without a connection gets requests only after the load balancer has removed another."
-                        : ". A request uses only the connections of its zone."));
     }
 
     /** Returns the zone to which the load balancer sends the next request, or null if that zone does not answer. */

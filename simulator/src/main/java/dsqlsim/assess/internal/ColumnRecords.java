@@ -16,6 +16,8 @@ import dsqlsim.report.SettledState;
 import dsqlsim.report.Verdict;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
+import dsqlsim.workload.internal.PoolDivision;
+import dsqlsim.world.Geography;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -146,7 +148,7 @@ record ColumnRecords(Trials trials) {
                 system.witness(),
                 changes,
                 system.scenario().workloads().stream()
-                        .map(ColumnRecords::clients)
+                        .map(each -> clients(each, system.scenario().topology().places()))
                         .toList(),
                 normal.types(),
                 normal.cost(),
@@ -163,7 +165,7 @@ record ColumnRecords(Trials trials) {
                 .toList());
     }
 
-    private static ClientGroup clients(WorkloadSpec workload) {
+    private static ClientGroup clients(WorkloadSpec workload, Geography places) {
         List<String> endpoints = new ArrayList<>(List.of(workload.routing().home()));
         endpoints.addAll(workload.routing().failover());
         return new ClientGroup(
@@ -173,6 +175,7 @@ record ColumnRecords(Trials trials) {
                 workload.client().libraries(),
                 workload.timeoutNanos() == WorkloadSpec.NONE ? null : (Double) (workload.timeoutNanos() / 1e9),
                 workload.retry().attempts(),
-                workload.connections().pool());
+                workload.connections().pool(),
+                PoolDivision.byZone(workload, places));
     }
 }
