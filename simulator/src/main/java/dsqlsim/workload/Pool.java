@@ -45,6 +45,8 @@ final class Pool {
 
     /** The connections that are open or being opened. */
     private int size;
+    /** The latest share of {@code connections.pool} that was not zero. */
+    private int share;
 
     private int trials;
     private int reroutes;
@@ -60,6 +62,7 @@ final class Pool {
         this.zone = zone;
         this.at = at;
         this.spec = at.spec().connections();
+        this.share = zone == null ? spec.pool() : zone.connections();
         this.connectTimeouts =
                 at.lane(Math.min(spec.connectTimeoutNanos(), at.spec().timeoutNanos()));
         this.ageKey = Randomness.key(at.key(), "age");
@@ -170,13 +173,16 @@ final class Pool {
         return zone == null || zone.isReachable();
     }
 
-    /** The most connections now. A zone that has lost its share may use one to finish its requests. */
+    /** The most connections now. A zone that has lost its share can still use it for its remaining requests. */
     private int limit() {
-        return zone == null ? spec.pool() : Math.max(zone.connections(), Math.min(1, waiting.size()));
+        return zone != null && zone.connections() == 0 && waiting.size() == 0 ? 0 : share;
     }
 
     /** Drops the connections of failed instances, and fails the requests whose answers can no longer reach their users. */
     void instancesChanged() {
+        if (zone.connections() > 0) {
+            share = zone.connections();
+        }
         List<Transaction> failed = new ArrayList<>();
         for (int i = 0; i < slots.count(); i++) {
             Slot slot = slots.get(i);
