@@ -62,6 +62,7 @@ final class ServiceGenerator {
         }
         Map<String, Object> settings = draft.block("settings");
         settings.put("application.health-check", dice.pick("zone check", "0ms", "uniform(100ms, 600ms)"));
+        settings.put("application.zonal-shift", dice.pick("zonal-shift", "never", "500ms"));
         settings.put("application.keep-alive", dice.pick("keep-alive", "0ms", "500ms"));
         settings.putIfAbsent("routing.dns-ttl", dice.pick("ttl", "100ms", "500ms"));
         settings.putIfAbsent("route53.interval", "300ms");

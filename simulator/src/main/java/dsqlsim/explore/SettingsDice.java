@@ -214,6 +214,8 @@ final class SettingsDice {
         seldom("connections.wait", "300ms", "2s");
         seldom("network.clients", "1ms", "10ms");
         seldom("network.client-delay", "1ms");
+        seldom("network.connect-round-trips", "1", "7");
+        seldom("network.nearby-clients", "0ms");
         seldom("limits.rows", "2", "3");
         seldom("limits.row-size", "100B", "2KiB");
         seldom("limits.bytes", "4KiB");

@@ -62,7 +62,7 @@ class NetworkPathsTest {
                 .anyMatch(each -> each.contains("application.zonal-shift"))
                 .noneMatch(each -> each.contains("detector"));
         assertThat(rto(run(architecture, fault, HOSTED, "application.zonal-shift=30s")))
-                .isBetween(27.0, 35.0);
+                .isBetween(27.0, 41.0); // The last requests of the zone make four attempts of 2 s.
     }
 
     @Test

@@ -23,6 +23,7 @@ final class Remedies {
             new ClientSideFailover(),
             new FasterDns(),
             new FasterLoadBalancer(),
+            new ZonalShift(),
             new FasterTrafficSwitch(),
             new ShorterKeepAlive(),
             new DeepProbe(),
