@@ -21,6 +21,8 @@ final class SettingsDice {
             "without it a lost region stops the other for good",
             "health.false-suspicions-until",
             "it removes healthy parts, so the service could not be judged",
+            "backup.retention",
+            "it is longer than any generated run, so it changes only the cost",
             "faults.planted-bug",
             "it is what --bug says");
 

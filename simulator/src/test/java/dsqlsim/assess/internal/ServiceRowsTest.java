@@ -79,6 +79,21 @@ class ServiceRowsTest {
     }
 
     @Test
+    @FullOnly
+    void aZonalShiftEndsTheOutageOfAZoneWithoutAPath() {
+        SystemFile system = Assessments.system("""
+                dsqlsim: 1
+                duration: 150s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload: [{arrivals: 5/s, transactions: {writes: 1}, timeout: 2s, application: {standby: none}}]
+                faults: [{id: cut, at: 15s, partition: {between: [us-east-1a, us-east-1b]}}]
+                objectives: {zone: {rto: 90s}}
+                """, FEW_RUNS);
+
+        assertThat(verdictWith(new ZonalShift(), symptom(system, "cut"))).isEqualTo(Verdict.MET);
+    }
+
+    @Test
     void aRegionWithAnApplicationAndNoDatabaseIsATarget() {
         SystemFile system = system(TWO_REGIONS, "region: us-east-2, application: {standby: none}", "", "");
 
