@@ -15,6 +15,7 @@ import java.util.List;
  * @param considered a sentence on each architecture that was tried and is no option
  * @param attainable for each missed objective, one that the unchanged system meets
  * @param risks long outages and large losses that no objective covers
+ * @param assumedCost the US dollars of the monthly cost that pay for backups at an assumed price
  */
 public record AssessmentAdvice(
         @JsonProperty(required = true) String rule,
@@ -22,7 +23,21 @@ public record AssessmentAdvice(
         @JsonProperty(required = true) String reason,
         @JsonProperty(required = true) List<String> considered,
         @JsonProperty(required = true) List<AttainableObjective> attainable,
-        @JsonProperty(required = true) List<UnjudgedRisk> risks) {
+        @JsonProperty(required = true) List<UnjudgedRisk> risks,
+
+        @JsonProperty("assumed-cost") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        double assumedCost) {
+    /** Creates advice whose cost has no assumed price. */
+    public AssessmentAdvice(
+            String rule,
+            List<RemedyOption> options,
+            String reason,
+            List<String> considered,
+            List<AttainableObjective> attainable,
+            List<UnjudgedRisk> risks) {
+        this(rule, options, reason, considered, attainable, risks, 0);
+    }
+
     public AssessmentAdvice {
         options = Frozen.list(options);
         considered = Frozen.list(considered);
@@ -53,6 +68,8 @@ public record AssessmentAdvice(
      * @param caveats the consequences that the simulation does not show
      * @param changed the changed system, with every row
      * @param screened true if each target had one run. A row that met its objective then has the verdict {@code unknown}.
+     * @param settings the real settings to change, of AWS, the database or a library
+     * @param worse all that gets worse with equal seeds; null in results of 0.4.0 and earlier
      */
     public record RemedyOption(
             @JsonProperty(required = true) List<OptionMerit> merits,
@@ -60,7 +77,20 @@ public record AssessmentAdvice(
             @JsonProperty(required = true) List<String> edits,
             @JsonProperty(required = true) List<String> caveats,
             @JsonProperty(required = true) RecommendedChanges changed,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean screened) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean screened,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> settings,
+            @JsonInclude(JsonInclude.Include.NON_NULL) List<String> worse) {
+        /** Creates an option without real settings and side effects. */
+        public RemedyOption(
+                List<OptionMerit> merits,
+                List<String> summary,
+                List<String> edits,
+                List<String> caveats,
+                RecommendedChanges changed,
+                boolean screened) {
+            this(merits, summary, edits, caveats, changed, screened, null, null);
+        }
+
         /** Creates an option that has a verdict. */
         public RemedyOption(
                 List<OptionMerit> merits,
@@ -72,6 +102,8 @@ public record AssessmentAdvice(
         }
 
         public RemedyOption {
+            settings = settings == null ? List.of() : Frozen.list(settings);
+            worse = worse == null ? null : Frozen.list(worse);
             merits = Frozen.list(merits);
             summary = Frozen.list(summary);
             edits = Frozen.list(edits);

@@ -739,6 +739,7 @@ public record AssessmentResult(
      * @param cause the cause in full sentences
      * @param target the worst target, on which each remedy was tried first
      * @param remedies every change that was simulated, the best first
+     * @param mechanism the difference between runs with and without a change, in sentences; left out if no experiment confirmed the cause
      */
     public record AssessmentFinding(
             int number,
@@ -750,7 +751,22 @@ public record AssessmentResult(
             @JsonProperty(required = true) String cause,
             @JsonProperty(required = true) String target,
             @JsonProperty(required = true) FailureEffect effect,
-            @JsonProperty(required = true) List<TestedRemedy> remedies) {
+            @JsonProperty(required = true) List<TestedRemedy> remedies,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String mechanism) {
+        /** Creates a finding that no experiment has confirmed. */
+        public AssessmentFinding(
+                int number,
+                String architecture,
+                List<String> failures,
+                String objective,
+                String kind,
+                String title,
+                String cause,
+                String target,
+                FailureEffect effect,
+                List<TestedRemedy> remedies) {
+            this(number, architecture, failures, objective, kind, title, cause, target, effect, remedies, null);
+        }
 
         public AssessmentFinding {
             failures = Frozen.list(failures);
@@ -770,6 +786,8 @@ public record AssessmentResult(
      * @param latencyChange of the median commit in normal operation; null unless the change fixes the finding
      * @param caveats the consequences that the simulation does not show
      * @param breaks the objective that only the changed system misses, such as {@code the data loss objective for 'Zone lost'}; left out if there is none
+     * @param settings the real settings to change, of AWS, the database or a library
+     * @param worse all that gets worse with equal seeds, if the change removes this finding
      */
     @JsonPropertyOrder({
         "change",
@@ -782,7 +800,9 @@ public record AssessmentResult(
         "cost-change",
         "latency-change",
         "caveats",
-        "breaks"
+        "breaks",
+        "settings",
+        "worse"
     })
     public record TestedRemedy(
             @JsonProperty(required = true) String change,
@@ -795,7 +815,38 @@ public record AssessmentResult(
             @JsonProperty("cost-change") Double costChange,
             @JsonProperty("latency-change") Double latencyChange,
             @JsonProperty(required = true) List<String> caveats,
-            @JsonInclude(JsonInclude.Include.NON_NULL) String breaks) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) String breaks,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> settings,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> worse) {
+        /** Creates a change without real settings and side effects. */
+        public TestedRemedy(
+                String change,
+                Verdict verdict,
+                String scenario,
+                boolean recommended,
+                boolean fixes,
+                String stillFails,
+                FailureEffect effect,
+                Double costChange,
+                Double latencyChange,
+                List<String> caveats,
+                String breaks) {
+            this(
+                    change,
+                    verdict,
+                    scenario,
+                    recommended,
+                    fixes,
+                    stillFails,
+                    effect,
+                    costChange,
+                    latencyChange,
+                    caveats,
+                    breaks,
+                    null,
+                    null);
+        }
+
         /** Creates a change that breaks no objective. */
         public TestedRemedy(
                 String change,
@@ -823,6 +874,8 @@ public record AssessmentResult(
         }
 
         public TestedRemedy {
+            settings = settings == null ? List.of() : Frozen.list(settings);
+            worse = worse == null ? List.of() : Frozen.list(worse);
             caveats = Frozen.list(caveats);
         }
     }

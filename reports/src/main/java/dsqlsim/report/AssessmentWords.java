@@ -56,7 +56,7 @@ final class AssessmentWords {
         if (missed.isEmpty() && unknown.isEmpty()) {
             return name + " meets its objectives in "
                     + (judged.size() == 1 ? "the " + failure : "all " + Figures.counted(judged.size(), failure))
-                    + " that they cover"
+                    + " with an objective"
                     + (judged.stream().anyMatch(each -> !each.assumed().isEmpty())
                                     || result.margins().stream()
                                             .anyMatch(each -> each.insidePlausibleRange()
@@ -69,13 +69,11 @@ final class AssessmentWords {
                 ? name + " cannot be verified in "
                         + (judged.size() == 1
                                 ? "the " + failure
-                                : unknown.size() + " of the " + Figures.counted(judged.size(), failure))
-                        + " that its objectives cover"
+                                : unknown.size() + " of " + Figures.counted(judged.size(), failure))
                 : name + " misses its objectives in "
                         + (judged.size() == 1
-                                ? "the " + failure + " that they cover"
-                                : missed.size() + " of the " + Figures.counted(judged.size(), failure)
-                                        + " that they cover");
+                                ? "the one " + failure + " that has an objective"
+                                : missed.size() + " of " + Figures.counted(judged.size(), failure));
         if (!missed.isEmpty() && !unknown.isEmpty()) {
             problem += ", and cannot be verified in " + unknown.size() + " more";
         }
@@ -89,16 +87,15 @@ final class AssessmentWords {
             return problem
                     + (result.stage() == AssessmentStage.MATRIX ? "." : ". No tested change meets every objective.");
         }
-        String changes = remedy.changes().size() == 1
-                ? "one tested change"
-                : remedy.changes().size() + " tested changes";
+        String changes =
+                remedy.changes().size() == 1 ? "one change" : remedy.changes().size() + " changes";
         if (remedy.verdict() == Verdict.MET) {
             return problem + ". It would meet them with " + changes + ".";
         }
         return problem + ". With " + changes
                 + (result.stage() == AssessmentStage.END
                         ? ", its verdict would be unknown."
-                        : ", a screening found no miss.");
+                        : ", it met them in a first test.");
     }
 
     /** Returns the misses of the file's own architecture that a plausible value of an assumption reverses. */
@@ -316,7 +313,8 @@ final class AssessmentWords {
     static List<String> figures(FailureEffect effect) {
         List<String> phrases = new ArrayList<>(outage(effect));
         if (effect.rto() != null && !text(effect.downtime()).equals(downtime(effect))) {
-            phrases.add("longest run: " + downtime(effect));
+            boolean only = phrases.remove("no outage");
+            phrases.add(only ? 0 : phrases.size(), (only ? "downtime: " : "longest run: ") + downtime(effect));
         }
         atRisk(effect).ifPresent(phrases::add);
         return phrases;

@@ -11,11 +11,13 @@ import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.report.ReportTable.CellKind;
 import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 
 /** The sections of an assessment on its findings, and on the risks that no objective covers. */
 final class FindingSections {
@@ -30,7 +32,7 @@ final class FindingSections {
         List<ReportBlock> all = new ArrayList<>();
         for (AssessmentFinding each : result.findings()) {
             List<ReportBlock> blocks = new ArrayList<>(List.of(new ReportText(explanation(result, each))));
-            List<TestedRemedy> listed = listed(result, each);
+            List<TestedRemedy> listed = listed(each);
             FailureEffect after = each.remedies().stream()
                     .filter(TestedRemedy::fixes)
                     .findFirst()
@@ -71,7 +73,7 @@ final class FindingSections {
     static List<Section> brief(AssessmentResult result) {
         List<Section> sections = new ArrayList<>();
         for (AssessmentFinding each : result.findings()) {
-            List<TestedRemedy> listed = listed(result, each);
+            List<TestedRemedy> listed = listed(each);
             List<ReportBlock> blocks = new ArrayList<>(List.of(new ReportText(explanation(result, each))));
             blocks.add(new Points(
                     listed.stream()
@@ -115,7 +117,7 @@ final class FindingSections {
 
     /** Returns a finding and its remedies as plain text. */
     static String text(AssessmentResult result, AssessmentFinding finding) {
-        List<TestedRemedy> listed = listed(result, finding);
+        List<TestedRemedy> listed = listed(finding);
         List<String> sentences = new ArrayList<>(List.of(title(result, finding) + ".", explanation(result, finding)));
         listed.forEach(each ->
                 sentences.add((each.fixes() ? "Remedy: " : "") + each.change() + ": " + outcome(result, each) + "."));
@@ -124,10 +126,16 @@ final class FindingSections {
     }
 
     private static String explanation(AssessmentResult result, AssessmentFinding finding) {
-        boolean unconfirmed = finding.kind().equals("unconfirmed") && result.stage() != AssessmentStage.MATRIX;
         return AssessmentWords.units(
                         finding.cause().substring(finding.title().length() + 1).strip())
-                + (unconfirmed && !finding.cause().contains("confirm") ? " No experiment confirmed a cause." : "");
+                + why(result, finding);
+    }
+
+    /** Returns the sentences on a finding's mechanism, after a space; empty before the experiments. */
+    static String why(AssessmentResult result, AssessmentFinding finding) {
+        boolean unexplained = finding.kind().equals("unconfirmed") && result.stage() != AssessmentStage.MATRIX;
+        return (unexplained ? " No experiment confirmed a cause." : "")
+                + (finding.mechanism() == null ? "" : " " + AssessmentWords.units(finding.mechanism()));
     }
 
     private static String explanation(AssessmentResult result, UnjudgedRisk risk) {
@@ -172,13 +180,12 @@ final class FindingSections {
                 : " The result is not verified: " + AssessmentWords.units(effect.unknown()) + ".";
         String state = effect.degradation() == null ? "down" : effect.back() == 0 ? "degraded" : "down or degraded";
         double seconds = effect.rto() == null ? effect.back() : effect.rto();
+        String length = (AssessmentWords.worst(effect).is(ExtentKind.UNTIL_REPAIR) ? " " : " for ")
+                + (effect.rto() == null ? AssessmentWords.time(seconds) : AssessmentWords.downtime(effect));
         String end = 2 * RecoveryPhase.FAULT.secondsIn(effect.parts()) > seconds
                 ? ", because it waits for the repair."
                 : ".";
-        return (seconds == 0
-                        ? "No outage was measured."
-                        : "Service is " + state + " for " + AssessmentWords.time(seconds) + end)
-                + unknown;
+        return (seconds == 0 ? "No outage was measured." : "Service is " + state + length + end) + unknown;
     }
 
     /** Returns a title within a sentence. Names and abbreviations keep their capitals. */
@@ -187,22 +194,26 @@ final class FindingSections {
         return name ? title : Character.toLowerCase(title.charAt(0)) + title.substring(1);
     }
 
-    /** Returns the changes that fix or reduce a finding. Options of several changes have a section of their own. */
-    private static List<TestedRemedy> listed(AssessmentResult result, AssessmentFinding finding) {
+    /** Returns the changes that fix or reduce a finding. */
+    private static List<TestedRemedy> listed(AssessmentFinding finding) {
         return finding.remedies().stream()
-                .filter(each -> !isCombinedOption(result, each)
-                        && (each.fixes()
-                                || each.breaks() != null
-                                || isUnplaced(finding)
-                                || helps(finding.objective(), finding.effect(), each.effect())))
+                .filter(each -> !isLargerFix(finding, each))
+                .filter(each -> each.fixes()
+                        || !each.worse().isEmpty()
+                        || each.breaks() != null
+                        || isUnplaced(finding)
+                        || helps(finding.objective(), finding.effect(), each.effect()))
                 .toList();
     }
 
-    private static boolean isCombinedOption(AssessmentResult result, TestedRemedy remedy) {
-        return result.advice() != null
-                && result.advice().options().stream()
-                        .map(each -> each.changed().changes())
-                        .anyMatch(each -> each.size() > 1 && remedy.change().equalsIgnoreCase(String.join("; ", each)));
+    /** Returns true if fewer changes of settings fix the finding too. The larger set is an option, and has a section of its own. */
+    private static boolean isLargerFix(AssessmentFinding finding, TestedRemedy remedy) {
+        ToIntFunction<TestedRemedy> size = each -> each.change().split("; ", -1).length;
+        return remedy.fixes()
+                && finding.remedies().stream()
+                        .anyMatch(each -> each.fixes()
+                                && !each.settings().isEmpty()
+                                && size.applyAsInt(each) < size.applyAsInt(remedy));
     }
 
     private static boolean helps(String objective, FailureEffect before, FailureEffect after) {
@@ -220,7 +231,7 @@ final class FindingSections {
             return Optional.of(NOT_YET);
         }
         List<String> useless = finding.remedies().stream()
-                .filter(each -> !listed.contains(each) && !isCombinedOption(result, each))
+                .filter(each -> !listed.contains(each) && !each.fixes())
                 .map(TestedRemedy::change)
                 .toList();
         String text = finding.remedies().isEmpty() ? "No single remedy in the catalogue applies. " : "";
@@ -238,12 +249,16 @@ final class FindingSections {
     private static String outcome(AssessmentResult result, TestedRemedy remedy) {
         boolean confirmed =
                 remedy.verdict() == Verdict.MET || (remedy.recommended() && result.stage() == AssessmentStage.END);
-        String failed = remedy.breaks() == null ? "not enough" : "removes it, but misses " + remedy.breaks();
-        if (remedy.breaks() != null && remedy.stillFails() != null) {
-            return failed + " (" + remedy.stillFails() + ")"; // The remedy's figures can belong to another target.
+        String worse = remedy.worse().isEmpty()
+                ? ""
+                : ". Gets worse: " + AssessmentWords.units(String.join(". ", remedy.worse()));
+        if (!remedy.fixes() && (remedy.breaks() != null || !worse.isEmpty())) {
+            return "removes it, but "
+                    + (remedy.breaks() == null ? "causes an outage that does not end" : "misses " + remedy.breaks())
+                    + worse;
         }
-        return (!remedy.fixes() ? failed : confirmed ? "fixes it" : "fixes it (screened)") + "; "
-                + AssessmentWords.effect(remedy.effect());
+        return (!remedy.fixes() ? "not enough" : confirmed ? "fixes it" : "fixes it in a first test") + "; "
+                + AssessmentWords.effect(remedy.effect()) + worse;
     }
 
     private static ReportTable table(AssessmentResult result, AssessmentFinding finding, List<TestedRemedy> listed) {
@@ -253,7 +268,10 @@ final class FindingSections {
                 .orElseThrow()
                 .cost();
         return new TableOf<>(listed)
-                .prose("Change that was tested", TestedRemedy::change)
+                .column(
+                        CellKind.PROSE,
+                        "Change that was tested",
+                        each -> new ReportText(each.change()).then(Tone.SOFT, String.join(". ", each.settings())))
                 .name("This finding", each -> outcome(result, each))
                 .figure("Monthly cost", each -> AssessmentWords.costChange(each.costChange(), cost))
                 .figure("Commit latency", each -> AssessmentWords.latencyChange(each.latencyChange()))

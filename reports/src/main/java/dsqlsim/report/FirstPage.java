@@ -94,7 +94,7 @@ final class FirstPage {
         List<AssessmentFinding> own = result.findingsOf(result.own().name());
         for (AssessmentFinding each : own.subList(0, Math.min(TOP + 1, own.size()))) {
             blocks.add(new ReportText(Tone.STRONG, each.number() + ". " + FindingSections.title(result, each) + ".")
-                    .then(Tone.PLAIN, miss(each)));
+                    .then(Tone.PLAIN, miss(each) + FindingSections.why(result, each)));
         }
         if (own.size() > TOP + 1) {
             blocks.add(new ReportText(Tone.STRONG, "Further findings:")
@@ -136,7 +136,13 @@ final class FirstPage {
     /** Returns the cost and the abort rate of the unchanged system, in sentences. */
     static String normal(AssessmentResult result) {
         Double cost = result.own().cost();
-        return (cost == null ? "" : "The database costs about " + Figures.value(cost, "USD") + " a month. ")
+        double assumed = result.advice() == null ? 0 : result.advice().assumedCost();
+        String backups = assumed < 1
+                ? ""
+                : ", of which " + Figures.value(assumed, "USD") + " is for backups" + CostEstimate.ASSUMED;
+        return (cost == null
+                        ? ""
+                        : "The database costs about " + Figures.value(cost, "USD") + " a month" + backups + ". ")
                 + "The abort rate in normal operation is "
                 + AssessmentWords.abortRate(result.own().transactions()) + ".";
     }
@@ -185,15 +191,13 @@ final class FirstPage {
                                 AssessmentWords.mostAtRisk(cell.effect()),
                                 finding.effect().rpo())
                         : cell.target().equals(finding.target()));
+        // The picture shows the longest of all runs, so the text does too.
         boolean longer = counted
                 && !loss
                 && finding.effect().rto() != null
-                && AssessmentWords.longest(cell.effect()) != null
-                && !AssessmentWords.time(finding.effect().rto())
-                        .equals(AssessmentWords.time(AssessmentWords.longest(cell.effect())));
-        return harm(finding.failures(), finding.objective(), finding.effect())
-                + (counted ? toll(cell, loss) : "")
-                + (longer ? " The longest of all runs took " + AssessmentWords.downtime(cell.effect()) + "." : "")
+                && !AssessmentWords.downtime(finding.effect()).equals(AssessmentWords.downtime(cell.effect()));
+        return harm(finding.failures(), finding.objective(), longer ? cell.effect() : finding.effect())
+                + (counted && !longer ? toll(cell, loss) : "")
                 + allowed
                 + (sometimes ? " That held in only " + cell.runsMet() + " of " + cell.runs() + " runs." : "");
     }
@@ -270,8 +274,8 @@ final class FirstPage {
                         each -> new ReportText(Tone.UNSURE, "CHECK")
                                 .then(
                                         Tone.PLAIN,
-                                        Figures.share(each.failed()) + " of " + each.name()
-                                                + " fail even in normal operation. The verdicts count only what a failure adds to that."));
+                                        Figures.share(each.failed()) + " of the '" + each.name()
+                                                + "' transactions fail even in normal operation. The verdicts count only what a failure adds to that."));
     }
 
     private Section assumed() {
@@ -340,6 +344,7 @@ final class FirstPage {
                                 + plain(need)
                                         .replace("): does not", "). It does not")
                                         .replace("): passes", "). It passes")
+                                        .replace("): missed in", "). The objective was missed in")
                                         .replace("): has", "). It has")
                                 + ".");
     }
@@ -348,6 +353,7 @@ final class FirstPage {
     private static String plain(String fact) {
         return AssessmentWords.units(fact)
                 .replaceFirst(", [a-z-]+\\.[a-z-]+\\)", ")")
+                .replace("passes a screening at", "passes a first test at")
                 .replace("operator's time", "time until a person acts")
                 .replace("the default client", "one that replaces bad connections at once and retries errors")
                 .replace("client libraries", "database client")

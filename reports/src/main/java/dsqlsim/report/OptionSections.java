@@ -4,7 +4,6 @@ import dsqlsim.report.AssessmentAdvice.RemedyOption;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
-import dsqlsim.report.AssessmentResult.TransactionType;
 import dsqlsim.report.ComposedReport.Points;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
@@ -17,18 +16,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** The sections of an assessment on its options. */
 final class OptionSections {
-    /** A commit that is this much slower is listed among the things that get worse. */
-    private static final double SLOWER_COMMITS = 1.25;
-
-    private static final double NOTICEABLE_SECONDS = 0.002;
-    private static final double NOTICEABLE_SHARE = 0.005;
-
     private final AssessmentResult result;
     private final List<RemedyOption> options;
 
@@ -48,7 +40,9 @@ final class OptionSections {
                 .map(each -> each.name().toLowerCase(Locale.ROOT).replace('_', ' '))
                 .toList();
         return "Option " + (options.indexOf(option) + 1)
-                + (merits.isEmpty() || options.size() == 1 ? "" : ": " + String.join(", ", merits));
+                + (options.size() == 1
+                        ? ""
+                        : ": " + (merits.isEmpty() ? "keeps the database" : String.join(", ", merits)));
     }
 
     /** Returns the options side by side, for the first page. */
@@ -85,14 +79,14 @@ final class OptionSections {
     private String rank() {
         return AssessmentWords.recommendation(result) == null
                 ? ""
-                : options.get(0).screened() ? "leading" : "recommended";
+                : options.get(0).screened() ? "best so far" : "recommended";
     }
 
     /** Returns a sentence on the options that meet the objectives of some rows; empty without options. */
     String meeting(List<String> failures) {
         List<String> names = options.stream()
                 .filter(each -> unmet(each.changed().cells()).stream().noneMatch(failures::contains))
-                .map(each -> "option " + (options.indexOf(each) + 1) + (each.screened() ? " (screened)" : ""))
+                .map(each -> "option " + (options.indexOf(each) + 1) + (each.screened() ? " (in a first test)" : ""))
                 .toList();
         if (names.isEmpty()) {
             return options.isEmpty() ? "" : "No option meets the objectives of all affected failures.";
@@ -111,6 +105,12 @@ final class OptionSections {
     Map<String, ReportText> facts(RemedyOption option) {
         Map<String, ReportText> rows = new LinkedHashMap<>();
         rows.put("Changes", new ReportText(String.join(". ", option.summary()) + "."));
+        if (options.stream().anyMatch(each -> !each.settings().isEmpty())) {
+            rows.put(
+                    "Where",
+                    new ReportText(
+                            option.settings().isEmpty() ? Figures.NONE : String.join(". ", option.settings()) + "."));
+        }
         rows.put("Objectives", verdict(option));
         rows.put("Database cost", new ReportText(cost(option)));
         rows.put("Gets worse", new ReportText(Story.capitalized(worse(option))));
@@ -124,9 +124,12 @@ final class OptionSections {
 
     private ReportText verdict(RemedyOption option) {
         String status = AssessmentReport.status(option);
-        Tone tone = status.equals(AssessmentWords.SCREENED)
-                ? Tone.STRONG
-                : PassStatus.of(option.changed().verdict()).tone();
+        if (status.equals(AssessmentWords.SCREENED)
+                && unmet(option.changed().cells()).isEmpty()) {
+            // One run cannot be set against the worst of many, so the option gets no figure.
+            return new ReportText(Tone.STRONG, "Met in a first test.").then(Tone.PLAIN, "A verdict needs more runs.");
+        }
+        PassStatus verdict = PassStatus.of(option.changed().verdict());
         List<String> left = unmet(option.changed().cells());
         List<String> fixed = new ArrayList<>(unmet(result.column(result.own().name())));
         fixed.removeAll(left);
@@ -134,9 +137,7 @@ final class OptionSections {
                 ? figures(option)
                 : (fixed.isEmpty() ? "" : "It fixes " + FailureTitles.quoted(result, fixed) + ". ")
                         + "It does not meet the objective for " + FailureTitles.quoted(result, left) + ".";
-        String evidence =
-                !option.screened() ? "" : tone == Tone.STRONG ? "(too few runs for a verdict). " : "(screened). ";
-        return new ReportText(tone, status).then(Tone.PLAIN, evidence + text);
+        return new ReportText(verdict.tone(), verdict.label()).then(Tone.PLAIN, text);
     }
 
     private String figures(RemedyOption option) {
@@ -179,59 +180,26 @@ final class OptionSections {
                 : Figures.value(then, "USD") + " a month; now " + Figures.value(now, "USD");
     }
 
-    /** The downtime of a system that does not say where its application runs covers only the database, so it is not compared. */
+    /** An older result has no paired runs, so its cells are compared. */
     private String worse(RemedyOption option) {
         List<String> clauses = new ArrayList<>();
-        boolean placed = false;
-        for (MatrixCell before : result.column(result.own().name())) {
-            Optional<MatrixCell> after =
-                    CellChange.same(before, option.changed().cells());
-            if (after.isPresent()) {
-                boolean nowCounted = countsApplication(after.get()) && !countsApplication(before);
-                for (String each : CellChange.worse(before, after.get())) {
-                    if (nowCounted && each.startsWith(CellChange.DOWNTIME)) {
-                        placed = true;
-                    } else {
-                        clauses.add(FailureTitles.quoted(result, List.of(before.failure())) + " has "
-                                + each.replaceFirst("^downtime (\\d)", "a downtime of $1"));
-                    }
-                }
+        if (option.worse() != null) {
+            clauses.addAll(option.worse());
+        } else {
+            for (MatrixCell before : result.column(result.own().name())) {
+                CellChange.same(before, option.changed().cells()).stream()
+                        .flatMap(after -> CellChange.worse(before, after).stream())
+                        .forEach(each -> clauses.add(FailureTitles.of(result, before.failure()) + ": " + each));
             }
+            clauses.add("Latency and aborts were not compared");
         }
-        Double was = result.own().commitP50();
-        Double is = option.changed().system().commitP50();
-        if (was != null && is != null && is > SLOWER_COMMITS * was && is > was + NOTICEABLE_SECONDS) {
-            clauses.add("A commit takes " + Figures.duration(is) + " instead of " + Figures.duration(was));
-        }
-        for (TransactionType before : result.own().transactions()) {
-            option.changed().system().transactions().stream()
-                    .filter(each -> each.workload().equals(before.workload())
-                            && each.name().equals(before.name()))
-                    .forEach(after -> {
-                        if (rises(before.failed(), after.failed())) {
-                            clauses.add(Figures.share(after.failed()) + " of " + after.name()
-                                    + " fail in normal operation");
-                        } else if (rises(before.aborted(), after.aborted())) {
-                            clauses.add(Figures.share(after.aborted()) + " of the attempts of " + after.name()
-                                    + " must be retried");
-                        }
-                    });
-        }
-        if (placed) {
-            clauses.add("Downtime now includes the application's");
-        }
-        return (clauses.isEmpty() ? "nothing that was measured" : String.join(". ", clauses)) + ".";
+        return AssessmentWords.units(clauses.isEmpty() ? "nothing that was measured" : String.join(". ", clauses))
+                + ".";
     }
 
-    private static boolean rises(Double before, Double after) {
-        return before != null && after != null && after > 2 * before + NOTICEABLE_SHARE;
-    }
-
-    /** Returns true if the application, and not the database, decides a cell's downtime. */
-    private static boolean countsApplication(MatrixCell cell) {
-        ServiceRecovery both =
-                cell.effect() == null ? null : cell.effect().detail().application();
-        return both != null && !Objects.equals(both.service(), both.database());
+    /** Returns a sentence with the real settings of a change; empty without any. */
+    static String settings(List<String> names) {
+        return names.isEmpty() ? "" : "Where to change it: " + String.join(". ", names) + ".";
     }
 
     /** Returns every row and every edit of each option. */
@@ -279,6 +247,9 @@ final class OptionSections {
             List<ReportText> lines = new ArrayList<>(option.changed().changes().stream()
                     .map(each -> new ReportText(each + "."))
                     .toList());
+            if (!option.settings().isEmpty()) {
+                lines.add(new ReportText(settings(option.settings())));
+            }
             List<ReportBlock> blocks = new ArrayList<>(List.of(
                     new Points(lines, Integer.MAX_VALUE),
                     verdict(option),

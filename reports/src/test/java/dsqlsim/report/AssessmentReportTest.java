@@ -52,9 +52,9 @@ class AssessmentReportTest {
 
         assertThat(allFormats())
                 .allSatisfy(each -> assertThat(each)
-                        .contains("screen", "The verdict on option 1")
+                        .contains("first test", "The verdict on option 1")
                         .doesNotContain("PASS", "UNKNOWN"));
-        assertThat(documents()).allSatisfy(each -> assertThat(each).contains("fixes it (screened)"));
+        assertThat(documents()).allSatisfy(each -> assertThat(each).contains("fixes it in a first test"));
         assertThat(AssessmentReport.status(options.get(0))).isEqualTo("screened");
         assertThat(options.get(0).changed().cells())
                 .extracting(each -> AssessmentReport.status(each))
@@ -102,6 +102,22 @@ class AssessmentReportTest {
         assertThat(documents())
                 .allSatisfy(each -> assertThat(each)
                         .contains("that have an objective, the longest downtime is 110 s", "1 of all 30 runs missed"));
+    }
+
+    @Test
+    void theFirstPageGivesOneFigureForAFailure() {
+        FailureEffect effect = down(90).with(
+                        0.0, null, EffectDetail.NONE.ofCell(null, null, 0.1, new RunExtremes(110.0, 0.0, 30, 30)));
+        cells = List.of(new MatrixCell(
+                "zone", OWN, "zone", Verdict.MISSED, "c.yaml", "target", List.of("target"), effect, 30, 0));
+        partial = new PartialAssessment(AssessmentStage.ADVICE, List.of());
+        options = List.of(option(Verdict.UNKNOWN, cell("zone", Verdict.UNKNOWN, 20)));
+        String html = AssessmentReport.html(result());
+
+        assertThat(html.substring(html.indexOf("<body>"), html.indexOf("<section id=\"matrix\""))
+                        .replaceAll("<[^>]*>", " "))
+                .contains("down for 110 s")
+                .doesNotContain("90 s", "screen", "cell", " form");
     }
 
     @Test

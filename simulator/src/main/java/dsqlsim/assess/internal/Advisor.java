@@ -6,6 +6,7 @@ import dsqlsim.assess.internal.OptionSearch.OptionChoice;
 import dsqlsim.report.AssessmentAdvice;
 import dsqlsim.report.AssessmentAdvice.OptionMerit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Gives the advice on the file's own system: confirmed causes, remedies and options. */
@@ -24,8 +25,10 @@ final class Advisor {
         this.trials = trials;
         this.system = system;
         this.column = column;
-        findings = CauseExperiment.findings(trials, Symptom.ofColumn(column));
-        symptoms = findings.stream().flatMap(each -> each.symptoms().stream()).toList();
+        symptoms = Symptom.ofColumn(column).stream()
+                .sorted(SymptomGroup.WORST_FIRST)
+                .toList();
+        findings = CauseSearch.findings(trials, symptoms);
         remedies = new RemedySearch(trials, system, symptoms);
         singles = remedies.singles(findings);
         options = new OptionSearch(
@@ -50,10 +53,11 @@ final class Advisor {
                 choice.reason(),
                 choice.considered(),
                 AttainableObjectives.of(trials, symptoms),
-                UnjudgedRisks.withRemedies(trials, column, remedies));
+                UnjudgedRisks.withRemedies(trials, column, remedies),
+                trials.normal(system).assumedCost());
     }
 
-    /** Returns the options that fix a finding, and then the single changes. */
+    /** Returns the options that fix a finding, and the single changes. Fixes that keep the topology come first. */
     private List<RemedyTrial> remediesOf(SymptomGroup finding, OptionChoice choice) {
         List<RemedyTrial> single = new ArrayList<>(singles.get(findings.indexOf(finding)));
         if (!choice.hasPassingOption() && single.stream().noneMatch(RemedyTrial::fixes)) {
@@ -76,6 +80,7 @@ final class Advisor {
                 all.add(each);
             }
         }
+        all.sort(Comparator.comparing(each -> !each.fixes() ? 2 : each.effort().isLight() ? 0 : 1));
         return all;
     }
 
@@ -99,7 +104,8 @@ final class Advisor {
                 merits,
                 after,
                 recommended ? margins(trials, after, passedBefore) : List.of(),
-                !recommended);
+                !recommended,
+                remedies.sideEffects(changed).sentences());
     }
 
     /** Returns the margins of the assumed facts, and those of the timers in the passing rows that are not skipped. */

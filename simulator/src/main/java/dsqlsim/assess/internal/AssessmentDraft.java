@@ -123,25 +123,29 @@ final class AssessmentDraft {
                     FindingCause.explain(group.title(), group.worst()),
                     group.worst().trial().target().label(),
                     group.worst().effect(),
-                    remedies));
+                    remedies,
+                    group.mechanism(trials)));
         }
     }
 
     private TestedRemedy remedy(SystemFile before, RemedyTrial trial, String path, boolean recommended) {
         NormalOperation was = trials.normal(before);
-        NormalOperation is = trial.fixes() ? trials.normal(trial.system()) : new NormalOperation(null, null, List.of());
+        NormalOperation is =
+                trial.fixes() ? trials.normal(trial.system()) : new NormalOperation(null, null, List.of(), 0);
         return new TestedRemedy(
                 trial.text(),
                 trial.verdict(),
                 path,
                 recommended,
                 trial.fixes(),
-                trial.isPromising() ? null : trial.deciding().target().label(),
+                trial.deciding().passes() ? null : trial.deciding().target().label(),
                 trial.shown().measured().effect(),
                 difference(is.cost(), was.cost()),
                 difference(is.commitP50(), was.commitP50()),
                 caveats(before, trial.changes(), trial.system()),
-                trial.breaks());
+                trial.breaks(),
+                RealSetting.names(before, trial.changes()),
+                trial.worse());
     }
 
     private static List<String> caveats(SystemFile before, List<SystemChange> changes, SystemFile after) {
@@ -187,7 +191,8 @@ final class AssessmentDraft {
             List<OptionMerit> merits,
             List<RowTrial> column,
             List<FoundMargin> found,
-            boolean screened) {
+            boolean screened,
+            List<String> worse) {
         boolean first = options.isEmpty();
         boolean fails = !Symptom.ofColumn(column).isEmpty();
         String name = first ? "remedied" : "option-" + (options.size() + 1);
@@ -220,7 +225,9 @@ final class AssessmentDraft {
                 FileEdits.between(own.file(), set.system().file()),
                 caveats(own, set.changes(), set.system()),
                 changes,
-                screened));
+                screened,
+                RealSetting.names(own, set.changes()),
+                worse));
         if (first && !fails) {
             recommendation = changes;
             recommendedText = set.system().text();

@@ -91,7 +91,8 @@ public final class Assessor {
                 "",
                 List.of(),
                 List.of(),
-                UnjudgedRisks.suspected(columns.get(0)));
+                UnjudgedRisks.suspected(columns.get(0)),
+                trials.normal(systems.get(0)).assumedCost());
         return draft.finish(systems, advice, AssessmentStage.MATRIX);
     }
 
@@ -105,9 +106,8 @@ public final class Assessor {
         AssessmentAdvice advice = advisor.addTo(draft, stage == AssessmentStage.END);
         for (int i = 1; i < systems.size(); i++) {
             List<Symptom> symptoms = Symptom.ofColumn(columns.get(i));
-            List<SymptomGroup> findings = CauseExperiment.findings(trials, symptoms);
-            draft.addFindings(
-                    findings, trials.each(findings, new RemedySearch(trials, systems.get(i), symptoms)::brief));
+            List<SymptomGroup> findings = CauseSearch.findings(trials, symptoms);
+            draft.addFindings(findings, new RemedySearch(trials, systems.get(i), symptoms).singles(findings));
         }
         if (stage == AssessmentStage.END) {
             columns.forEach(column -> draft.addMargins(Advisor.margins(trials, column, List.of())));

@@ -1,88 +1,146 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
+import dsqlsim.report.AssessmentResult.FailureEffect;
+import dsqlsim.report.Figures;
+import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Tests the suspected causes of a symptom. A cause is rejected if its remedies change nothing. */
-record CauseExperiment(Trials screening, Symptom symptom) {
-    /** Groups symptoms by their confirmed causes. */
-    static List<SymptomGroup> findings(Trials trials, List<Symptom> symptoms) {
-        Trials screening = trials.screening(symptoms);
-        return SymptomGroup.byCause(
-                symptoms, trials.each(symptoms, each -> new CauseExperiment(screening, each).cause()));
+/**
+ * Two runs of a symptom's target with one seed, whose systems differ by one change.
+ *
+ * @param changes all changes of the second run. The first run has all of them except {@code change}.
+ * @param setting the one that the change alters; null for a move, and if only another change gives the system that setting
+ */
+record CauseExperiment(
+        Symptom symptom,
+        List<SystemChange> changes,
+        SystemChange change,
+        TargetTrial before,
+        TargetTrial after,
+        @Nullable RealSetting setting) {
+    /** A phase with this share of an outage gets no figure, which would read as a second downtime. */
+    private static final double NEARLY_ALL = 0.9;
+
+    /** Runs both systems; empty if the changes do not fit, or change nothing. */
+    static Optional<CauseExperiment> of(
+            Trials screening, Symptom symptom, List<SystemChange> changes, SystemChange change) {
+        List<SystemChange> others = new ArrayList<>(changes);
+        others.remove(change);
+        return Retest.after(screening, symptom, changes).map(after -> {
+            TargetTrial before = Retest.after(screening, symptom, others)
+                    .map(screening::followed)
+                    .orElse(symptom.trial());
+            Set<String> keys = FileEdits.values(before.system(), after.system()).keySet();
+            RealSetting setting = RealSetting.of(keys, symptom.system(), after.system())
+                    .filter(each -> change.effort().isLight())
+                    .orElse(null);
+            return new CauseExperiment(symptom, changes, change, before, after, setting);
+        });
     }
 
-    /**
-     * Returns an unusual setting that explains half of the outage, or else the first suspect whose remedy has an effect.
-     * A cause without a remedy rests on the measurement alone.
-     */
+    boolean removesSymptom() {
+        return symptom.isGoneIn(after.measured());
+    }
+
+    /** Returns true if the change acts on the cause itself. */
+    boolean isDirect() {
+        return setting != null && !setting.workaround();
+    }
+
+    /** More retries can hide conflicts, and a migration can hide any cause. The measurement then gives the name. */
     FindingCause cause() {
-        for (UsualSetting each : UsualSetting.ALL) {
-            if (symptom.part() == ObjectivePart.RTO
-                    && each.propose(symptom).stream().anyMatch(this::halvesOutage)) {
-                return new FindingCause(each.id(), each.cause(), List.of(each));
-            }
+        if (isDirect()) {
+            return setting.cause();
         }
-        for (FindingCause suspect : FindingCause.suspects(symptom)) {
-            List<SystemChange> changes = changesOf(suspect);
-            if (changes.isEmpty() || anyMatters(List.of(), changes) || anyMatters(otherChanges(changes), changes)) {
-                return suspect;
-            }
-        }
-        return FindingCause.unconfirmed(symptom);
+        return FindingCause.observed(symptom)
+                .filter(each -> setting == null || each.kind().equals(FindingCause.CONTENTION))
+                .orElse(setting == null ? FindingCause.unexplained(symptom) : setting.cause());
     }
 
-    private List<SystemChange> changesOf(FindingCause suspect) {
-        return suspect.remedies().stream()
-                .flatMap(each -> each.propose(symptom.undiagnosed()).stream())
+    /** Returns sentences with the quantity that differs between the runs, and the limit that the change lifts. */
+    String mechanism(Trials trials) {
+        String condition = "If you " + lowered(change) + values() + ", ";
+        String others = changes.stream()
+                .filter(each -> !each.equals(change))
+                .map(CauseExperiment::lowered)
+                .collect(Collectors.joining("; "));
+        String end = (removesSymptom() ? "." : ", which is still too much.")
+                + (others.isEmpty() ? "" : " For that, you must also " + others + ".");
+        String start = load(trials);
+        FailureEffect is = after.measured().effect();
+        if (symptom.losesData()) {
+            double loss = after.measured().harm(ObjectivePart.RPO);
+            return start
+                    + condition
+                    + (loss == 0 ? "no data is lost" : "the data at risk falls to " + Figures.duration(loss))
+                    + end;
+        }
+        if (is == null || is.rto() == null) {
+            return start + condition + (is == null ? "there is no downtime" : "more requests are served") + end;
+        }
+        String back = is.rto() == 0 ? "there is no downtime" : "service is back in " + Figures.duration(is.rto());
+        return start
+                + shortenedPhase(is)
+                        .map(phase -> share(phase) + condition + rest(phase, is))
+                        .orElse(condition)
+                + back
+                + end;
+    }
+
+    private static String lowered(SystemChange change) {
+        return Character.toLowerCase(change.words().charAt(0)) + change.words().substring(1);
+    }
+
+    private String load(Trials trials) {
+        return "";
+    }
+
+    /** Returns the recovery phase that the change shortens most; empty if that phase explains nothing. */
+    private Optional<RecoveryPhase> shortenedPhase(FailureEffect is) {
+        FailureEffect was = before.measured().effect();
+        Map<String, Double> parts = was == null || was.rto() == null ? Map.of() : was.parts();
+        return parts.keySet().stream()
+                .max(Comparator.comparingDouble(id -> parts.get(id) - is.parts().getOrDefault(id, 0.0)))
+                .flatMap(RecoveryPhase::of)
                 .filter(each ->
-                        SystemChange.changed(symptom.system(), List.of(each)).isPresent())
-                .toList();
+                        each.secondsIn(parts) > each.secondsIn(is.parts()) && !Symptom.UNSPECIFIC.contains(each));
     }
 
-    private boolean halvesOutage(SystemChange change) {
-        return measure(List.of(change))
-                .filter(after -> 2 * after.outage().seconds() < symptom.harm())
-                .isPresent();
+    private String share(RecoveryPhase phase) {
+        FailureEffect was = before.measured().effect();
+        double seconds = phase.secondsIn(was.parts());
+        return "Of the downtime, " + (seconds > NEARLY_ALL * was.rto() ? "nearly all" : Figures.duration(seconds))
+                + " goes to " + phase.label() + ". ";
     }
 
-    /** A second cause can hide the effect of a remedy. These changes remove the other causes. */
-    private List<SystemChange> otherChanges(List<SystemChange> own) {
-        return Remedies.of(symptom).stream()
-                .map(each -> each.propose(symptom))
-                .filter(steps -> !steps.isEmpty())
-                .map(steps -> steps.get(steps.size() - 1))
-                .filter(each -> own.stream().noneMatch(one -> one.text().equals(each.text())))
-                .toList();
+    private static String rest(RecoveryPhase phase, FailureEffect is) {
+        double seconds = phase.secondsIn(is.parts());
+        return seconds == 0 || seconds > NEARLY_ALL * is.rto()
+                ? ""
+                : "that falls to " + Figures.duration(seconds) + ", and ";
     }
 
-    private boolean anyMatters(List<SystemChange> base, List<SystemChange> changes) {
-        Optional<CellMeasurement> before = base.isEmpty()
-                ? Optional.of(symptom.trial().measured())
-                : measure(base).filter(each -> !symptom.isReducedIn(each));
-        return before.isPresent()
-                && changes.stream().anyMatch(change -> {
-                    List<SystemChange> all = new ArrayList<>(base);
-                    all.add(change);
-                    return measure(all)
-                            .filter(after -> symptom.isReducedIn(after) || hasAnotherCause(before.get(), after))
-                            .isPresent();
-                });
-    }
-
-    /** A remedy can end one phase of an outage, and expose a longer one. */
-    private boolean hasAnotherCause(CellMeasurement before, CellMeasurement after) {
-        return !symptom.losesData()
-                && !Objects.equals(before.evidence().cause(), after.evidence().cause())
-                && after.harm(symptom.part()) > 2 * before.harm(symptom.part());
-    }
-
-    private Optional<CellMeasurement> measure(List<SystemChange> changes) {
-        return SystemChange.apply(symptom.system(), changes)
-                .flatMap(changed -> new Retest(screening, changed).of(symptom))
-                .map(TargetTrial::measured);
+    /** Returns the numbers that the change replaces, in parentheses; empty if it has none. */
+    private String values() {
+        Map<String, FileEdits.ValueChange> values = FileEdits.values(before.system(), after.system());
+        values.keySet()
+                .removeIf(key -> setting == null
+                        || !setting.covers(key)
+                        || !values.get(key).was().matches("\\d[\\w .%]*"));
+        List<String> texts = new ArrayList<>();
+        boolean saysNewValue = change.words().matches(".*\\d.*");
+        values.forEach((key, each) -> texts.add((values.size() > 1 ? key.substring(key.lastIndexOf('.') + 1) + " " : "")
+                + each.was()
+                + (saysNewValue || !each.is().matches("\\d.*") ? "" : ", then " + each.is())));
+        String text = String.join("; ", texts).replaceAll("(\\d)m\\b", "$1 min").replaceAll("(\\d)(m?s|h|%)", "$1 $2");
+        return texts.isEmpty() ? "" : " (now " + text + ")";
     }
 }

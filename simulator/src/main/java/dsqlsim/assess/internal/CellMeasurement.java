@@ -111,8 +111,9 @@ public record CellMeasurement(
      *
      * @param cost US dollars per month; null without an estimate
      * @param commitP50 null if no transaction writes
+     * @param assumedCost the part of the cost that pays for backups at an assumed price
      */
-    public record NormalOperation(Double cost, Double commitP50, List<TransactionType> types) {}
+    public record NormalOperation(Double cost, Double commitP50, List<TransactionType> types, double assumedCost) {}
 
     /** The conditions of a pass. */
     enum ObjectivePart {

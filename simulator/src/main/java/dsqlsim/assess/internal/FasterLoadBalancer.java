@@ -10,6 +10,8 @@ import java.util.List;
 final class FasterLoadBalancer implements Remedy {
     static final String ID = "application.health-check";
     static final String FASTEST = "uniform(7s, 12s)";
+    static final SystemChange FAST_CHECKS = SystemChange.ofSetting(
+            "Let the load balancer check the application every 5 s", ChangeEffort.CONFIGURATION, ID, FASTEST);
 
     @Override
     public List<SystemChange> propose(Symptom symptom) {
@@ -29,11 +31,7 @@ final class FasterLoadBalancer implements Remedy {
         // An outage has no phases if its run ended before a rare transaction type could confirm the recovery.
         boolean unconfirmed = symptom.effect().rto() == null;
         return (unconfirmed || symptom.spentOn(RecoveryPhase.TRAFFIC_SWITCH)) && isSlow(symptom.system())
-                ? List.of(SystemChange.ofSetting(
-                        "Let the load balancer check the application every 5 s",
-                        ChangeEffort.CONFIGURATION,
-                        ID,
-                        FASTEST))
+                ? List.of(FAST_CHECKS)
                 : List.of();
     }
 

@@ -2,7 +2,7 @@ package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.SystemChange.ChangeEffort;
 import dsqlsim.report.internal.RecoveryPhase;
-import dsqlsim.workload.ApplicationSpec;
+import dsqlsim.workload.ApplicationSpec.SwitchKind;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
@@ -11,6 +11,11 @@ import java.util.List;
 /** Moves users to the standby application sooner. */
 final class FasterTrafficSwitch implements Remedy {
     private static final long FAST_NANOS = 10_000_000_000L;
+    private static final SystemChange SHALLOW_PROBE = SystemChange.ofWorkloads(
+            "Leave the database out of the application's health check (application.probe: shallow)",
+            ChangeEffort.CONFIGURATION,
+            FasterTrafficSwitch::hasStandby,
+            workload -> workload.map("application").put("probe", "shallow"));
 
     @Override
     public List<SystemChange> propose(Symptom symptom) {
@@ -30,9 +35,18 @@ final class FasterTrafficSwitch implements Remedy {
                                 workload.map("application").put("switch", "dns").remove("decision-time"))
                 .withCaveat("A short disturbance can then move all users.");
         boolean manual = symptom.system().scenario().workloads().stream().anyMatch(FasterTrafficSwitch::isManual);
-        List<SystemChange> steps = new ArrayList<>(List.of(manual ? dns : checks, accelerator(false)));
-        if (symptom.displaced().stream().anyMatch(each -> each.application().deepProbe())) {
-            steps.add(accelerator(true));
+        boolean byName =
+                RealSetting.standbys(symptom.system(), each -> each.switchKind() != SwitchKind.ACCELERATOR) > 0;
+        boolean deep =
+                symptom.displaced().stream().anyMatch(each -> each.application().deepProbe());
+        List<SystemChange> steps = new ArrayList<>();
+        if (byName) {
+            steps.addAll(List.of(manual ? dns : checks, accelerator(false)));
+        } else if (FasterLoadBalancer.isSlow(symptom.system())) {
+            steps.add(FasterLoadBalancer.FAST_CHECKS);
+        }
+        if (deep) {
+            steps.add(byName ? accelerator(true) : SHALLOW_PROBE);
         }
         return steps;
     }
@@ -76,7 +90,7 @@ final class FasterTrafficSwitch implements Remedy {
     }
 
     private static boolean isManual(WorkloadSpec workload) {
-        return hasStandby(workload) && workload.application().switchKind() == ApplicationSpec.SwitchKind.OPERATOR;
+        return hasStandby(workload) && workload.application().switchKind() == SwitchKind.OPERATOR;
     }
 
     /** An accelerator also waits for the checks of the load balancer. */

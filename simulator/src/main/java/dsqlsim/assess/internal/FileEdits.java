@@ -1,11 +1,14 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.ledger.Ledger;
 import dsqlsim.yaml.internal.YamlList;
 import dsqlsim.yaml.internal.YamlMap;
 import dsqlsim.yaml.internal.YamlNode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -18,6 +21,36 @@ final class FileEdits {
         List<String> edits = new ArrayList<>();
         compare("", before, after, edits);
         return edits;
+    }
+
+    /** The two values of a changed key. One is empty if its file lacks the key, and the key is not a setting. */
+    record ValueChange(String was, String is) {}
+
+    /** Returns the changed values by their keys, without list indexes and without the prefixes of settings and workloads. */
+    static Map<String, ValueChange> values(SystemFile before, SystemFile after) {
+        Map<String, ValueChange> values = new LinkedHashMap<>();
+        addValues("", before.file(), after.file(), values);
+        values.replaceAll((key, each) -> each.was.isEmpty() && Ledger.find(key).isPresent()
+                ? new ValueChange(before.settings().text(key), each.is)
+                : each);
+        return values;
+    }
+
+    private static void addValues(String key, YamlNode before, YamlNode after, Map<String, ValueChange> values) {
+        if (after instanceof YamlMap is && !is.keys().isEmpty()) {
+            YamlMap was = before instanceof YamlMap map ? map : new YamlMap();
+            String prefix = List.of("", "settings", "workload").contains(key) ? "" : key + ".";
+            Set<String> keys = new LinkedHashSet<>(is.keys());
+            keys.addAll(was.keys());
+            keys.forEach(each -> addValues(prefix + each, was.get(each), is.get(each), values));
+        } else if (after instanceof YamlList is && is.elements().stream().allMatch(YamlMap.class::isInstance)) {
+            List<YamlNode> was = before instanceof YamlList list ? list.elements() : List.of();
+            for (int i = 0; i < is.elements().size(); i++) {
+                addValues(key, i < was.size() ? was.get(i) : null, is.elements().get(i), values);
+            }
+        } else if (!line(before).equals(line(after))) {
+            values.putIfAbsent(key, new ValueChange(line(before), line(after)));
+        }
     }
 
     private static void compare(String path, YamlNode before, YamlNode after, List<String> edits) {

@@ -98,7 +98,11 @@ final class MeasurementReader {
 
     static CellMeasurement ofBaseline(RunResult result, List<TransactionType> types) {
         Double cost = result.cost() == null ? null : (Double) result.cost().total();
-        NormalOperation normal = new NormalOperation(cost, result.metrics().get("latency.commit.p50"), types);
+        NormalOperation normal = new NormalOperation(
+                cost,
+                result.metrics().get("latency.commit.p50"),
+                types,
+                cost == null ? 0 : result.cost().assumedAmount());
         return new CellMeasurement(null, null, null, null, null, result.run().simulated(), normal, RunSample.UNJUDGED);
     }
 

@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.internal.SystemChange.ChangeEffort;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.yaml.internal.YamlMap;
@@ -13,6 +14,8 @@ final class MigrationLockTimeout implements Remedy {
     @Override
     public List<SystemChange> propose(Symptom symptom) {
         return symptom.spentOn(RecoveryPhase.TABLE_LOCK)
+                        && (symptom.system().is(Family.AURORA)
+                                || symptom.system().is(Family.SELF_MANAGED))
                         && symptom.trial().target().faults().get(0).has("schema-change")
                 ? TIMEOUTS.stream().map(MigrationLockTimeout::limitedTo).toList()
                 : List.of();

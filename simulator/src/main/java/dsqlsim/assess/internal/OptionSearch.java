@@ -18,28 +18,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 
 /**
- * Finds up to three options for a system that misses: the least change, the lowest cost and the best recovery. Candidates start from the
+ * Finds up to three options for a system that misses: the cheapest one that keeps the database, and those with the least change, the
+ * lowest cost and the best recovery. Candidates start from the
  * system itself and from every other architecture. They are screened with one run of each target. Only the recommended one gets a verdict.
  * If it loses its lead by that, the next one takes its place.
  */
 final class OptionSearch {
-    /** Costs within this share or one dollar are equal. */
-    private static final double SAME_COST = 0.02;
-
     /** A recovery is better if its downtime and data at risk, summed over the objectives, are this much lower, and by more than a few seconds. */
     private static final double BETTER_RECOVERY = 0.75;
 
     private static final double NOTICEABLE_SECONDS = 5;
 
-    /** The least change is recommended unless it adds this many dollars a month, and costs this many times as much as the cheapest option. */
-    private static final double NOTICEABLE_COST = 100;
+    private static final int MAX_OPTIONS = 3;
 
+    /** An option is excessive if it costs this many times as much as an ordinary one, and the dollars below on top. */
     private static final double COST_RATIO = 2;
 
-    /** A rewrite, or a move to a self-managed database, is recommended for its cost only if it saves this many dollars a month. */
-    private static final double REWRITE_SAVING = 5_000;
+    private static final double EXCESS_COST = 5_000;
 
     private static final Comparator<OptionCandidate> LEAST_CHANGE = Comparator.comparing(
                     (OptionCandidate each) -> SystemChange.effort(each.set.changes()))
@@ -200,7 +198,7 @@ final class OptionSearch {
     }
 
     private static boolean costsAtMost(OptionCandidate candidate, double cost) {
-        return candidate.cost <= cost + Math.max(1, SAME_COST * cost);
+        return !SideEffects.costsMore(cost, candidate.cost);
     }
 
     private void add(ChangeSet set, boolean settled) {
@@ -238,16 +236,9 @@ final class OptionSearch {
         candidates.add(new OptionCandidate(set, cost(set.system()), recovery, settled));
     }
 
-    /** Returns the best candidate by each criterion, among those that leave the fewest misses. The other criteria break a tie. */
+    /** Returns the recommended candidate, and the best one by each criterion among those that leave the fewest misses. The other criteria break a tie. */
     private Map<OptionCandidate, List<OptionMerit>> winners() {
-        int fewest = candidates.stream()
-                .mapToInt(each -> each.set.remaining().size())
-                .min()
-                .orElse(0);
-        List<OptionCandidate> best = candidates.stream()
-                .filter(each -> each.set.remaining().size() == fewest
-                        && !each.set.remaining().containsAll(missed))
-                .toList();
+        List<OptionCandidate> best = fewestMisses(candidates);
         Map<OptionCandidate, List<OptionMerit>> winners = new LinkedHashMap<>();
         if (!best.isEmpty()) {
             best = affordable(best);
@@ -255,10 +246,63 @@ final class OptionSearch {
             ranked.put(OptionMerit.LEAST_CHANGE, quickest(cheapest(least(best))));
             ranked.put(OptionMerit.LOWEST_COST, quickest(least(cheapest(best))));
             ranked.put(OptionMerit.BEST_RECOVERY, cheapest(least(quickest(best))));
-            ranked.forEach((merit, tied) -> winners.computeIfAbsent(tied.get(0), each -> new ArrayList<>())
-                    .add(merit));
+            winners.put(
+                    keeping(best).orElse(ranked.get(OptionMerit.LEAST_CHANGE).get(0)), new ArrayList<>());
+            if (keeping(best).isEmpty()) {
+                keeping(fewestMisses(
+                                candidates.stream().filter(this::keepsDatabase).toList()))
+                        .ifPresent(each -> winners.put(each, new ArrayList<>()));
+            }
+            ranked.forEach((merit, tied) -> {
+                OptionCandidate winner =
+                        tied.stream().filter(winners::containsKey).findFirst().orElse(tied.get(0));
+                if (winners.size() < MAX_OPTIONS || winners.containsKey(winner)) {
+                    winners.computeIfAbsent(winner, each -> new ArrayList<>()).add(merit);
+                }
+            });
         }
         return winners;
+    }
+
+    /** Returns the candidates that leave the fewest misses, and remove at least one. */
+    private List<OptionCandidate> fewestMisses(List<OptionCandidate> some) {
+        return lowest(some, each -> each.set.remaining().size()).stream()
+                .filter(each -> !each.set.remaining().containsAll(missed))
+                .toList();
+    }
+
+    private static List<OptionCandidate> lowest(List<OptionCandidate> some, ToIntFunction<OptionCandidate> figure) {
+        int lowest = some.stream().mapToInt(figure).min().orElse(0);
+        return some.stream().filter(each -> figure.applyAsInt(each) == lowest).toList();
+    }
+
+    private boolean keepsDatabase(OptionCandidate option) {
+        return SystemChange.effort(option.set.changes()).compareTo(ChangeEffort.MIGRATION) < 0
+                && option.set.system().servingRegions().size()
+                        >= system.servingRegions().size();
+    }
+
+    private SideEffects sideEffects(OptionCandidate option) {
+        return SideEffects.of(trials, symptoms, system, option.set.system());
+    }
+
+    /** Returns the cheapest candidate that keeps the database and breaks nothing. The fewest side effects decide a tie. */
+    private Optional<OptionCandidate> keeping(List<OptionCandidate> some) {
+        List<OptionCandidate> own = lowest(
+                some.stream().filter(this::keepsDatabase).toList(),
+                each -> sideEffects(each).broken() == null ? 0 : 1);
+        if (own.isEmpty()) {
+            return Optional.empty();
+        }
+        List<OptionCandidate> tied = least(
+                lowest(cheapest(own), each -> sideEffects(each).sentences().size()));
+        return Optional.of(quickest(lowest(tied, this::workarounds)).get(0));
+    }
+
+    private int workarounds(OptionCandidate option) {
+        return (int) RealSetting.changedBy(system, option.set.changes()).stream()
+                .filter(RealSetting::workaround)
+                .count();
     }
 
     /** An excessive least change must not lead to a rewrite while an ordinary change is affordable. */
@@ -268,7 +312,7 @@ final class OptionSearch {
                 .mapToDouble(OptionCandidate::cost)
                 .min()
                 .orElse(Double.POSITIVE_INFINITY);
-        double limit = Math.max(cost(system), COST_RATIO * ordinary) + REWRITE_SAVING;
+        double limit = Math.max(cost(system), COST_RATIO * ordinary) + EXCESS_COST;
         return some.stream().filter(each -> each.cost <= limit).toList();
     }
 
@@ -320,28 +364,13 @@ final class OptionSearch {
         if (winners.isEmpty()) {
             return new OptionChoice(winners, "", considered);
         }
-        OptionCandidate least = winner(winners, OptionMerit.LEAST_CHANGE);
-        OptionCandidate cheapest = winner(winners, OptionMerit.LOWEST_COST);
-        Double now = trials.normal(system).cost();
-        boolean expensive = now != null
-                && least.cost > now + NOTICEABLE_COST
-                && least.cost > COST_RATIO * cheapest.cost
-                && (!hasUnpricedWork(cheapest) || least.cost > cheapest.cost + REWRITE_SAVING);
-        OptionCandidate recommended = expensive ? cheapest : least;
-        Map<OptionCandidate, List<OptionMerit>> ordered =
-                new LinkedHashMap<>(Map.of(recommended, winners.get(recommended)));
-        ordered.putAll(winners);
-        String reason = winners.size() == 1
+        OptionCandidate first = winners.keySet().iterator().next();
+        String reason = winners.size() == 1 && keepsDatabase(first)
                 ? "No tested alternative needs less change, costs less or recovers clearly better."
-                : expensive
-                        ? "It has the lowest cost. The least change would cost "
-                                + Figures.value(least.cost - cheapest.cost, "USD") + " a month more."
-                        : least.equals(cheapest)
-                                ? "It needs the least change, and has the lowest cost."
-                                : "It needs the least change. The cheapest option saves "
-                                        + Figures.value(least.cost - cheapest.cost, "USD")
-                                        + " a month, but is a larger project.";
-        return new OptionChoice(ordered, recommended.set.remaining().isEmpty() ? reason : "", considered);
+                : keepsDatabase(first)
+                        ? "It keeps the database, and no other tested way to do so costs less."
+                        : "No tested change of the present database meets every objective at a comparable cost.";
+        return new OptionChoice(winners, first.set.remaining().isEmpty() ? reason : "", considered);
     }
 
     private boolean hasUnpricedWork(OptionCandidate option) {
@@ -351,27 +380,13 @@ final class OptionSearch {
     }
 
     private String whyNot(String architecture) {
-        int fewest = candidates.stream()
-                .mapToInt(each -> each.set.remaining().size())
-                .min()
-                .orElse(0);
-        Optional<OptionCandidate> passing = candidates.stream()
-                .filter(each -> each.set.system().architecture().name().equals(architecture)
-                        && each.set.remaining().size() == fewest
-                        && !each.set.remaining().containsAll(missed))
+        Optional<OptionCandidate> passing = fewestMisses(candidates).stream()
+                .filter(each -> each.set.system().architecture().name().equals(architecture))
                 .findFirst();
         if (passing.isPresent()) {
             return " did as well in its screening, at " + Figures.value(passing.get().cost, "USD")
                     + " a month, but leads by no criterion.";
         }
         return obstacles.getOrDefault(architecture, " cannot run this file.");
-    }
-
-    private static OptionCandidate winner(Map<OptionCandidate, List<OptionMerit>> winners, OptionMerit merit) {
-        return winners.entrySet().stream()
-                .filter(each -> each.getValue().contains(merit))
-                .findFirst()
-                .orElseThrow()
-                .getKey();
     }
 }

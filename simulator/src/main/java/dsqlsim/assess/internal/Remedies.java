@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** The catalogue of remedies. It holds only what a user controls, and never an unpublished parameter of a service. */
 final class Remedies {
     /** If two remedies of one effort both work, the earlier one is recommended. */
-    private static final List<Remedy> ALL = List.of(
+    static final List<Remedy> ALL = List.of(
             new FailoverEndpoint(),
             new ReadOnlyReconnect(),
             new AttemptTimeout(),
@@ -35,10 +35,15 @@ final class Remedies {
             new BackupCopy(),
             new ReplicationLagLimit(),
             new StandbyServer(),
+            StandbyServer::withoutStrictMode,
             new AutomaticPromotion(),
             new FasterHealthCheck(),
             new LargerInstance(),
-            new WorkingAlarm(),
+            WorkingAlarm.REGION,
+            WorkingAlarm.METRIC,
+            WorkingAlarm.PROBE,
+            WorkingAlarm.PERIOD,
+            WorkingAlarm.THIRD_REGION,
             new SlowWriterAlarm(),
             new BlueGreenUpgrade(),
             new StopWrites(),

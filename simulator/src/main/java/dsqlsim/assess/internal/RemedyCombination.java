@@ -42,7 +42,7 @@ final class RemedyCombination {
     record ChangeSet(List<SystemChange> changes, SystemFile system, Set<String> remaining) {}
 
     /** Some changes, and the target of a symptom after them. */
-    private record ChangeProbe(List<SystemChange> changes, CellMeasurement measured) {}
+    private record ChangeProbe(List<SystemChange> changes, SystemFile system, CellMeasurement measured) {}
 
     /** The changes of {@code start} must fit the system. They are always kept. */
     RemedyCombination(Trials trials, SystemFile original, List<Symptom> symptoms, List<SystemChange> start) {
@@ -78,6 +78,37 @@ final class RemedyCombination {
         }
     }
 
+    /**
+     * Returns changes that together remove one symptom, or else halve its harm; none if the search finds none. Each of them is necessary.
+     * The search begins with some known changes, and drops those last.
+     */
+    static List<SystemChange> against(Trials trials, Symptom symptom, List<SystemChange> known) {
+        Optional<TargetTrial> begun = Retest.after(trials, symptom, known);
+        RemedyCombination search =
+                new RemedyCombination(trials, symptom.system(), List.of(), begun.isPresent() ? known : List.of());
+        TargetTrial last = begun.orElse(symptom.trial());
+        for (int step = 0; step < MAX_STEPS && !symptom.isGoneIn(last.measured()); step++) {
+            Symptom rest = new Symptom(last, symptom.part());
+            List<SystemChange> helpful = search.helpful(rest);
+            if (!search.chosen.addAll(helpful.isEmpty() ? search.helpful(rest.undiagnosed()) : helpful)) {
+                break;
+            }
+            last = Retest.after(trials, symptom, search.chosen).orElse(symptom.trial());
+        }
+        Predicate<CellMeasurement> goal = symptom.isGoneIn(last.measured()) ? symptom::isGoneIn : symptom::isHalvedIn;
+        List<SystemChange> kept = goal.test(last.measured()) ? search.chosen : List.of();
+        for (int i = kept.size() - 1; i >= 0; i--) {
+            List<SystemChange> others = new ArrayList<>(kept);
+            others.remove(i);
+            if (search.probe(symptom, others)
+                    .filter(each -> goal.test(each.measured))
+                    .isPresent()) {
+                kept = others;
+            }
+        }
+        return kept;
+    }
+
     /** Returns the lightest changes that remove or reduce a symptom; none if nothing does. */
     private List<SystemChange> helpful(Symptom symptom) {
         List<ChangeProbe> probes = new ArrayList<>();
@@ -86,6 +117,7 @@ final class RemedyCombination {
         Optional<ChangeProbe> passing = probes.stream()
                 .filter(each -> symptom.isGoneIn(each.measured))
                 .min(Comparator.comparing((ChangeProbe each) -> symptom.isWorseIn(each.measured))
+                        .thenComparing(each -> SideEffects.costsMore(trials, symptom.system(), each.system))
                         .thenComparing(each -> each.changes.get(0).effort()));
         if (passing.isPresent()) {
             return passing.get().changes;
@@ -132,9 +164,8 @@ final class RemedyCombination {
     }
 
     private Optional<ChangeProbe> probe(Symptom symptom, List<SystemChange> changes) {
-        return SystemChange.changed(symptom.system(), changes)
-                .flatMap(changed -> new Retest(trials, changed).of(symptom))
-                .map(trial -> new ChangeProbe(changes, trial.measured()));
+        return Retest.after(trials, symptom, changes)
+                .map(trial -> new ChangeProbe(changes, trial.system(), trial.measured()));
     }
 
     /** Removes or softens each added change if the fixed symptoms stay away without it. The most disruptive one is considered first. */

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Tests each light change alone on the findings of one system. A change runs on the finding's worst target, and then on its others. */
@@ -56,29 +55,23 @@ final class RemedySearch {
         List<RemedyTrial> tried = new ArrayList<>();
         trials.each(Remedies.of(finding.worst()), remedy -> steps(finding, remedy, base))
                 .forEach(tried::addAll);
+        for (CauseExperiment each : finding.experiments()) {
+            String text = RemedyTrial.text(each.changes());
+            if (each.change().effort().isLight()
+                    && tried.stream()
+                            .noneMatch(known -> known.fixes() || known.text().equals(text))) {
+                test(finding, each.changes(), false).ifPresent(tried::add);
+            }
+        }
         tried.sort(RemedyTrial.BEST_FIRST);
         return tried;
     }
 
     /** Does the same with the changes that the diagnosis did not select. */
     List<RemedyTrial> wholeCatalogue(SymptomGroup finding) {
-        return singles(
-                new SymptomGroup(
-                        finding.cause(),
-                        finding.symptoms().stream().map(Symptom::undiagnosed).toList()),
-                List.of());
-    }
-
-    /** Does the same for an alternative architecture. It adds all changes together if none is enough. */
-    List<RemedyTrial> brief(SymptomGroup finding) {
-        List<RemedyTrial> tried = singles(finding, List.of());
-        if (tried.size() > 1 && tried.stream().noneMatch(RemedyTrial::fixes) && !isPlacement(finding)) {
-            test(finding, tried.stream().map(each -> each.changes().get(0)).toList(), false)
-                    .ifPresent(tried::add);
-            tried.sort(RemedyTrial.BEST_FIRST);
-        }
-
-        return tried;
+        List<Symptom> undiagnosed =
+                finding.symptoms().stream().map(Symptom::undiagnosed).toList();
+        return singles(new SymptomGroup(finding.cause(), undiagnosed, List.of()), List.of());
     }
 
     /** Returns the mildest step of a remedy that fixes the finding, or else the strongest, and those that break an objective. For a placement, it returns each. */
@@ -99,6 +92,7 @@ final class RemedySearch {
         }
         return tried.stream()
                 .filter(each -> all
+                        || !each.worse().isEmpty()
                         || each.breaks() != null
                         || each.text().equals(tried.get(tried.size() - 1).text()))
                 .toList();
@@ -119,10 +113,13 @@ final class RemedySearch {
                 Optional<TargetTrial> remaining = retest.firstRemaining(finding.symptoms())
                         .or(() -> new Retest(trials, changed).firstRemaining(occasional));
                 if (remaining.isPresent()) {
-                    return new RemedyTrial(changes, changed, remaining.get(), false, remaining.get(), true, null);
+                    return new RemedyTrial(
+                            changes, changed, remaining.get(), false, remaining.get(), true, null, List.of());
                 }
-                Optional<Symptom> broken = broken(retest);
-                TargetTrial deciding = broken.or(() -> retest.firstSymptom(symptoms, Set.of()))
+                SideEffects effects = sideEffects(changed);
+                Optional<Symptom> broken = Optional.ofNullable(effects.broken());
+                TargetTrial deciding = broken.filter(each -> !each.trial().passes())
+                        .or(() -> retest.firstSymptom(symptoms, Set.of()))
                         .map(Symptom::trial)
                         .orElse(worst);
                 return new RemedyTrial(
@@ -132,36 +129,15 @@ final class RemedySearch {
                         broken.isEmpty(),
                         deciding,
                         inFull,
-                        broken.map(each -> Symptom.objectiveOf(each.rowKey())).orElse(null));
+                        broken.filter(each -> !each.trial().passes())
+                                .map(each -> Symptom.objectiveOf(each.rowKey()))
+                                .orElse(null),
+                        effects.sentences());
             });
         });
     }
 
-    /** Returns true if a screening finds no objective that only the changed system misses. */
-    boolean isHarmless(SystemFile changed) {
-        return broken(new Retest(screening, changed)).isEmpty();
-    }
-
-    /** Returns a limit that a changed system misses, although the original one meets it in the same runs. */
-    private Optional<Symptom> broken(Retest changed) {
-        // An application that gets a place can have new downtime. The original file did not test that downtime.
-        boolean placed = system.hasUnplacedClients() && !changed.system().hasUnplacedClients();
-        Set<String> ignored = new TreeSet<>();
-        symptoms.forEach(each -> ignored.add(each.rowKey()));
-        while (true) {
-            Symptom found = changed.firstSymptom(List.of(), ignored).orElse(null);
-            if (found == null) {
-                return Optional.empty();
-            }
-            boolean comparable = found.losesData() || (found.part() == ObjectivePart.RTO && !placed);
-            if (comparable
-                    && new Retest(changed.trials(), system)
-                            .of(found)
-                            .filter(each -> each.measured().passes(found.part()))
-                            .isPresent()) {
-                return Optional.of(found);
-            }
-            ignored.add(found.rowKey());
-        }
+    SideEffects sideEffects(SystemFile changed) {
+        return SideEffects.of(trials, symptoms, system, changed);
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
  * @param deciding a target that still fails; if every failure passes, the same as {@code shown}
  * @param settled false if the other failures had only one run each
  * @param breaks the objective that only the changed system misses; null if there is none
+ * @param worse the side effects, if the changes remove the finding
  */
 record RemedyTrial(
         List<SystemChange> changes,
@@ -22,7 +23,8 @@ record RemedyTrial(
         boolean fixes,
         TargetTrial deciding,
         boolean settled,
-        String breaks) {
+        String breaks,
+        List<String> worse) {
     /** Changes that pass every failure come first, then those that fix the finding. The least effort wins among them. */
     static final Comparator<RemedyTrial> BEST_FIRST = Comparator.comparing((RemedyTrial each) -> !each.isPromising())
             .thenComparing(each -> !each.fixes)
@@ -37,7 +39,7 @@ record RemedyTrial(
 
     /** Returns the verdict on all failures. */
     Verdict verdict() {
-        return !isPromising() ? deciding.measured().verdict() : settled ? Verdict.MET : Verdict.UNKNOWN;
+        return !deciding.passes() ? deciding.measured().verdict() : settled ? Verdict.MET : Verdict.UNKNOWN;
     }
 
     ChangeEffort effort() {

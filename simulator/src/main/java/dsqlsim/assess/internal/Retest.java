@@ -10,6 +10,11 @@ import java.util.Set;
 /** Looks for symptoms on a changed system. Every run has the seed that it had on the original system. */
 record Retest(Trials trials, SystemFile system) {
 
+    /** Runs the target of a symptom after some changes; empty if they do not fit, or change nothing. */
+    static Optional<TargetTrial> after(Trials trials, Symptom symptom, List<SystemChange> changes) {
+        return SystemChange.changed(symptom.system(), changes).flatMap(each -> new Retest(trials, each).of(symptom));
+    }
+
     /** Runs the target of a symptom again. If the system has no such target, it runs the whole row; empty without that row. */
     Optional<TargetTrial> of(Symptom symptom) {
         for (FailureRow row : system.failures()) {
@@ -19,8 +24,12 @@ record Retest(Trials trials, SystemFile system) {
                                 each.label().equals(symptom.trial().target().label()))
                         .toList();
                 List<FailureTarget> targets = same.isEmpty() ? row.targets() : same;
-                return Optional.of(
-                        TargetTrial.worst(trials.each(targets, each -> trials.candidate(system, row, each))));
+                TargetTrial worst =
+                        TargetTrial.worst(trials.each(targets, each -> trials.candidate(system, row, each)));
+                // A loss that still grew when its run ended would look like an improvement.
+                boolean growing =
+                        symptom.losesData() && worst.measured().isCutShort() && !symptom.isGoneIn(worst.measured());
+                return Optional.of(growing ? trials.followed(worst) : worst);
             }
         }
         return Optional.empty();

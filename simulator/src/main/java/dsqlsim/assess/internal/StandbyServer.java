@@ -4,7 +4,6 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.internal.SystemChange.ChangeEffort;
 import dsqlsim.ledger.Settings;
 import dsqlsim.report.internal.RecoveryPhase;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Adds a standby to a self-managed database, or changes the way in which it replicates. */
@@ -20,35 +19,39 @@ final class StandbyServer implements Remedy {
                 "Run an asynchronous standby in another zone", ChangeEffort.CONFIGURATION, ID, "async");
         SystemChange sync = SystemChange.ofSetting(
                         "Run a synchronous standby in another zone", ChangeEffort.CONFIGURATION, ID, "sync")
-                .withCaveat("With self-managed.sync-strict, commits wait while no standby is left.");
-        return switch (symptom.system().settings().text(ID)) {
-            case "none" -> List.of(async, sync);
-            case "async" -> symptom.losesData() ? List.of(sync) : List.of();
-            default ->
-                !symptom.losesData() && (symptom.effect().rto() == null || symptom.spentOn(RecoveryPhase.SYNC_STANDBY))
-                        ? againstWaitingCommits(symptom.system().settings(), async)
-                        : List.of();
-        };
+                .withCaveat("In strict mode, commits wait while no standby is left.");
+        SystemChange second = SystemChange.ofSetting(
+                "Run a second standby in a third zone", ChangeEffort.CONFIGURATION, "self-managed.standbys", "2");
+        Settings settings = symptom.system().settings();
+        if (waitsForStandby(symptom)) {
+            return settings.number("self-managed.standbys") == 1 ? List.of(second, async) : List.of(async);
+        }
+        if (settings.text(ID).equals("none")) {
+            return List.of(async, sync);
+        }
+        return settings.text(ID).equals("async") && symptom.losesData() ? List.of(sync) : List.of();
     }
 
-    /** Returns the changes that let commits continue after the loss of a server, the safest first. */
-    private static List<SystemChange> againstWaitingCommits(Settings settings, SystemChange async) {
-        List<SystemChange> changes = new ArrayList<>();
-        if (settings.number("self-managed.standbys") == 1) {
-            changes.add(SystemChange.ofSetting(
-                    "Run a second standby in a third zone", ChangeEffort.CONFIGURATION, "self-managed.standbys", "2"));
-        }
-        if (settings.on("self-managed.sync-strict")
-                && settings.text("self-managed.failover").equals("automatic")) {
-            changes.add(SystemChange.ofSetting(
-                            "Let commits continue without a standby",
-                            ChangeEffort.CONFIGURATION,
-                            "self-managed.sync-strict",
-                            "off")
-                    .withCaveat(
-                            "Until a standby is back, commits have one copy, and no automatic failover is possible."));
-        }
-        changes.add(async);
-        return changes;
+    /** This is a remedy of its own, so that a second standby does not hide the cheaper change. */
+    static List<SystemChange> withoutStrictMode(Symptom symptom) {
+        Settings settings = symptom.system().settings();
+        SystemChange change = SystemChange.ofSetting(
+                        "Let commits continue without a standby",
+                        ChangeEffort.CONFIGURATION,
+                        "self-managed.sync-strict",
+                        "off")
+                .withCaveat("Until a standby is back, commits have one copy, and no automatic failover is possible.");
+        return waitsForStandby(symptom)
+                        && settings.on("self-managed.sync-strict")
+                        && settings.text("self-managed.failover").equals("automatic")
+                ? List.of(change)
+                : List.of();
+    }
+
+    private static boolean waitsForStandby(Symptom symptom) {
+        return symptom.system().is(Family.SELF_MANAGED)
+                && symptom.system().settings().text(ID).equals("sync")
+                && !symptom.losesData()
+                && (symptom.effect().rto() == null || symptom.spentOn(RecoveryPhase.SYNC_STANDBY));
     }
 }

@@ -6,6 +6,7 @@ import dsqlsim.assess.internal.CellMeasurement.RunEvidence;
 import dsqlsim.assess.internal.FailureTarget.RunStyle;
 import dsqlsim.fault.Disruption;
 import dsqlsim.report.AssessmentResult.FailureEffect;
+import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.FailureNames;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.RecoveryPhase;
@@ -26,7 +27,7 @@ record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) {
     private static final double RELEVANT_SHARE = 0.1;
 
     /** Phases that show only that requests were not served, and not why. */
-    private static final List<RecoveryPhase> UNSPECIFIC = List.of(
+    static final List<RecoveryPhase> UNSPECIFIC = List.of(
             RecoveryPhase.FAULT,
             RecoveryPhase.SLOW,
             RecoveryPhase.UNEXPLAINED,
@@ -80,6 +81,18 @@ record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) {
 
     boolean losesData() {
         return part == ObjectivePart.RPO;
+    }
+
+    /** Returns true if the runs could not judge the objective, for another reason than a close result. */
+    boolean isUnverified() {
+        return trial.measured().verdict() == Verdict.UNKNOWN
+                && effect().unknown() != null
+                && !trial.share().marginal();
+    }
+
+    /** Returns true if the same target now has at most half of the downtime or data loss. */
+    boolean isHalvedIn(CellMeasurement after) {
+        return 2 * after.harm(part) < harm();
     }
 
     boolean followsMistake() {

@@ -1,6 +1,7 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.report.Verdict;
+import dsqlsim.report.internal.FailureNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -8,16 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The symptoms of one system that have one cause.
  *
  * @param symptoms the worst first
+ * @param experiments those that confirm the cause; empty if it is only suspected, or unexplained
  */
-record SymptomGroup(FindingCause cause, List<Symptom> symptoms) {
+record SymptomGroup(FindingCause cause, List<Symptom> symptoms, List<CauseExperiment> experiments) {
     /** Data loss comes first, because it cannot be undone. Misses come before objectives that were not verified. */
-    private static final Comparator<Symptom> WORST_FIRST = Comparator.comparing(
+    static final Comparator<Symptom> WORST_FIRST = Comparator.comparing(
                     (Symptom each) -> each.trial().measured().verdict() == Verdict.UNKNOWN)
             .thenComparing(each -> !each.losesData() || each.effect().rpo() == null)
             .thenComparing(each -> each.losesData() && each.effect().rpo() == null)
@@ -25,35 +27,51 @@ record SymptomGroup(FindingCause cause, List<Symptom> symptoms) {
 
     /** Groups symptoms by their most likely causes, without an experiment. */
     static List<SymptomGroup> suspected(List<Symptom> symptoms) {
-        return byCause(
-                symptoms,
-                symptoms.stream()
-                        .map(each -> FindingCause.suspects(each).get(0))
+        Map<FindingCause, SymptomGroup> groups = new LinkedHashMap<>();
+        for (Symptom each : symptoms.stream().sorted(WORST_FIRST).toList()) {
+            groups.computeIfAbsent(
+                            FindingCause.suspected(each),
+                            cause -> new SymptomGroup(cause, new ArrayList<>(), List.of()))
+                    .symptoms
+                    .add(each);
+        }
+        return List.copyOf(groups.values());
+    }
+
+    SymptomGroup named(FindingCause other) {
+        return new SymptomGroup(other, symptoms, experiments);
+    }
+
+    /** Returns the symptoms and experiments of both groups. The title names both causes if they differ. */
+    SymptomGroup with(SymptomGroup other) {
+        boolean same = cause.equals(other.cause);
+        return new SymptomGroup(
+                same ? cause : new FindingCause(cause.kind(), cause.title() + ". " + other.cause.title()),
+                Stream.concat(symptoms.stream(), other.symptoms.stream())
+                        .sorted(WORST_FIRST)
+                        .toList(),
+                Stream.concat(experiments.stream(), other.experiments.stream())
+                        .sorted(Comparator.comparing(CauseExperiment::symptom, WORST_FIRST))
                         .toList());
     }
 
-    /** Groups symptoms by the kind of their cause, so that ten hot rows give one group. The most harmful group comes first. */
-    static List<SymptomGroup> byCause(List<Symptom> symptoms, List<FindingCause> causes) {
-        Map<String, SymptomGroup> byKind = new LinkedHashMap<>();
-        IntStream.range(0, symptoms.size())
-                .boxed()
-                .sorted(Comparator.comparing(symptoms::get, WORST_FIRST))
-                .forEach(i -> byKind.computeIfAbsent(
-                                causes.get(i).kind(), kind -> new SymptomGroup(causes.get(i), new ArrayList<>()))
-                        .symptoms
-                        .add(symptoms.get(i)));
-        return List.copyOf(byKind.values());
+    /** Returns the mechanism of each cause in sentences; null without an experiment. */
+    String mechanism(Trials trials) {
+        Map<FindingCause, String> sentences = new LinkedHashMap<>();
+        for (CauseExperiment each : experiments) {
+            String row = each.symptom().trial().row().name();
+            String place = row.equals(worst().trial().row().name()) ? "" : "In '" + FailureNames.of(row) + "': ";
+            sentences.putIfAbsent(each.cause(), place + each.mechanism(trials));
+        }
+        return sentences.isEmpty() ? null : String.join(" ", sentences.values());
     }
 
     /** Returns the cause in a few words. Contention names the tables of all symptoms. */
     String title() {
-        if (!cause.kind().equals(FindingCause.CONTENTION)) {
-            return cause.title();
-        }
         Set<String> tables = new TreeSet<>();
         symptoms.forEach(each -> tables.addAll(each.evidence().hotTables()));
-        return "Transactions conflict on hot rows of the table" + (tables.size() > 1 ? "s " : " ")
-                + String.join(", ", tables);
+        String named = " of the table" + (tables.size() > 1 ? "s " : " ") + String.join(", ", tables);
+        return cause.title().replace("hot rows", "hot rows" + named);
     }
 
     /** Returns the names of its rows, in the order of the matrix. */

@@ -17,12 +17,11 @@ final class TopologyAwareDriver implements Remedy {
                         RecoveryPhase.READ_ONLY_CONNECTION,
                         RecoveryPhase.DEAD_CONNECTION,
                         RecoveryPhase.REROUTE);
-        return applies
-                ? List.of(
-                        SystemChange.ofSetting(
-                                "Use a topology-aware driver", ChangeEffort.CLIENT, "aurora.driver", "wrapper"),
-                        SystemChange.ofSetting(
-                                "Connect through RDS Proxy", ChangeEffort.CONFIGURATION, "aurora.driver", "proxy"))
-                : List.of();
+        List<SystemChange> steps = List.of(
+                SystemChange.ofSetting("Use a topology-aware driver", ChangeEffort.CLIENT, "aurora.driver", "wrapper"),
+                SystemChange.ofSetting(
+                        "Connect through RDS Proxy", ChangeEffort.CONFIGURATION, "aurora.driver", "proxy"));
+        // The standby of an RDS instance has no address that a driver could use.
+        return applies ? steps.subList(DrillMethod.isRds(system.scenario()) ? 1 : 0, 2) : List.of();
     }
 }

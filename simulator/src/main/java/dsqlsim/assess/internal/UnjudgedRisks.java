@@ -24,8 +24,7 @@ final class UnjudgedRisks {
 
     static List<UnjudgedRisk> withRemedies(Trials trials, List<RowTrial> column, RemedySearch judged) {
         List<Symptom> large = large(column);
-        return trials.each(
-                CauseExperiment.findings(trials, large), group -> withRemedy(trials.screening(large), group, judged));
+        return trials.each(SymptomGroup.suspected(large), group -> withRemedy(trials.screening(large), group, judged));
     }
 
     private static List<Symptom> large(List<RowTrial> column) {
@@ -65,19 +64,23 @@ final class UnjudgedRisks {
         for (SystemChange change : Remedies.of(worst).stream()
                 .flatMap(each -> each.propose(worst).stream())
                 .toList()) {
-            Optional<TargetTrial> after = SystemChange.changed(worst.system(), List.of(change))
-                    .flatMap(changed -> new Retest(screening, changed).of(worst))
+            Optional<CauseExperiment> experiment = CauseExperiment.of(screening, worst, List.of(change), change);
+            Optional<TargetTrial> after = experiment
+                    .map(CauseExperiment::after)
                     .filter(each -> each.measured().effect() != null
                             && each.measured().harm(worst.part()) < Math.min(worst.harm() / 2, limit));
             // The remedies for a mistake change only backups and restores, so no other row needs a run.
             if (after.isPresent()
                     && (worst.followsMistake()
                             ? !worst.isWorseIn(after.get().measured())
-                            : judged.isHarmless(after.get().system()))) {
-                return risk(group, change.text(), after.get().measured().effect());
+                            : judged.sideEffects(after.get().system()).broken() == null)) {
+                return risk(
+                        group.named(experiment.get().cause()),
+                        change.text(),
+                        after.get().measured().effect());
             }
         }
-        return risk(group, null, null);
+        return risk(group.named(FindingCause.observed(worst).orElse(FindingCause.unexplained(worst))), null, null);
     }
 
     private static UnjudgedRisk risk(SymptomGroup group, String remedy, FailureEffect remedied) {

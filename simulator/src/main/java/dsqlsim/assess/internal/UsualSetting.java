@@ -1,69 +1,27 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.internal.SystemChange.ChangeEffort;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Settings;
 import java.util.List;
-import java.util.function.Predicate;
 
-/**
- * Resets a setting that users control, if the file gives it a slower value than the usual one.
- *
- * @param cause the title of a finding that the file's value explains
- */
-record UsualSetting(String id, String usual, Predicate<Symptom> applies, String text, String cause) implements Remedy {
+/** Resets a setting that users control, if the system has it and the file gives it a slower value than the usual one. */
+record UsualSetting(String id, String usual, boolean regional, String text) implements Remedy {
     static final List<UsualSetting> ALL = List.of(
-            new UsualSetting(
-                    "aurora-global.endpoint",
-                    "global",
-                    each -> each.isRegional() && isAurora(each),
-                    "Write through the global writer endpoint",
-                    "Clients keep writing to the old region's endpoint"),
-            new UsualSetting(
-                    "aurora.dns-ttl",
-                    "5s",
-                    UsualSetting::isAurora,
-                    "Shorten the clients' DNS cache",
-                    "Clients cache the address of the old writer for too long"),
-            new UsualSetting(
-                    "routing.dns-ttl",
-                    "60s",
-                    Symptom::isRegional,
-                    "Lower the TTL of the DNS record",
-                    "A long DNS TTL keeps traffic in the failed region"),
-            new UsualSetting(
-                    "route53.failure-threshold",
-                    "3",
-                    Symptom::isRegional,
-                    "Fail over after fewer failed health checks",
-                    "The health check takes too long to fail"),
-            new UsualSetting(
-                    "self-managed.failover-after",
-                    "30s",
-                    UsualSetting::isSelfManaged,
-                    "Shorten the primary's lease",
-                    "The failover waits for the primary's long lease"),
-            new UsualSetting(
-                    "self-managed.proxy-interval",
-                    "3s",
-                    UsualSetting::isSelfManaged,
-                    "Let the proxy check the servers more often",
-                    "The proxy finds the new primary too late"));
-
-    private static boolean isAurora(Symptom symptom) {
-        return symptom.system().is(Family.AURORA);
-    }
-
-    private static boolean isSelfManaged(Symptom symptom) {
-        return symptom.system().is(Family.SELF_MANAGED);
-    }
+            new UsualSetting("aurora-global.endpoint", "global", true, "Write through the global writer endpoint"),
+            new UsualSetting("aurora.dns-ttl", "5s", false, "Shorten the clients' DNS cache"),
+            new UsualSetting("routing.dns-ttl", "60s", true, "Lower the TTL of the DNS record"),
+            new UsualSetting("route53.failure-threshold", "3", true, "Fail over after fewer failed health checks"),
+            new UsualSetting("self-managed.failover-after", "30s", false, "Shorten the primary's lease"),
+            new UsualSetting("self-managed.proxy-interval", "3s", false, "Let the proxy check the servers more often"));
 
     @Override
     public List<SystemChange> propose(Symptom symptom) {
         return !symptom.losesData()
                         && !symptom.followsMistake()
-                        && applies.test(symptom)
+                        && (!regional || symptom.isRegional())
+                        && RealSetting.of(List.of(id), symptom.system(), symptom.system())
+                                .isPresent()
                         && isSlower(symptom.system().settings())
                 ? List.of(SystemChange.ofSetting(text, ChangeEffort.CONFIGURATION, id, usual))
                 : List.of();

@@ -4,64 +4,90 @@ import dsqlsim.assess.internal.SystemChange.ChangeEffort;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.surroundings.MonitorSpec;
 import dsqlsim.yaml.internal.YamlMap;
+import java.util.ArrayList;
 import java.util.List;
 
-/** Rebuilds a monitor so that it survives the region that it watches, and raises its alarm within about two minutes. */
-final class WorkingAlarm implements Remedy {
+/** Corrects one weakness of the monitors that start a recovery. */
+enum WorkingAlarm implements Remedy {
+    REGION("Run the monitor outside the region that it watches (monitoring.region)", null),
+    METRIC("Let the alarm watch the probe's metric (monitoring.alarm.dimensions)", null),
+    PROBE("Let the monitor read from the database (monitoring.probe: read)", null),
+    PERIOD(
+            "Probe every minute, and alarm after 1 failed minute (monitoring.alarm)",
+            "A short disturbance can then raise the alarm."),
+    THIRD_REGION(
+            "Run the monitor in a third region (monitoring.region)",
+            "The simulation and its cost include a replica in that region, which a real monitor does not need.");
+
     private static final long MINUTE = 60_000_000_000L;
 
-    static boolean isMissing(Symptom symptom) {
-        return symptom.isRegional()
-                && symptom.system().scenario().around().monitors().stream()
-                        .anyMatch(each -> isWeak(each, symptom.system()));
-    }
+    private final String text;
+    private final String caveat;
 
-    static boolean failsWithItsRegion(Symptom symptom) {
-        return symptom.system().scenario().around().monitors().stream()
-                .anyMatch(each -> each.order() != null && each.region().equals(each.watches()));
+    WorkingAlarm(String text, String caveat) {
+        this.text = text;
+        this.caveat = caveat;
     }
 
     @Override
     public List<SystemChange> propose(Symptom symptom) {
-        if (!isMissing(symptom) || !(symptom.spentOn(RecoveryPhase.DETECT) || symptom.isUnexplained())) {
-            return List.of();
-        }
-        SystemChange change = SystemChange.ofFile(
-                "Probe the database every minute from another region, and alarm after one failed period (monitoring)",
-                ChangeEffort.CONFIGURATION,
-                WorkingAlarm::rebuild);
-        return List.of(change.withCaveat("A short disturbance can then raise the alarm."));
+        boolean matters = this == THIRD_REGION
+                ? symptom.losesData()
+                        && symptom.evidence().alarmed()
+                        && symptom.trial().target().faults().get(0).has("partition")
+                : symptom.spentOn(RecoveryPhase.DETECT) || symptom.isUnexplained();
+        return matters
+                        && symptom.isRegional()
+                        && symptom.system().scenario().around().monitors().stream()
+                                .anyMatch(this::isWeak)
+                ? List.of(SystemChange.ofFile(text, ChangeEffort.CONFIGURATION, this::correct)
+                        .withCaveat(caveat))
+                : List.of();
     }
 
-    private static boolean isWeak(MonitorSpec monitor, SystemFile system) {
+    private boolean isWeak(MonitorSpec monitor) {
         return monitor.order() != null
-                && (!monitor.alarmSeesMetric()
-                        || monitor.region().equals(monitor.watches())
-                                && system.regions().size() > 1
-                        || monitor.probe() == MonitorSpec.Probe.CONTROL_PLANE
-                        || monitor.everyNanos() > MINUTE
-                        || monitor.alarm().periodNanos() * monitor.alarm().breaching() > MINUTE);
+                && switch (this) {
+                    case REGION -> monitor.region().equals(monitor.watches());
+                    case THIRD_REGION -> !monitor.region().equals(monitor.watches());
+                    case METRIC -> !monitor.alarmSeesMetric();
+                    case PROBE -> monitor.probe() == MonitorSpec.Probe.CONTROL_PLANE;
+                    case PERIOD ->
+                        monitor.everyNanos() > MINUTE
+                                || monitor.alarm().periodNanos()
+                                                * monitor.alarm().breaching()
+                                        > MINUTE;
+                };
     }
 
-    private static void rebuild(YamlMap file, SystemFile system) {
+    private void correct(YamlMap file, SystemFile system) {
+        List<String> regions = new ArrayList<>(system.regions());
+        if (this == THIRD_REGION && regions.size() == 2) {
+            NearbyRegions.near(system.regions(), system.settings()).stream()
+                    .findFirst()
+                    .ifPresent(regions::add);
+            SystemFile.section(file, "topology").put("regions", regions);
+        }
         List<MonitorSpec> monitors = system.scenario().around().monitors();
         for (int i = 0; i < monitors.size(); i++) {
             MonitorSpec monitor = monitors.get(i);
-            if (!isWeak(monitor, system)) {
+            YamlMap written = SystemFile.maps(file, "monitoring").get(i);
+            if (!isWeak(monitor)) {
                 continue;
             }
-            YamlMap written = SystemFile.maps(file, "monitoring").get(i);
-            if (monitor.region().equals(monitor.watches())) {
-                system.regions().stream()
-                        .filter(each -> !each.equals(monitor.watches()))
-                        .findFirst()
-                        .ifPresent(other -> written.put("region", other).put("watches", monitor.watches()));
+            switch (this) {
+                case REGION, THIRD_REGION ->
+                    regions.stream()
+                            .filter(each -> !each.equals(monitor.watches()) && !each.equals(monitor.region()))
+                            .findFirst()
+                            .ifPresent(other -> written.put("region", other).put("watches", monitor.watches()));
+                case METRIC -> SystemFile.section(written, "alarm").remove("dimensions");
+                case PROBE -> written.put("probe", "read");
+                case PERIOD ->
+                    SystemFile.section(written.put("every", "1m"), "alarm")
+                            .put("period", "1m")
+                            .put("breaching", "1 of 1");
             }
-            written.put("probe", "read").put("every", "1m");
-            SystemFile.section(written, "alarm")
-                    .put("period", "1m")
-                    .put("breaching", "1 of 1")
-                    .remove("dimensions");
         }
     }
 }

@@ -7,8 +7,8 @@
  *   <li>{@code CellScenario} writes the scenario of one target. {@code CellRun} gives it to the engine in
  *       {@code dsqlsim.failure.internal}, and returns a {@code CellMeasurement}. {@code Trials} asks the engine for a verdict or a
  *       screening, and never simulates one scenario twice. {@code RowTrial} adds the range, and tests each assumed {@code UserFact}.
- *   <li>{@code FindingCause} names the cause of a {@code Symptom}. Each {@code Remedy} of {@code Remedies} proposes changes for it, and
- *       {@code RemedySearch} tests each.
+ *   <li>Each {@code Remedy} of {@code Remedies} proposes changes for a {@code Symptom}. {@code CauseSearch} groups symptoms by the changes
+ *       that remove them, and a {@code RealSetting} names their cause. {@code RemedySearch} tests each change for its {@code SideEffects}.
  *   <li>{@code OptionSearch} compares whole options. {@code ArchitectureMoves} proposes other architectures, and {@code RemedyCombination}
  *       adds remedies until no miss is left.
  *   <li>{@code TimerMargins} chooses unpublished timers, and {@code MarginSearch} raises them until an objective is missed.

@@ -59,16 +59,13 @@ class ConfirmedAdviceTest {
         List<Symptom> lostRegion = symptoms(system, "region");
         List<Symptom> lostApplication = symptoms(system, "app-outage");
 
-        assertThat(CauseExperiment.findings(trials, lostRegion))
+        assertThat(CauseSearch.findings(trials, lostRegion))
                 .extracting(SymptomGroup::title)
                 .containsExactly("The alarm fails with the region that it watches");
         // The alarm probes the database, so it cannot see a failure of the application from any region.
         assertThat(SymptomGroup.suspected(lostApplication).get(0).cause().kind())
                 .isEqualTo("monitoring");
-        assertThat(CauseExperiment.findings(trials, lostApplication)
-                        .get(0)
-                        .cause()
-                        .kind())
+        assertThat(CauseSearch.findings(trials, lostApplication).get(0).cause().kind())
                 .isEqualTo("no-traffic-switch");
     }
 
@@ -110,11 +107,47 @@ class ConfirmedAdviceTest {
         AssessmentResult result = assess(STRICT_STANDBY, "zone", Assessments.FEW_RUNS, "cost.aurora-instance-price=5");
 
         assertThat(result.recommendation().verdict()).isEqualTo(Verdict.MET);
+        assertThat(result.recommendation().changes()).singleElement().asString().contains("sync-strict: off");
         assertThat(result.advice().considered())
                 .anyMatch(each -> each.contains("not searched") && each.contains("--architectures aurora-multi-az"));
         assertThat(result.advice().options().stream().skip(1))
                 .isNotEmpty()
                 .allMatch(each -> each.screened()
                         && each.changed().cells().stream().noneMatch(cell -> cell.verdict() == Verdict.MET));
+    }
+
+    @Test
+    void aChangeThatStopsAnotherTargetFixesNothing() {
+        // The first target misses its RTO anyway. That must not hide the new outage of the second one.
+        SystemFile system = Assessments.system("""
+                dsqlsim: 1
+                topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+                workload: [{arrivals: 2/s, timeout: 2s, transactions: {writes: 1}, application: {standby: none}}]
+                objectives: {failures: {partition: {rto: 2m}}}
+                """, Assessments.FEW_RUNS);
+        SystemFile limited = system.edited(file -> file.map("settings").put("aurora-global.db-rpo", "20s"))
+                .orElseThrow();
+        List<Symptom> symptoms = symptoms(system, "partition");
+
+        SideEffects effects = SideEffects.of(trials, symptoms, system, limited);
+
+        assertThat(symptoms).isNotEmpty();
+        assertThat(effects.broken().trial().target().label()).isEqualTo("us-east-2 isolated");
+        assertThat(effects.sentences()).anyMatch(each -> each.contains("us-east-2 isolated"));
+        assertThat(SideEffects.of(trials, symptoms, system, system).sentences()).isEmpty();
+    }
+
+    @Test
+    void moreRetriesOfAHotRowLengthenItsTail() {
+        String text = """
+                dsqlsim: 1
+                topology: {architecture: dsql-single-region, regions: [us-east-1]}
+                workload: [{arrivals: 30/s, keys: {space: 1}, transactions: {writes: 1}, retry: {attempts: %d, base: 100ms}}]
+                """;
+
+        assertThat(SideEffects.inNormalOperation(
+                        trials.normal(Assessments.system(text.formatted(1))),
+                        trials.normal(Assessments.system(text.formatted(12)))))
+                .anyMatch(each -> each.startsWith("The p99 latency"));
     }
 }

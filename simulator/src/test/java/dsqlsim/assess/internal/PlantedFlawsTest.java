@@ -2,14 +2,25 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
+import dsqlsim.report.AssessmentAdvice.RemedyOption;
+import dsqlsim.report.AssessmentResult.AssessmentFinding;
+import dsqlsim.report.AssessmentStage;
+import dsqlsim.run.Tasks;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.testing.Campaign;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.TestFactory;
 
-/** A flaw that is planted in a system is its only finding, and the advice changes nothing else. */
+/** A flaw that is planted in a system is its only finding, and the advice removes it. Two flaws give two findings. */
 @Tag("slow")
 class PlantedFlawsTest {
     @Test
@@ -30,49 +41,69 @@ class PlantedFlawsTest {
                 .startsWith("Back up");
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            active-active-lww | 2 | region | 5m | {standby: us-east-2, capacity: 30%} | '' | scale-up | application.capacity
-            active-active-lww | 2 | region | 5m | {standby: us-east-2} | routing.dns-ttl: 15m | routing.dns-ttl | routing.dns-ttl
-            active-active-lww | 2 | region | 4m | {standby: us-east-2} | route53.failure-threshold: 10 | route53.failure-threshold | threshold
-            aurora-global | 2 | region | 10m | external | aurora-global.endpoint: regional | aurora-global.endpoint | global
-            aurora-global | 2 | region | 10m | {standby: us-east-2} | aurora-global.db-rpo: 20s | lag-limit | db-rpo:
-            aurora-multi-az | 1 | instance | 1m | external | aurora.dns-ttl: 30m | aurora.dns-ttl | aurora.driver
-            aurora-multi-az | 1 | mistake | 90m | external | operator.decision-time: 90m | restore-decision | decision
-            aurora-multi-az | 1 | region | 4h | {standby: none} | '' | single-region | copy-to pilot
-            self-managed | 1 | zone | 5m | external | operator.decision-time: 10m | rebuild | async automatic
-            self-managed | 1 | instance | 1m | external | self-managed.standby: async, self-managed.failover: automatic, \
-            self-managed.failover-after: 2m | self-managed.failover-after | failover-after
-            self-managed | 1 | mistake | 2h | external | self-managed.provision: 3h | restore-time | provision
-            """)
-    void isNamedAndRemoved(
-            String architecture,
-            int regions,
-            String row,
-            String rto,
-            String application,
-            String settings,
-            String kind,
-            String advice) {
-        String text = """
-                dsqlsim: 1
-                topology: {architecture: %s, regions: %s}
-                workload: [{arrivals: 3/s, timeout: 2s, transactions: {writes: 1}, application: %s}]
-                settings: {%s}
-                objectives: {failures: {%s: {rto: %s}}}
-                """.formatted(
-                architecture, List.of("us-east-1", "us-east-2").subList(0, regions), application, settings, row, rto);
-        SystemFile system = Assessments.system(text, Assessments.FEW_RUNS);
-        Trials trials = Assessments.trials();
-        List<Symptom> symptoms =
-                Symptom.ofColumn(List.of(RowTrial.plain(trials, system, Assessments.row(system, row))));
+    /** {@code -Ddsqlsim.planted-seed=N} gives other systems, and {@code -Ddsqlsim.planted=PATTERN} selects some by name. */
+    @TestFactory
+    @Tag("campaign")
+    Stream<DynamicTest> eachFlawIsOneFindingWithARemedyThatPasses() {
+        long seed = Long.getLong("dsqlsim.planted-seed", 1);
+        List<PlantedFlaw> flaws = new ArrayList<>(PlantedFlaw.all());
+        List<List<PlantedFlaw>> pairs = new ArrayList<>();
+        flaws.forEach(one -> flaws.stream()
+                .skip(flaws.indexOf(one))
+                .filter(one::isIndependentOf)
+                .forEach(other -> pairs.add(List.of(one, other))));
+        Collections.shuffle(flaws, new Random(seed));
+        Collections.shuffle(pairs, new Random(seed));
+        return Stream.concat(
+                        flaws.stream().limit(Campaign.size(4, flaws.size())).map(List::of),
+                        pairs.stream().limit(Campaign.size(1, 10)))
+                .filter(each -> Pattern.compile(System.getProperty("dsqlsim.planted", ""))
+                        .matcher(each.toString())
+                        .find())
+                .map(each -> DynamicTest.dynamicTest("seed " + seed + " " + each, () -> check(each, seed)));
+    }
 
-        List<SymptomGroup> findings = CauseExperiment.findings(trials, symptoms);
-        ChangeSet changes = Assessments.lightChanges(trials.screening(symptoms), system, findings);
+    private static void check(List<PlantedFlaw> flaws, long seed) {
+        String sound = flaws.get(0)
+                .soundSystem(new SplittableRandom(31 * seed + flaws.toString().hashCode()));
+        List<String> rows = flaws.stream().map(PlantedFlaw::row).toList();
+        assertThat(unmet(sound, rows)).as("the sound system").isEmpty();
 
-        assertThat(findings).extracting(each -> each.cause().kind()).containsExactly(kind);
-        assertThat(changes.remaining()).isEmpty();
-        assertThat(RemedyTrial.text(changes.changes())).contains(advice.split(" ", -1));
-        assertThat(changes.changes()).hasSameSizeAs(advice.split(" ", -1));
+        AssessmentFiles files = assess(PlantedFlaw.plant(sound, flaws), rows);
+        List<AssessmentFinding> findings = files.result().findings();
+        System.out.println("## " + flaws);
+        findings.forEach(x -> System.out.println("  " + x.title() + " / " + x.mechanism()));
+        files.result().advice().options().stream()
+                .limit(1)
+                .forEach(x -> System.out.println("  > " + x.summary() + x.worse()));
+
+        for (PlantedFlaw flaw : flaws) {
+            assertThat(findings)
+                    .extracting(AssessmentFinding::title)
+                    .hasSameSizeAs(flaws)
+                    .anyMatch(each -> each.contains(flaw.title()));
+        }
+        assertThat(findings).extracting(AssessmentFinding::mechanism).doesNotContainNull();
+        RemedyOption option = files.result().advice().options().get(0);
+        assertThat(option.summary()).hasSameSizeAs(flaws);
+        assertThat(option.changed().system().name()).isEqualTo(flaws.get(0).architecture());
+        assertThat(option.settings()).isNotEmpty();
+        assertThat(unmet(files.scenarios().get(AssessmentFiles.REMEDIED), rows))
+                .as("the remedied system")
+                .isEmpty();
+    }
+
+    private static List<String> unmet(String text, List<String> rows) {
+        SystemFile system = Assessments.system(text);
+        return rows.stream()
+                .filter(row -> !RowTrial.plain(Assessments.trials(), system, Assessments.row(system, row))
+                        .passes())
+                .toList();
+    }
+
+    private static AssessmentFiles assess(Scenario scenario, List<String> rows) {
+        AssessmentRequest request =
+                new AssessmentRequest(scenario, scenario.seed(), List.of(), -1, -1, AssessmentStage.ADVICE, rows);
+        return new Assessor(request, CellRun::simulate, Tasks.IN_TURN, new AssessmentListener() {}).run();
     }
 }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.report.Verdict;
 import dsqlsim.testing.FullOnly;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The targets that depend on the place of the application, and the remedies of the rows slow and migration. */
@@ -56,7 +57,7 @@ class ServiceRowsTest {
         TargetTrial worst = TargetTrial.worst(trials().row(system, row(system, "zone")));
 
         assertThat(worst.target().label()).isEqualTo("us-east-1c lost");
-        assertThat(CauseExperiment.findings(
+        assertThat(CauseSearch.findings(
                                 Assessments.trials(), List.of(Symptom.of(worst).get(0)))
                         .get(0)
                         .cause()
@@ -122,7 +123,7 @@ class ServiceRowsTest {
     void anIsolatedApplicationNeedsAStandby() {
         Symptom symptom = symptom(system(GLOBAL, "application: {standby: none}", "region: {rto: 5m}", ""), "partition");
 
-        assertThat(CauseExperiment.findings(Assessments.trials(), List.of(symptom))
+        assertThat(CauseSearch.findings(Assessments.trials(), List.of(symptom))
                         .get(0)
                         .cause()
                         .kind())
@@ -171,7 +172,9 @@ class ServiceRowsTest {
         String topology = "{architecture: self-managed, regions: [us-east-1]}";
         String strict = "self-managed.standby: sync, self-managed.failover: automatic";
         Symptom symptom = symptom(system(topology, "timeout: 2s", "zone: {rto: 60s}", strict), "zone");
-        assertThat(new StandbyServer().propose(symptom))
+        assertThat(Stream.concat(
+                        new StandbyServer().propose(symptom).stream(),
+                        StandbyServer.withoutStrictMode(symptom).stream()))
                 .hasSize(3)
                 .allMatch(step -> verdictWith(any -> List.of(step), symptom) == Verdict.MET);
     }
@@ -192,7 +195,7 @@ class ServiceRowsTest {
         Symptom symptom = symptom(Assessments.system(text), "rewrite");
 
         assertThat(symptom.effect().rto()).isBetween(89.0, 93.0);
-        assertThat(CauseExperiment.findings(Assessments.trials(), List.of(symptom))
+        assertThat(CauseSearch.findings(Assessments.trials(), List.of(symptom))
                         .get(0)
                         .cause()
                         .kind())

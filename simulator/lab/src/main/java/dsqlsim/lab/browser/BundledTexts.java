@@ -13,6 +13,7 @@ public final class BundledTexts implements ResourceSupplier {
             "dsqlsim/ledger/ledger.yaml",
             "dsqlsim/ledger/regions.yaml",
             "dsqlsim/ledger/prices.yaml",
+            "dsqlsim/ledger/real-settings.yaml",
             "dsqlsim/ledger/region-sets.yaml",
             "dsqlsim/ledger/round-trips.yaml",
             "dsqlsim/report/page.css",
