@@ -115,6 +115,13 @@ final class OutageMarks {
         return MaintenancePhases.within(all, outage.from(), outage.to());
     }
 
+    /** Returns true if an accelerator found an application unhealthy. */
+    boolean byAccelerator() {
+        return marks.stream()
+                .anyMatch(mark -> mark.type().equals(EventTypes.APPLICATION_UNHEALTHY)
+                        && mark.detail().endsWith("accelerator"));
+    }
+
     /** The first of some types. */
     long first(String... types) {
         return marks.stream()

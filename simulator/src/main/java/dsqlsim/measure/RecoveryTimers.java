@@ -40,7 +40,8 @@ final class RecoveryTimers {
             return null; // The scenario states these times.
         }
         if (phase == RecoveryPhase.TRAFFIC_SWITCH) {
-            return saw(EventTypes.TRAFFIC_SWITCH_STARTED) ? "route53.interval" : "application.health-check";
+            String checks = marks.byAccelerator() ? "application.accelerator-delay" : "route53.interval";
+            return saw(EventTypes.TRAFFIC_SWITCH_STARTED) ? checks : "application.health-check";
         }
         boolean byHealthCheck = marks.elected() == NONE && marks.unhealthyDuringFault() != NONE;
         boolean byName = marks.rerouted(true) != NONE || byHealthCheck;

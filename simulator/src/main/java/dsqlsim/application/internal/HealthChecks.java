@@ -115,7 +115,10 @@ final class HealthChecks {
                 .noted(
                         healthy ? EventTypes.APPLICATION_HEALTHY : EventTypes.APPLICATION_UNHEALTHY,
                         spec.name(),
-                        "in " + world.geography().regionName(target.fleet.region),
+                        "in " + world.geography().regionName(target.fleet.region)
+                                + (spec.application().switchKind() == SwitchKind.ACCELERATOR
+                                        ? ", for the accelerator"
+                                        : ""),
                         world.now());
         onPublished.run();
     }
