@@ -261,6 +261,12 @@ load-balancer:
   cause: The load balancer detects a failed application too slowly
   setting: "The target group: HealthCheckIntervalSeconds and UnhealthyThresholdCount"
 
+zonal-shift:
+  keys: "application.zonal-shift"
+  if: hosted
+  cause: The load balancer keeps using a zone whose links are faulty
+  setting: "Application Recovery Controller: a zonal shift of the load balancer"
+
 table-lock:
   keys: ".*lock-timeout"
   if: postgres

@@ -124,7 +124,7 @@ final class AssessmentDraft {
                     group.worst().trial().target().label(),
                     group.worst().effect(),
                     remedies,
-                    group.mechanism(trials)));
+                    group.mechanism()));
         }
     }
 

@@ -3,6 +3,8 @@ package dsqlsim.assess.internal;
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.Figures;
+import dsqlsim.report.SettledState.StateChange;
+import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,9 @@ record CauseExperiment(
         @Nullable RealSetting setting) {
     /** A phase with this share of an outage gets no figure, which would read as a second downtime. */
     private static final double NEARLY_ALL = 0.9;
+
+    /** The factor by which a figure must grow to count as an effect of the failure. */
+    private static final double RISE = 1.25;
 
     /** Runs both systems; empty if the changes do not fit, or change nothing. */
     static Optional<CauseExperiment> of(
@@ -66,7 +72,7 @@ record CauseExperiment(
     }
 
     /** Returns sentences with the quantity that differs between the runs, and the limit that the change lifts. */
-    String mechanism(Trials trials) {
+    String mechanism() {
         String condition = "If you " + lowered(change) + values() + ", ";
         String others = changes.stream()
                 .filter(each -> !each.equals(change))
@@ -74,7 +80,7 @@ record CauseExperiment(
                 .collect(Collectors.joining("; "));
         String end = (removesSymptom() ? "." : ", which is still too much.")
                 + (others.isEmpty() ? "" : " For that, you must also " + others + ".");
-        String start = load(trials);
+        String start = load();
         FailureEffect is = after.measured().effect();
         if (symptom.losesData()) {
             double loss = after.measured().harm(ObjectivePart.RPO);
@@ -99,8 +105,47 @@ record CauseExperiment(
         return Character.toLowerCase(change.words().charAt(0)) + change.words().substring(1);
     }
 
-    private String load(Trials trials) {
-        return "";
+    /** Returns a sentence on the conflicts or the connections after the failure; empty for other causes. */
+    private String load() {
+        boolean pool = isDirect() && setting.covers("connections.pool");
+        // A full pool hides the demand, so the run with the larger pool measures it.
+        FailureEffect effect = (pool ? after : before).measured().effect();
+        if ((!pool && !cause().kind().equals(FindingCause.CONTENTION))
+                || effect == null
+                || effect.detail().settled() == null) {
+            return "";
+        }
+        Function<StateFigures, Double> figure = pool ? StateFigures::connections : StateFigures::abortRate;
+        StateChange state = effect.detail().settled().workloads().stream()
+                .filter(each -> figure.apply(each.before()) != null && figure.apply(each.after()) != null)
+                .filter(each -> figure.apply(each.after()) > RISE * figure.apply(each.before()))
+                .max(Comparator.comparingDouble(each -> figure.apply(each.after()) / (pool ? poolOf(each) : 1)))
+                .orElse(null);
+        if (state == null) {
+            return "";
+        }
+        Double was = state.before().commitP50();
+        Double is = state.after().commitP50();
+        String commits = was != null && is != null && is > RISE * was
+                ? "commits take " + Figures.duration(is) + " instead of " + Figures.duration(was) + ", so "
+                : "";
+        return "After the failure, " + commits
+                + (pool
+                        ? "the load needs "
+                                + Figures.counted((long) Math.ceil(state.after().connections()), "connection")
+                                + " and has " + poolOf(state)
+                        : "the abort rate rises to " + "about "
+                                + Math.round(100 * state.after().abortRate()) + " %")
+                + ". ";
+    }
+
+    private int poolOf(StateChange state) {
+        return before.system().scenario().workloads().stream()
+                .filter(each -> each.name().equals(state.workload()))
+                .findFirst()
+                .orElseThrow()
+                .connections()
+                .pool();
     }
 
     /** Returns the recovery phase that the change shortens most; empty if that phase explains nothing. */

@@ -166,7 +166,7 @@ final class EverydayFailures {
                         : 0)
                 + (application.switchKind() == SwitchKind.ACCELERATOR
                         ? settings.distribution("application.health-check").quantile(0.99)
-                                + 2.0 * settings.nanos("application.accelerator-delay")
+                                + 4.0 / 3 * settings.nanos("application.accelerator-delay")
                         : (settings.number("route53.failure-threshold") + 1) * settings.nanos("route53.interval"))
                 + (application.scaleFirst() ? settings.nanos("routing.dns-ttl") : 0)
                 + Math.max(

@@ -56,12 +56,12 @@ record SymptomGroup(FindingCause cause, List<Symptom> symptoms, List<CauseExperi
     }
 
     /** Returns the mechanism of each cause in sentences; null without an experiment. */
-    String mechanism(Trials trials) {
+    String mechanism() {
         Map<FindingCause, String> sentences = new LinkedHashMap<>();
         for (CauseExperiment each : experiments) {
             String row = each.symptom().trial().row().name();
             String place = row.equals(worst().trial().row().name()) ? "" : "In '" + FailureNames.of(row) + "': ";
-            sentences.putIfAbsent(each.cause(), place + each.mechanism(trials));
+            sentences.putIfAbsent(each.cause(), place + each.mechanism());
         }
         return sentences.isEmpty() ? null : String.join(" ", sentences.values());
     }

@@ -71,11 +71,6 @@ class PlantedFlawsTest {
 
         AssessmentFiles files = assess(PlantedFlaw.plant(sound, flaws), rows);
         List<AssessmentFinding> findings = files.result().findings();
-        System.out.println("## " + flaws);
-        findings.forEach(x -> System.out.println("  " + x.title() + " / " + x.mechanism()));
-        files.result().advice().options().stream()
-                .limit(1)
-                .forEach(x -> System.out.println("  > " + x.summary() + x.worse()));
 
         for (PlantedFlaw flaw : flaws) {
             assertThat(findings)
@@ -84,6 +79,10 @@ class PlantedFlawsTest {
                     .anyMatch(each -> each.contains(flaw.title()));
         }
         assertThat(findings).extracting(AssessmentFinding::mechanism).doesNotContainNull();
+        assertThat(findings)
+                .filteredOn(each -> each.title().contains("pool is too small"))
+                .extracting(AssessmentFinding::mechanism)
+                .allMatch(each -> each.matches(".*commits take .* instead of .*needs 2 connections and has 1.*"));
         RemedyOption option = files.result().advice().options().get(0);
         assertThat(option.summary()).hasSameSizeAs(flaws);
         assertThat(option.changed().system().name()).isEqualTo(flaws.get(0).architecture());

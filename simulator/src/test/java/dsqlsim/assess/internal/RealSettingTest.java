@@ -36,6 +36,7 @@ class RealSettingTest {
             aurora | .* | - | rds.multi-az-instance=on; aurora-global.endpoint=regional
             server | zone | - | self-managed.failover=manual; self-managed.failover-after=5m; self-managed.log-every=never
             server | zone | - | self-managed.standby=none; self-managed.failover=manual; backup.every=never
+            single | cut | - | faults=[{id: cut, at: 20s, disruption: zone, partition: {between: [[us-east-1a], [us-east-1b]]}}]; duration=60s
             global | region | - | 1 of 1 -> 1 of 1, dimensions: [other]
             """;
 
