@@ -334,7 +334,11 @@ final class AssessmentWords {
                     + length(effect)
                     + (partial && isOpen(effect) ? ": " + units(effect.degradation()) : ""));
         } else if (effect.degradation() != null && effect.back() == 0) {
-            phrases.add(units(effect.degradation()));
+            // Other requests can be degraded for longer than the worst ones.
+            boolean longer = effect.rto() != null
+                    && effect.rto() > 0
+                    && !effect.degradation().contains(Figures.duration(effect.rto()));
+            phrases.add(longer ? "degraded for " + time(effect.rto()) : units(effect.degradation()));
         } else if (effect.rto() != null && effect.rto() > 0) {
             phrases.add("back in " + time(effect.rto()) + applicationPhase(effect));
         } else if (effect.back() > 0 || !unverified) {

@@ -78,7 +78,7 @@ no-backup-2:
 restore-point-2:
   keys: "self-managed.log-every"
   if: server
-  cause: Without a recent log archive, a restore goes back too far
+  cause: A restore goes back too far, because no recent log is archived
   setting: "PostgreSQL: archive_command and archive_timeout"
 
 rebuild:
@@ -282,7 +282,7 @@ upgrade:
 restore-point:
   keys: "backup.point-in-time"
   if: snapshots
-  cause: Without point-in-time recovery, a restore goes back to the last backup
+  cause: A restore goes back to the last backup, because point-in-time recovery is off
   setting: "Point-in-time recovery of the cluster"
 
 restore-point-3:

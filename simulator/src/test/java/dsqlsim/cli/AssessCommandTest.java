@@ -137,7 +137,7 @@ class AssessCommandTest {
                 .hasSizeGreaterThan(22)
                 .allMatch(each -> Files.exists(out.resolve(each)));
 
-        String title = "Without a recent log archive, a restore goes back too far";
+        String title = "A restore goes back too far, because no recent log is archived";
         assertThat(printed).contains(title, "aurora-multi-az\n" + AssessmentReport.header() + "\n  instance");
         assertThat(files.get("assessment.html")).contains(title).doesNotContain("<script>");
         assertThat(files.get("assessment.md")).contains(title, "\\| \\*why\\*").doesNotContain("<script>");

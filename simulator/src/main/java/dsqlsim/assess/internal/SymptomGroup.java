@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.report.Figures;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.FailureNames;
 import java.util.ArrayList;
@@ -61,9 +62,23 @@ record SymptomGroup(FindingCause cause, List<Symptom> symptoms, List<CauseExperi
         for (CauseExperiment each : experiments) {
             String row = each.symptom().trial().row().name();
             String place = row.equals(worst().trial().row().name()) ? "" : "In '" + FailureNames.of(row) + "': ";
-            sentences.putIfAbsent(each.cause(), place + each.mechanism());
+            sentences.putIfAbsent(each.cause(), place + each.mechanism() + otherCases(each));
         }
         return sentences.isEmpty() ? null : String.join(" ", sentences.values());
+    }
+
+    /** The worst case before a change need not be the worst one after it. */
+    private String otherCases(CauseExperiment shown) {
+        double longest = experiments.stream()
+                .filter(each -> each.cause().equals(shown.cause()))
+                .mapToDouble(each -> each.after().measured().outage().seconds())
+                .max()
+                .orElseThrow();
+        return !shown.symptom().losesData()
+                        && Double.isFinite(longest)
+                        && longest > 1.25 * shown.after().measured().outage().seconds()
+                ? " The other cases then take up to " + Figures.duration(longest) + "."
+                : "";
     }
 
     /** Returns the cause in a few words. Contention names the tables of all symptoms. */
