@@ -9,10 +9,9 @@ workload:
     client: [dsql-jdbc, hikaricp]
     connections: {pool: 150}
     timeout: 10s
-    routing: {failover: [eu-west-2]}
     transactions: {reads: 2, writes: 2, work: 20ms}
     application: {standby: eu-west-2, switch: accelerator}
-settings: {application.zonal-shift: 30s}
+settings: {application.zonal-shift: 30s, application.keep-alive: 30s}
 objectives:
   infrastructure: {rto: 2m, rpo: 0s}
   zone: {rto: 2m, rpo: 0s, within: 3s}
