@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dsqlsim.report.Extent.ExtentKind;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -59,7 +60,13 @@ public record CaseFindings(
     }
 
     private static Extent worst(Stream<Extent> all) {
-        return all.filter(Objects::nonNull).reduce(Extent::worse).orElse(null);
+        List<Extent> known = all.filter(Objects::nonNull).toList();
+        // A shorter lower bound may hide the worst case.
+        boolean complete = known.stream().allMatch(each -> each.is(ExtentKind.MEASURED) || each.seconds() == 0);
+        return known.stream()
+                .reduce(Extent::worse)
+                .map(each -> each.is(ExtentKind.MEASURED) ? Extent.of(each.seconds(), complete) : each)
+                .orElse(null);
     }
 
     static CaseFindings of(RpoExposure exposure, List<ServiceReturn> services) {

@@ -257,7 +257,9 @@ final class ComparisonColumns {
         if (!design.recovered()) {
             return design.allUnavailable() ? "down*" : unrecovered(design);
         }
-        return design.rto() == null ? UNKNOWN : Figures.duration(design.rto());
+        return design.openDowntime()
+                .map(Extent::text)
+                .orElse(design.rto() == null ? UNKNOWN : Figures.duration(design.rto()));
     }
 
     private String outage(WorstCase design, String region) {
@@ -281,11 +283,8 @@ final class ComparisonColumns {
         if (design.isDegraded()) {
             return Story.STILL_DEGRADED;
         }
-        Extent worst = design.findingsOrNone().downtime();
-        if (worst != null && !worst.is(ExtentKind.MEASURED) && worst.seconds() > 0) {
-            return worst.text();
-        }
-        return design.detail() != null && design.detail().rtoVerdict() == Verdict.UNKNOWN ? UNKNOWN : "not recovered";
+        boolean unknown = design.detail() != null && design.detail().rtoVerdict() == Verdict.UNKNOWN;
+        return design.openDowntime().map(Extent::text).orElse(unknown ? UNKNOWN : "not recovered");
     }
 
     /** One unit for the whole column makes its cells comparable. */
@@ -335,7 +334,7 @@ final class ComparisonColumns {
         }
         String atRisk = exposure == null ? "" : "; " + Figures.duration(exposure.seconds()) + " at risk";
         if (kind != ExtentKind.MEASURED && (design.lost() == 0 || exposure != null)) {
-            atRisk = kind == ExtentKind.UNTIL_REPAIR ? "; grows until the repair" : atRisk + "; still growing";
+            atRisk = kind == ExtentKind.UNTIL_REPAIR ? "; at risk until the repair" : atRisk + "; still growing";
         }
         return (parts.isEmpty() ? "none" : String.join(", ", parts)) + atRisk;
     }

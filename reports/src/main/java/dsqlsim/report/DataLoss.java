@@ -170,7 +170,12 @@ record DataLoss(
 
     /** The counts with the exposure: {@code 0 commits lost; up to 900 ms at risk}. */
     String countsAndExposure() {
-        return counts() + (exposure == null ? "" : "; " + exposure.label()) + (grows() ? "; still growing" : "");
+        return counts() + (exposure == null ? "" : "; " + atRisk()) + (grows() ? "; still growing" : "");
+    }
+
+    /** The label of the exposure, which must exist. */
+    String atRisk() {
+        return grows() ? Extent.of(exposure.seconds(), false).text() + " at risk" : exposure.label();
     }
 
     /** True if the fault was still costing new commits when the run ended. */
@@ -220,7 +225,7 @@ record DataLoss(
             sentences.add(exposure == null ? "No data was lost." : "No data was lost in this run.");
         }
         if (exposure != null) {
-            sentences.add(exposure.sentence());
+            sentences.add(exposure.sentence(grows() ? ExtentKind.AT_LEAST : ExtentKind.MEASURED));
         }
         if (grows()) {
             sentences.add(

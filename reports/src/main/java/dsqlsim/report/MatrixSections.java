@@ -7,6 +7,7 @@ import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.EffectDetail.TransactionToll;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.ReportTable.CellKind;
 import dsqlsim.report.ReportTable.TableOf;
 import java.util.ArrayList;
@@ -52,12 +53,17 @@ final class MatrixSections {
                             each -> count(
                                     each,
                                     toll -> toll.failed() == null
-                                            ? "until repaired"
+                                            ? unmeasured(each.effect().downtime())
                                             : AssessmentWords.about(toll.failed())))
                     .figure(
                             "Lost, at most",
                             each -> count(
-                                    each, toll -> toll.lost() == null ? "all" : AssessmentWords.about(toll.lost())))
+                                    each,
+                                    toll -> toll.lost() != null
+                                            ? AssessmentWords.about(toll.lost())
+                                            : AssessmentWords.mostAtRisk(each.effect()) == null
+                                                    ? "all"
+                                                    : unmeasured(each.effect().dataLoss())))
                     .figure(
                             "In doubt",
                             each -> count(
@@ -76,6 +82,10 @@ final class MatrixSections {
 
     private static TransactionToll toll(MatrixCell cell) {
         return cell.effect() == null ? null : cell.effect().detail().transactions();
+    }
+
+    private static String unmeasured(Extent extent) {
+        return extent.is(ExtentKind.UNTIL_REPAIR) ? "until repaired" : "unknown";
     }
 
     private static String count(MatrixCell cell, Function<TransactionToll, String> text) {

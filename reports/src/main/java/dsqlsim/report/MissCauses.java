@@ -5,6 +5,7 @@ import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
@@ -80,7 +81,10 @@ final class MissCauses {
         }
         List<String> sentences = new ArrayList<>();
         Optional<WorstOutage> worst = worstMiss(result);
-        if (design.isDegraded()) {
+        Optional<Extent> open = design.openDowntime();
+        if (open.isPresent() && (design.isDegraded() || design.detail().rtoVerdict() == Verdict.MISSED)) {
+            sentences.add(design.service().sentence(open.get()));
+        } else if (design.isDegraded()) {
             sentences.add(design.service().sentence());
         } else if (design.detail().extended() && design.rto() != null) {
             String cause = design.parts().entrySet().stream()
@@ -115,6 +119,6 @@ final class MissCauses {
         if (exposure == null || design.leavesDamage()) {
             return List.of(loss.sentences());
         }
-        return List.of(exposure.sentence());
+        return List.of(exposure.sentence(loss.grows() ? loss.kind() : ExtentKind.MEASURED));
     }
 }

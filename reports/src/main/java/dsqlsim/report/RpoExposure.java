@@ -1,6 +1,7 @@
 package dsqlsim.report;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dsqlsim.report.Extent.ExtentKind;
 
 /**
  * The time span of acknowledged commits that a fault can cost, derived from the mechanism that protects them.
@@ -33,12 +34,20 @@ public record RpoExposure(
 
     /** Returns a sentence with the span and its cause. */
     public String sentence() {
+        return sentence(ExtentKind.MEASURED);
+    }
+
+    String sentence(ExtentKind kind) {
         String because = switch (cause) {
             case BACKUP_AGE -> "the fault can come just before the next backup";
             case WRITE_CONFLICTS -> "both sides of the partition accept writes to the same tables";
             default -> "commits are acknowledged before they are replicated";
         };
-        return "Up to " + Figures.duration(seconds) + " of commits can be lost, because " + because + ".";
+        String amount = kind == ExtentKind.UNTIL_REPAIR
+                ? "The data at risk grows until the repair"
+                : (kind == ExtentKind.MEASURED ? "Up to " : "At least ") + Figures.duration(seconds)
+                        + " of commits can be lost";
+        return amount + ", because " + because + ".";
     }
 
     /** Returns a sentence that says how to reduce the span. */

@@ -1,6 +1,7 @@
 package dsqlsim.report;
 
 import dsqlsim.report.ComposedReport.Picture;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.Plot.LegendEntry;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,6 +58,7 @@ final class RtoBars {
         List<Double> times = new ArrayList<>(limits);
         for (WorstCase each : designs) {
             times.add(each.rto());
+            times.add(lowerBound(each));
             times.add(each.service().after());
         }
         times.removeIf(each -> each == null || each == 0);
@@ -74,8 +76,19 @@ final class RtoBars {
         return chart.html();
     }
 
+    /** Returns 0 unless the downtime is a lower bound. */
+    private static double lowerBound(WorstCase design) {
+        return design.openDowntime()
+                .filter(each -> each.is(ExtentKind.AT_LEAST))
+                .map(Extent::seconds)
+                .orElse(0.0);
+    }
+
     private String bar(WorstCase design, BarChart.LogAxis axis) {
-        double end = !design.recovered() ? 1 : design.rto() == null ? 0 : axis.place(design.rto());
+        boolean open = !design.recovered() || design.openDowntime().isPresent();
+        double end = lowerBound(design) > 0
+                ? axis.place(lowerBound(design))
+                : open ? 1 : design.rto() == null ? 0 : axis.place(design.rto());
         if (!design.isDegraded()) {
             return BarChart.span(style(design), 0, end);
         }
@@ -101,6 +114,9 @@ final class RtoBars {
         String rto = design.recovered() || design.isDegraded()
                 ? columns.outage(design)
                 : ComparisonColumns.unrecovered(design);
+        if (design.isDegraded()) {
+            rto += design.openDowntime().map(each -> " (" + each.text() + ")").orElse("");
+        }
         return design.failedObjectives().equals(List.of("RPO")) ? rto + ", but misses the RPO" : rto;
     }
 }

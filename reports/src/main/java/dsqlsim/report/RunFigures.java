@@ -83,9 +83,7 @@ final class RunFigures {
         groups.forEach((group, faults) -> {
             List<Headline> figures = recovery(groups.size() == 1 ? null : group, faults);
             DataLoss loss = DataLoss.of(result, faults);
-            String atRisk = loss.exposure() == null
-                    ? ""
-                    : " in this run, but " + loss.exposure().label();
+            String atRisk = loss.exposure() == null ? "" : " in this run, but " + loss.atRisk();
             addFailure(lines, figures.get(0), "", faults);
             addFailure(lines, figures.get(1), atRisk, faults);
         });
@@ -104,7 +102,8 @@ final class RunFigures {
                 .map(each -> ", but " + each)
                 .orElse("");
         lines.add("Objective " + (missed ? "missed" : "not verified") + ": " + figure.label() + " at most "
-                + figure.objective() + ". Result: " + figure.value() + (missed ? atRisk : unverified) + ".");
+                + figure.objective() + ". Result: " + figure.value()
+                + (missed || unverified.isEmpty() ? atRisk : unverified) + ".");
     }
 
     /** Faults of one type share their objective; null if they have none. */

@@ -64,7 +64,12 @@ final class VerdictReasons {
 
     /** The runs of a comparison explain the verdict unless it comes from a longer run, or from the lack of any effect. */
     private static List<String> own(Comparison comparison, WorstCase design) {
-        boolean extended = design.detail() != null && design.detail().extended();
+        // A run by itself leaves an objective unverified that is missed because nothing is pending.
+        boolean concluded = !design.failedObjectives().isEmpty()
+                && comparison.runsOf(design).stream()
+                        .anyMatch(each -> Judge.objectives(each.faults(), each.workloads()) == Verdict.UNKNOWN);
+        boolean extended =
+                concluded || (design.detail() != null && design.detail().extended());
         List<String> reasons = new ArrayList<>();
         for (RunResult run : comparison.runsOf(design)) {
             String where = comparison.failedRegions().size() > 1

@@ -3,12 +3,14 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.DoubleBinaryOperator;
 import java.util.stream.Stream;
 
@@ -293,6 +295,12 @@ public record WorstCase(
     /** Returns the {@link #findings}, or {@link CaseFindings#NONE} if there are none. */
     public CaseFindings findingsOrNone() {
         return findings == null ? CaseFindings.NONE : findings;
+    }
+
+    /** Returns the downtime if the runs show an outage, but not its end. */
+    Optional<Extent> openDowntime() {
+        return Optional.ofNullable(findingsOrNone().downtime())
+                .filter(each -> !each.is(ExtentKind.MEASURED) && each.seconds() > 0);
     }
 
     /** Returns the two figures. Without a degradation, service returned after the RTO. The architecture must have figures. */

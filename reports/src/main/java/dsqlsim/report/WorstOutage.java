@@ -222,7 +222,7 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
                         + Figures.duration(observed) + " later";
             }
             return runs
-                    ? "did " + value().replace("recovered", "recover")
+                    ? (value().startsWith("not") ? "had " : "were ") + value() + " when the simulation ended"
                     : effect() + " from " + Figures.instant(begun) + " until the repair";
         }
         if (isRepeated()) {

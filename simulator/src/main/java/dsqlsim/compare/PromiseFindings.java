@@ -3,6 +3,8 @@ package dsqlsim.compare;
 import dsqlsim.architecture.Guarantees;
 import dsqlsim.report.Comparison.PromiseResult;
 import dsqlsim.report.Comparison.PromiseVerdict;
+import dsqlsim.report.Extent;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Figures;
@@ -99,7 +101,17 @@ final class PromiseFindings {
                 .filter(each -> !each.operation().equals("connect"))
                 .toList();
         if (times.stream().anyMatch(Reasons::away)) {
-            bound("rto", disruption, Reasons.unrecovered(times), bound -> PromiseVerdict.VIOLATED);
+            Extent open = faults.stream()
+                    .map(FaultResult::downtime)
+                    .reduce(Extent::worse)
+                    .orElseThrow();
+            bound(
+                    "rto",
+                    disruption,
+                    Reasons.unrecovered(times),
+                    bound -> open.is(ExtentKind.UNTIL_REPAIR) || open.seconds() > bound
+                            ? PromiseVerdict.VIOLATED
+                            : PromiseVerdict.UNKNOWN);
             return;
         }
         Optional<Double> worst = times.stream()

@@ -135,6 +135,14 @@ public abstract class Instance extends Node implements LockingDatabase {
     /** A session has ended without a request of its client. */
     protected void ended(SqlSession session) {}
 
+    @Override
+    public final boolean awaitsDeadClient() {
+        return up()
+                && !paused()
+                && sessions.stream()
+                        .anyMatch(each -> each.locksHeld() > 0 && keepAlive(each) != null && !reaches(each.peer));
+    }
+
     /** A commit has been installed. */
     protected void installed(Redo redo) {}
 

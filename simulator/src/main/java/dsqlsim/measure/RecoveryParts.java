@@ -176,6 +176,13 @@ final class RecoveryParts {
         // A step did not restore service if new attempts go on failing for long.
         boolean helped =
                 explained && lastFailure(slices, false) - reached <= Math.max(RULES.lastingNanos(), reached - from);
+        // Connections fail after a DNS update for as long as clients cache the old answer.
+        helped |= latest == DNS
+                && slices.stream()
+                        .allMatch(each -> each.from() < reached
+                                || each.to() > end - RULES.lastingNanos()
+                                || each.state() == null
+                                || each.state() == WaitState.FAILED);
         byEvidence(end, helped || (explained && !all.struck(end)) ? Stage.RECOVERED : Stage.IMPAIRED);
     }
 

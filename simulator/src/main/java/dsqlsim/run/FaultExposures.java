@@ -157,6 +157,11 @@ final class FaultExposures {
         }
     }
 
+    /** Returns true if regions that cannot reach each other both accept writes. */
+    boolean diverges() {
+        return unsafe != null && unsafe.gap() == SafetyGap.DIVERGENCE;
+    }
+
     /** Returns the exposure of a fault; null without one. {@code index} is -1 for an operation that is measured like a fault. */
     RpoExposure of(int index, String kind) {
         return RpoExposure.greater(index < 0 ? null : charged[index], kind.equals("failover") ? ofFailover : null);

@@ -54,6 +54,7 @@ final class QualifiedVerdicts {
                 new FaultDetail(exposure(index, measured), notCompleted(index, measured), failingLoad(measured));
         FaultResult fault = measured.toBuilder().detail(detail).build();
         boolean diverges = fault.healed() == null
+                && run.faults.exposures.diverges()
                 && detail.exposure() != null
                 && detail.exposure().cause().equals(RpoExposure.WRITE_CONFLICTS);
         Extent loss = Extent.of(fault.dataLoss().seconds(), measured.dataLoss().is(ExtentKind.MEASURED) && !diverges);

@@ -3,6 +3,7 @@ package dsqlsim.run;
 import dsqlsim.application.internal.ApplicationTier;
 import dsqlsim.architecture.Deployment.Waiting;
 import dsqlsim.architecture.Outlook;
+import dsqlsim.world.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -117,7 +118,10 @@ final class SettleDetector implements Experiment.EarlyEnd {
         if (run.restores != null) {
             deadline = Math.min(deadline, run.restores.deadlineNanos());
         }
-        if (run.clients.holdStaleConnections()) {
+        boolean locked = !outlook.down()
+                && clients.failedSince(now - DOWN_NANOS)
+                && run.world.nodes().stream().anyMatch(Node::awaitsDeadClient);
+        if (locked || run.clients.holdStaleConnections()) {
             deadline = now;
         }
         if (deadline > Math.max(ShortRun.MAX_RECOVERY_NANOS, endNanos)) {

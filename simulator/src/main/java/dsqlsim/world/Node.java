@@ -125,6 +125,11 @@ public abstract class Node {
         return incarnation;
     }
 
+    /** Returns true if an unreachable client holds row locks, and a timer will release them. */
+    public boolean awaitsDeadClient() {
+        return false;
+    }
+
     final void holdDown(boolean power) {
         if (downHolds++ == 0) {
             lostPower = power;

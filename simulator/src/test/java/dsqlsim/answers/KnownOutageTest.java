@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.measure.MeasurePlan.FaultEntry;
 import dsqlsim.measure.MeasurePlan.ObjectiveTarget;
 import dsqlsim.measure.internal.RequestLog;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.testing.Campaign;
@@ -54,6 +55,16 @@ class KnownOutageTest implements AnswerProperty {
         assertThat(result.objective().rtoVerdict())
                 .as("seed %d, %s: %s, %s", seed, outage, result.rto(), result.rtoUnknown())
                 .isIn(allowed);
+        if (outage.shape.equals("fails") && outage.obstacle.equals("none") && outage.length > 15_000) {
+            // An endless outage that pauses for the last second of the run has the same log.
+            outage.healed = FOREVER;
+            outage.runEnd = outage.to + 1_200;
+            FaultResult paused = outage.measured();
+            assertThat(paused.objective().rtoVerdict())
+                    .as("seed %d, %s", seed, outage)
+                    .isNotEqualTo(Verdict.MET);
+            assertThat(paused.downtime().kind()).as("seed %d, %s", seed, outage).isEqualTo(ExtentKind.AT_LEAST);
+        }
     }
 
     /** The writes of a service fail for a time after a fault. Its reads are always served. */
@@ -88,8 +99,9 @@ class KnownOutageTest implements AnswerProperty {
             obstacle = lasting
                     ? "none"
                     : faint
-                    ? choices.any("none", length > FAINT_SHOWN ? "silent end" : "none")
-                    : choices.any("none", "early end", "late start", "second fault", "silent start", "silent end");
+                            ? choices.any("none", length > FAINT_SHOWN ? "silent end" : "none")
+                            : choices.any(
+                                    "none", "early end", "late start", "second fault", "silent start", "silent end");
             switch (obstacle) {
                 case "early end" -> runEnd = FAULT + choices.between(500, objective);
                 case "late start" -> {

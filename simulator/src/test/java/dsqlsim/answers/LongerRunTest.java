@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.answers.LoggedRun.LoggedRequest;
 import dsqlsim.failure.internal.FailureOutcome;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.testing.Campaign;
@@ -46,16 +47,14 @@ class LongerRunTest implements AnswerProperty {
         assertThat(longer.rtoUnknown()).isEqualTo(shorter.rtoUnknown());
         assertThat(LoggedRun.rto(longer.rto())).as("RTO").isCloseTo(LoggedRun.rto(shorter.rto()), within(0.01));
 
-        // Regions that both take writes keep diverging while a fault lasts.
-        long writers = further.stream()
-                .filter(each -> !each.readOnly())
-                .map(LoggedRequest::endpoint)
-                .distinct()
-                .count();
-        if (writers < 2 || longer.healed() != null) {
+        if (shorter.dataLoss().is(ExtentKind.MEASURED)) {
             assertThat(FailureOutcome.dataAtRiskSeconds(longer))
                     .as("data at risk")
                     .isCloseTo(FailureOutcome.dataAtRiskSeconds(shorter), within(0.01));
+        } else if (shorter.dataLoss().seconds() > 0 && longer.dataLoss().is(ExtentKind.AT_LEAST)) {
+            assertThat(longer.dataLoss().seconds())
+                    .as("a growing loss")
+                    .isGreaterThan(shorter.dataLoss().seconds());
         }
     }
 }

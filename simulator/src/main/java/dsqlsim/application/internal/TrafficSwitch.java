@@ -18,7 +18,7 @@ final class TrafficSwitch {
     private static final int HOME = 0;
     private static final int STANDBY = 1;
 
-    /** A shortened run waits this long for open connections. If they last longer, an outage of their users counts as not recovered. */
+    /** A shortened run waits this long for open connections. Only a verdict or a followed miss waits for longer. */
     private static final long AWAITED_KEEP_ALIVE_NANOS = 600_000_000_000L;
 
     final HealthChecks checks;

@@ -7,11 +7,15 @@ import dsqlsim.report.Degradation;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.RpoExposure;
+import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.ServiceReturn;
 import dsqlsim.report.Timeline.Series;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Decides whether an outage or a data loss that a try left open lasts until the repair. It does if nothing is pending that could end it.
@@ -96,9 +100,31 @@ record Permanence(Scenario scenario, Try tried, long watchedNanos) {
     /** Returns true if a fault has lasted for some time, no timer is pending, and the last recovery step has reached the clients. */
     private boolean isStill(long leastNanos) {
         return !tried.run().recovering()
+                && !awaitsClients()
                 && watchedNanos >= leastNanos
                 && scenario.faults().stream().anyMatch(each -> each.lasts() && !FileFault.isOrder(each))
                 && !hadStepWithin(3 * FailureRun.CONFIRMATION_NANOS);
+    }
+
+    /** Returns true while users follow a traffic switch, or a client's timeout may still end its first wait. A shortened run awaits neither. */
+    boolean awaitsClients() {
+        Set<String> moving = new TreeSet<>();
+        for (SystemEvent each : tried.result().events()) {
+            if (each.type().equals(EventTypes.TRAFFIC_SWITCH_STARTED)) {
+                moving.add(each.subject());
+            } else if (each.type().equals(EventTypes.TRAFFIC_SWITCHED)) {
+                moving.remove(each.subject());
+            }
+        }
+        long silenceNanos = scenario.settings().nanos("network.connection-timeout");
+        return !moving.isEmpty()
+                || scenario.workloads().stream()
+                        .flatMap(each -> Stream.of(
+                                silenceNanos,
+                                each.timeoutNanos(),
+                                each.deadlineNanos(),
+                                each.connections().connectTimeoutNanos()))
+                        .anyMatch(each -> each < RunExtension.MAX_NANOS && watchedNanos < 2 * each);
     }
 
     private boolean hadStepWithin(long nanos) {

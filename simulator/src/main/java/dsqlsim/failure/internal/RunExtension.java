@@ -136,11 +136,15 @@ final class RunExtension {
                 + Math.max(Permanence.LONG_WATCH_NANOS + CONFIRMATION_NANOS, GROWTH * (tried.endNanos() - lastChange));
         long limit = (long) Math.min(
                 (double) Math.min(MAX_NANOS, grown), affordableNanos(tried.run, FailureRun.FOLLOWING_TRANSACTIONS));
+        // Whether unavailable data is lost shows only after a planned repair.
+        wanted |= tried.endNanos() < lastChange
+                && faults.stream().anyMatch(each -> each.rpo().allUnavailable());
         if (!wanted || limit < tried.endNanos() + CONFIRMATION_NANOS) {
             return tried;
         }
-        // A run may settle while it loses data, or between two recurring outages.
-        Shortening shortening = loses || !isOpen(tried) ? Shortening.WHILE_DOWN : Shortening.WAITS;
+        // A run may settle while it loses data, between two recurring outages, or before the last users have moved.
+        Shortening shortening =
+                loses || !isOpen(tried) || permanence(tried).awaitsClients() ? Shortening.WHILE_DOWN : Shortening.WAITS;
         Try next = untilVerdict(again(limit, shortening), limit, shortening);
         return next.endNanos() > tried.endNanos() ? untilEnd(marked(next)) : tried;
     }
@@ -211,7 +215,9 @@ final class RunExtension {
                         tried.result.faults().stream().map(Judge::neverRecovers).toList();
                 return new Try(run, tried.types, tried.result.with(judged), objectiveEnd / 1e9);
             } else if (undecided
-                    && (objectiveEnd <= affordable || watched < Permanence.MIN_WATCH_NANOS)
+                    && (objectiveEnd <= affordable
+                            || watched < Permanence.MIN_WATCH_NANOS
+                            || (grown <= affordable && permanence(tried).awaitsClients()))
                     && !(shortening == waiting && limit >= objectiveEnd)) {
                 limit = shortening == Shortening.UNTIL_RECOVERED ? objectiveEnd : Math.min(objectiveEnd, grown);
                 shortening = waiting;

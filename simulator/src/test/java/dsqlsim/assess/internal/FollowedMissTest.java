@@ -29,6 +29,17 @@ class FollowedMissTest {
               - {name: web, arrivals: 4/s, timeout: 2s, transactions: {reads: 1, writes: 1}}
             """;
 
+    private static final String SPLIT = """
+            dsqlsim: 1
+            duration: 60s
+            topology: {architecture: active-active-lww, regions: [us-east-1, us-east-2]}
+            workload:
+              - {name: east, region: us-east-1, arrivals: 4/s, transactions: {writes: 1}}
+              - {name: ohio, region: us-east-2, arrivals: 4/s, transactions: {writes: 1}}
+            faults: [{at: 15s, partition: {isolate: [us-east-2]}}]
+            objectives: {region: {rpo: 1h}}
+            """;
+
     private static TargetTrial firstRun(String failure, String text, String... overrides) {
         SystemFile system = Assessments.system(text, overrides);
         FailureRow row = Assessments.row(system, failure);
@@ -51,6 +62,7 @@ class FollowedMissTest {
         CellMeasurement miss = Assessments.trials().followed(cut).measured();
 
         assertThat(pass.passes()).isTrue();
+        assertThat(miss.effect().parts()).containsKey("dns").doesNotContainKey("fault");
         assertThat(miss.verdict()).isEqualTo(Verdict.MISSED);
         assertThat(miss.effect().downtime()).isEqualTo(pass.measured().effect().downtime());
         assertThat(miss.evidence().cause()).isEqualTo(pass.measured().evidence().cause());
@@ -70,16 +82,7 @@ class FollowedMissTest {
 
     @Test
     void aGrowingLossMeetsNoLimit() {
-        Scenario split = Assessments.read("""
-                dsqlsim: 1
-                duration: 60s
-                topology: {architecture: active-active-lww, regions: [us-east-1, us-east-2]}
-                workload:
-                  - {name: east, region: us-east-1, arrivals: 4/s, transactions: {writes: 1}}
-                  - {name: ohio, region: us-east-2, arrivals: 4/s, transactions: {writes: 1}}
-                faults: [{at: 15s, partition: {isolate: [us-east-2]}}]
-                objectives: {region: {rpo: 1h}}
-                """);
+        Scenario split = Assessments.read(SPLIT);
         FaultResult cut = run(split, 1);
         FaultResult whole = new FailureRun(split, 1, Options.STANDARD)
                 .simulate()
@@ -91,6 +94,15 @@ class FollowedMissTest {
         assertThat(cut.objective().verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(whole.dataLoss().kind()).isEqualTo(ExtentKind.UNTIL_REPAIR);
         assertThat(whole.objective().verdict()).isEqualTo(Verdict.MISSED);
+    }
+
+    @Test
+    void aLossStopsGrowingWhenOneSideIsLost() {
+        Scenario lost =
+                Assessments.read(SPLIT.replace("[us-east-2]}}", "[us-east-2]}}, {at: 30s, region-outage: us-east-2}"));
+
+        assertThat(run(lost, 1).dataLoss().kind()).isEqualTo(ExtentKind.MEASURED);
+        assertThat(run(lost, 1).dataLoss().seconds()).isCloseTo(16, within(1.0));
     }
 
     @Test
