@@ -177,12 +177,14 @@ final class RecoveryParts {
         boolean helped =
                 explained && lastFailure(slices, false) - reached <= Math.max(RULES.lastingNanos(), reached - from);
         // Connections fail after a DNS update for as long as clients cache the old answer.
-        helped |= latest == DNS
-                && slices.stream()
-                        .allMatch(each -> each.from() < reached
-                                || each.to() > end - RULES.lastingNanos()
-                                || each.state() == null
-                                || each.state() == WaitState.FAILED);
+        if (!helped && latest == DNS && all.struck(end)) {
+            boolean refused = slices.stream()
+                    .filter(each -> each.from() >= reached && each.to() < end - RULES.lastingNanos())
+                    .map(WaitSlice::state)
+                    .allMatch(each -> each == null || each == WaitState.FAILED || each == WaitState.RETRIED);
+            part(DNS, refused ? lastFailure(slices, false) : reached);
+            helped = refused;
+        }
         byEvidence(end, helped || (explained && !all.struck(end)) ? Stage.RECOVERED : Stage.IMPAIRED);
     }
 

@@ -97,6 +97,23 @@ class FollowedMissTest {
     }
 
     @Test
+    void aCachedAnswerIsNoWaitForTheRepair() {
+        Scenario cached = Assessments.read("""
+                dsqlsim: 1
+                duration: 300s
+                topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+                settings: {aurora.dns-ttl: 12m}
+                workload:
+                  - {name: web, region: us-east-2, arrivals: 3/s, timeout: 2s, transactions: {reads: 1, writes: 1}}
+                faults:
+                  - {at: 20s, region-outage: us-east-1}
+                  - {at: 21s, failover: {to: us-east-2, decision-time: 10s}}
+                """);
+
+        assertThat(run(cached, 1).rto().get(0).parts().get("dns")).isGreaterThan(100);
+    }
+
+    @Test
     void aLossStopsGrowingWhenOneSideIsLost() {
         Scenario lost =
                 Assessments.read(SPLIT.replace("[us-east-2]}}", "[us-east-2]}}, {at: 30s, region-outage: us-east-2}"));
