@@ -24,11 +24,14 @@ final class SettledStates {
     private static final int MIN_ATTEMPTS = 20;
     /** Latencies that differ by less than this share are at the same level. */
     private static final double LEVEL_TOLERANCE = 0.15;
+    /** A random walk of n steps almost always has a mean above this multiple of the root of n, and a spread above twice that. */
+    private static final double RANDOM_WALK = 0.12;
     /** An outage can begin this long before its fault, with the requests that were in flight. */
     private static final double IN_FLIGHT_SECONDS = 1;
 
-    /** Events that change the state, even without an outage. Only the first of each type counts, because probation can repeat them. */
+    /** Events that change the state or announce a change. Only the first of each type counts, because probation can repeat them. */
     private static final List<String> RECONFIGURATIONS = List.of(
+            EventTypes.PART_SUSPECTED,
             EventTypes.PART_DRAINED,
             EventTypes.EVICTION_DECIDED,
             EventTypes.READMITTED,
@@ -155,7 +158,7 @@ final class SettledStates {
         boolean steady = rest.size() >= MIN_SLICES;
         long attempts = 0;
         for (int w = 0; w < workloads && steady; w++) {
-            steady = backlogTrend(rest, w) == 0 && !latencyShifts(rest, w);
+            steady = backlogTrend(rest, w) == 0 && !latencyShifts(rest, w) && !queueDrifts(rest, w);
             attempts += sum(rest, w).attempts;
         }
         return steady && attempts >= MIN_ATTEMPTS
@@ -186,6 +189,18 @@ final class SettledStates {
             return 1;
         }
         return levels[0] - levels[1] > noise && levels[1] - levels[2] > noise ? -1 : 0;
+    }
+
+    /**
+     * True if the queue for connections is as long and as variable as that of a fully used pool. Such a queue is a random walk, which grows
+     * without a visible trend. A stable queue falls below the bound in a longer run.
+     */
+    private static boolean queueDrifts(List<TimeSlice> series, int workload) {
+        StateCounts all = sum(series, workload);
+        double bound = RANDOM_WALK * Math.sqrt((double) all.arrivals);
+        double[] backlog = sorted(series, workload, StateCounts::meanBacklog);
+        return all.waitedNanos / period(series).nanos() > bound
+                && quantile(backlog, 1) - quantile(backlog, 0) > 2 * bound;
     }
 
     /** True if all latencies of the first third of a series are clearly above, or below, all of the last third. */

@@ -23,6 +23,8 @@ final class StateCounts {
     long arrivals;
     /** The sum over the arrivals of the transactions that were open at that time, without weights. */
     long backlog;
+    /** The time for which answered attempts waited for a connection, without weights. */
+    double waitedNanos;
 
     final Latency commits = new Latency();
 
@@ -38,6 +40,7 @@ final class StateCounts {
         attempts += other.attempts;
         arrivals += other.arrivals;
         backlog += other.backlog;
+        waitedNanos += other.waitedNanos;
         commits.add(other.commits);
     }
 

@@ -113,6 +113,7 @@ final class StateSlices {
             counts.attempts++;
         }
         if (wasAnswered(attempt)) {
+            counts.waitedNanos += attempt.beganAt - attempt.startedAt;
             current.of(attempt.plan.workload).heldNanos += (double) weight * (attempt.endedAt - attempt.beganAt);
         }
     }

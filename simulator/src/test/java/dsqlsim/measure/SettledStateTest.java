@@ -96,6 +96,33 @@ class SettledStateTest {
         assertThat(change.after().connections()).isGreaterThan(3);
     }
 
+    /** A transaction holds its connection for about 74 ms, so by Little's law each connection serves 13.5 per second. */
+    @Test
+    @Tag("campaign")
+    void aPoolSettlesOnlyBelowItsCapacity() {
+        long first = Long.getLong("dsqlsim.property-seed", 1);
+        for (long seed = first; seed < first + Campaign.size(2, 30); seed++) {
+            Campaign.running("seed " + seed);
+            int pool = 1 + (int) (seed % 4);
+            for (int rate : List.of(9, 14)) {
+                String load = "arrivals: " + rate * pool + "/s, connections: {pool: " + pool + "}";
+                Dsqlsim scenario = regionLoss(45, load, "at: 5s").set("objectives.region.within", "20s");
+                assertThat(state(scenario.seed(seed).run().result()).status().isSteady())
+                        .as("seed %d, %s", seed, load)
+                        .isEqualTo(rate < 13.5);
+            }
+        }
+    }
+
+    @Test
+    void theTimeBeforeADrainIsNoSettledState() {
+        Dsqlsim scenario = regionLoss(15, "arrivals: 20/s", "at: 5s")
+                .set("faults", "[{id: dark, at: 5s, impair: {isolate: [us-east-2], loss: 8%}}]")
+                .set("objectives.region.within", "20s");
+        unsettled(scenario, SettledStatus.TOO_SHORT);
+        assertThat(state(scenario.set("duration", "25s").run().result()).status()).isEqualTo(SettledStatus.SETTLED);
+    }
+
     @Test
     void aRunThatEndsTooEarlyPassesNothing() {
         Dsqlsim scenario = regionLoss(13, "arrivals: 50/s", "at: 5s");
