@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Selects the few events that lead from a fault to the recovery, and words them for a presentation. */
 final class FailoverSteps {
@@ -58,10 +59,17 @@ final class FailoverSteps {
         for (SystemEvent each : result.events()) {
             boolean tells =
                     each.fault() == null && !IMPLIED.contains(each.type()) && !ChartData.FREQUENT.contains(each.type());
-            if (tells && each.at() >= fault.at() && each.at() <= until) {
+            // The events at time 0 only start the cluster.
+            if (tells && each.at() > 0 && each.at() >= fault.at() && each.at() <= until) {
                 byType.computeIfAbsent(each.type(), type -> new ArrayList<>()).add(each);
             }
         }
+        double nextChange = steps.stream()
+                .mapToDouble(FailoverStep::at)
+                .filter(each -> each > fault.at())
+                .min()
+                .orElse(until);
+        byType.computeIfPresent(EventTypes.LEADER_ELECTED, (type, events) -> lasting(events, nextChange));
         byType.values().forEach(events -> steps.add(step(events)));
         boolean writes = fault.rto().stream().anyMatch(each -> each.operation().equals("write") && each.from() != null);
         for (RecoveryTime time : fault.rto()) {
@@ -80,6 +88,16 @@ final class FailoverSteps {
             }
         }
         return steps;
+    }
+
+    /** Omits each election that another one of its shard supersedes by a given time. */
+    private static List<SystemEvent> lasting(List<SystemEvent> elections, double until) {
+        return elections.stream()
+                .filter(each -> elections.stream()
+                        .noneMatch(later -> later.at() > each.at()
+                                && later.at() <= until
+                                && Objects.equals(later.shard(), each.shard())))
+                .toList();
     }
 
     /** Words the first of some events of one type. */

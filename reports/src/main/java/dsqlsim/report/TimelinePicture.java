@@ -137,7 +137,8 @@ final class TimelinePicture {
         Scale scale = Scale.linear(Math.min(peak, coarse.throughputLimit()));
         String clipped = peak > scale.ticks().get(2) ? " (peaks up to " + Figures.rate(peak) + " are clipped)" : "";
         frame("Throughput of all workloads" + clipped, scale, "1/s");
-        List.of("offered", "committed", "aborted", "failed").forEach(each -> name(each, each));
+        List.of("offered", "committed", "aborted").forEach(each -> name(each, each));
+        name("errors", "failed");
         line(coarse.sum(Series.OFFERED), scale, "offered");
         line(coarse.sum(Series.FAILED), scale, "failed");
         line(coarse.sum(Series.ABORTED), scale, "aborted");

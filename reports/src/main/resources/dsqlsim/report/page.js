@@ -310,7 +310,7 @@
         line('offered', throughput('offered'), {color: ink('--offered'), lineStyle: {width: 1.2, type: 'dashed'}}),
         line('committed', throughput('committed'), {color: ink('--committed'), lineStyle: {width: 2}}),
         line('aborted', throughput('aborted'), {color: ink('--aborted'), lineStyle: {width: 2, type: 'dotted'}}),
-        line('failed', throughput('failed'), {color: ink('--failed')})], false);
+        line('errors', throughput('failed'), {color: ink('--failed')})], false);
     },
     'latency': function () {
       var series = [];
@@ -480,13 +480,19 @@
   document.getElementById('charts').hidden = false;
   document.querySelectorAll('#time .live').forEach(function (each) { each.hidden = false; });
   root.classList.add('charts');
-  // One chart after the other, so that the page can be read while they are drawn.
-  var waiting = Object.keys(plans);
-  function drawNext() {
-    var id = waiting.shift();
-    if (!id) { ready(); return; }
+  function draw(id) {
     charts[id] = echarts.init(document.getElementById(id), null, {renderer: 'svg'});
     charts[id].setOption(plans[id]());
+  }
+
+  // The visible charts are complete when the page has loaded. The folded ones follow one by one, so that the page stays responsive.
+  var waiting = [];
+  Object.keys(plans).forEach(function (id) {
+    if (document.getElementById(id).closest('#more-charts')) waiting.push(id); else draw(id);
+  });
+  function drawNext() {
+    if (!waiting.length) { ready(); return; }
+    draw(waiting.shift());
     setTimeout(drawNext, 0);
   }
 
@@ -497,7 +503,7 @@
     charts.latency.on('datazoom', moved);
     root.classList.add('drawn');
   }
-  drawNext();
+  setTimeout(drawNext, 0);
   function resize() { Object.keys(charts).forEach(function (id) { charts[id].resize(); }); }
   window.addEventListener('resize', resize);
   document.getElementById('more-charts').addEventListener('toggle', resize);

@@ -58,6 +58,13 @@ class PageInBrowserTest {
     }
 
     @Test
+    void theVisibleChartsAreDrawnWithoutATimer() throws IOException {
+        String count = "<script>window.early = document.querySelectorAll('#charts > figure svg').length</script>";
+        browser.open(PAGE.replace("</body>", count + "</body>"), 1280);
+        assertThat(browser.run("return window.early")).isEqualTo(3L);
+    }
+
+    @Test
     void aPointerOverAChartIsToldTheFigures() throws IOException {
         browser.open(PAGE, 1280);
         WebElement chart = browser.driver.findElement(By.id("throughput"));

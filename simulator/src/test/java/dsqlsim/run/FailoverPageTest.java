@@ -76,8 +76,9 @@ class FailoverPageTest {
     @Test
     void aLossyLinkIsVisible() {
         String page = HtmlReport.render(
-                Dsqlsim.scenario("lossy-peer").set("duration", "20s").run().result());
+                Dsqlsim.scenario("lossy-peer").set("duration", "28s").run().result());
         assertThat(scenes(page).get(1)).contains("link lossy\" data-of=\"us-east-1 and us-east-2");
+        assertThat(scenes(page).get(3)).containsSubsequence("evicts", "elects a leader in <span>us-east-1");
     }
 
     @Test
