@@ -56,7 +56,7 @@ public record SettledState(
         @JsonProperty("repaired")
         REPAIRED("the fault was repaired before the system settled"),
         @JsonProperty("not-recovered")
-        NOT_RECOVERED("service did not recover"),
+        NOT_RECOVERED("full service did not return"),
         @JsonProperty("queue-grows")
         QUEUE_GROWS("the queue of transactions still grows"),
         @JsonProperty("too-short")

@@ -113,10 +113,16 @@ final class StateReport {
         return switch (state.status()) {
             case SETTLED -> "settled";
             case REPAIRED -> "after the repair";
-            case NOT_RECOVERED -> "not recovered";
+            case NOT_RECOVERED -> isPartlyServed(state) ? "still degraded" : "not recovered";
             case QUEUE_GROWS -> "queue grows";
             case TOO_SHORT -> "not yet settled";
         };
+    }
+
+    /** True if every workload still completes transactions, and some workload commits writes. */
+    private static boolean isPartlyServed(SettledState state) {
+        return state.workloads().stream().allMatch(each -> orLowest(each.after().served()) > 0)
+                && state.workloads().stream().anyMatch(each -> each.after().commitP50() != null);
     }
 
     /** Returns the workload with the highest abort rate after the fault, and among equals the slowest commits. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,8 +60,10 @@ class PageInBrowserTest {
 
     @Test
     void theVisibleChartsAreDrawnWithoutATimer() throws IOException {
-        String count = "<script>window.early = document.querySelectorAll('#charts > figure svg').length</script>";
-        browser.open(PAGE.replace("</body>", count + "</body>"), 1280);
+        String count = "addEventListener('DOMContentLoaded', () =>"
+                + " window.early = document.querySelectorAll('#charts > figure svg').length)";
+        browser.driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", count));
+        browser.open(PAGE, 1280);
         assertThat(browser.run("return window.early")).isEqualTo(3L);
     }
 
