@@ -288,6 +288,9 @@ public final class EventTypes {
     /** A load balancer stopped using the application instances of a zone. */
     public static final String ZONE_REMOVED = "zone-removed";
 
+    /** A zonal shift took effect, which removes a degraded zone from a load balancer. */
+    public static final String ZONAL_SHIFT = "zonal-shift";
+
     /** DNS, an accelerator or an operator began to send a workload's users to another region. */
     public static final String TRAFFIC_SWITCH_STARTED = "traffic-switch-started";
 
@@ -436,6 +439,7 @@ public final class EventTypes {
             APPLICATION_UNHEALTHY,
             APPLICATION_HEALTHY,
             ZONE_REMOVED,
+            ZONAL_SHIFT,
             TRAFFIC_SWITCH_STARTED,
             TRAFFIC_SWITCHED,
             SCALE_UP_STARTED,

@@ -30,6 +30,7 @@ public final class SettingBounds {
         whole(1, 1_000_000, "query-processor.capacity", "adjudicator.capacity", "storage.capacity", "engine.capacity");
         whole(1, 1_000_000, "self-managed.backups-kept", "routing.failures");
         whole(0, 1_000, "self-managed.proxy-retries");
+        whole(1, 100, "network.connect-round-trips");
         whole(1, 1_000, "self-managed.proxy-rise", "self-managed.proxy-fall");
         whole(1, 1_000_000, "route53.failure-threshold", "lifecycle.waiter-tries");
         add(new ValidRange("a number from 0 to 5", false, value -> (Double) value <= 5), "network.region-spread");

@@ -41,7 +41,10 @@ final class RecoveryTimers {
         }
         if (phase == RecoveryPhase.TRAFFIC_SWITCH) {
             String checks = marks.byAccelerator() ? "application.accelerator-delay" : "route53.interval";
-            return saw(EventTypes.TRAFFIC_SWITCH_STARTED) ? checks : "application.health-check";
+            String ofZone = marks.applicationStep(EventTypes.ZONAL_SHIFT) != NONE
+                    ? "application.zonal-shift"
+                    : "application.health-check";
+            return saw(EventTypes.TRAFFIC_SWITCH_STARTED) ? checks : ofZone;
         }
         boolean byHealthCheck = marks.elected() == NONE && marks.unhealthyDuringFault() != NONE;
         boolean byName = marks.rerouted(true) != NONE || byHealthCheck;

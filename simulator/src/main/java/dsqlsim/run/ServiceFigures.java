@@ -1,7 +1,10 @@
 package dsqlsim.run;
 
 import dsqlsim.application.internal.ApplicationTier;
+import dsqlsim.fault.Action;
 import dsqlsim.fault.Fault;
+import dsqlsim.fault.Impair;
+import dsqlsim.fault.Impair.Impairment;
 import dsqlsim.fault.Partition;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -111,8 +114,17 @@ final class ServiceFigures {
 
     /** No application reaches an isolated server, so the external clients that stand for it must not either. */
     private static Fault withClients(Fault fault) {
-        if (!(fault.action() instanceof Partition cut) || cut.other() != null) {
-            return fault;
+        Action action = fault.action();
+        if (action instanceof Partition cut && cut.other() == null) {
+            action = new Partition(cut.side(), null, cut.direction(), true, cut.clientsOnly());
+        } else if (action instanceof Impair links
+                && links.other() == null
+                && links.impairment().loss() >= 1) {
+            Impairment of = links.impairment();
+            action = new Impair(
+                    links.side(),
+                    null,
+                    new Impairment(of.delay(), of.jitter(), 1, of.duplicate(), of.share(), of.datagrams(), true));
         }
         return new Fault(
                 fault.id(),
@@ -122,7 +134,7 @@ final class ServiceFigures {
                 fault.everyNanos(),
                 fault.count(),
                 fault.disruption(),
-                new Partition(cut.side(), null, cut.direction(), true, cut.clientsOnly()),
+                action,
                 fault.line());
     }
 }

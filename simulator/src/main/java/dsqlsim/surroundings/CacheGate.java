@@ -1,17 +1,18 @@
 package dsqlsim.surroundings;
 
+import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
 import dsqlsim.architecture.Gateway;
 import dsqlsim.kernel.Event.Deferred;
 import dsqlsim.kernel.LongMap;
 import dsqlsim.surroundings.CacheNode.CacheKinds;
-import dsqlsim.surroundings.CacheNode.CacheSite;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Incident;
 import dsqlsim.txn.Observer;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
 import dsqlsim.txn.Version;
+import dsqlsim.world.Node;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
 
@@ -41,6 +42,7 @@ public final class CacheGate implements Gateway, Observer {
 
     @Override
     public void begin(Connection connection) {
+        connection.attempt.cacheClient = site(connection, datastore.primary().primary()).id;
         Plan plan = connection.attempt.plan;
         boolean cacheable = !plan.claimsRows() && plan.rows.length > 0 && !connection.attempt.validation;
         CacheNode node = cacheable ? datastore.reader(connection.endpoint) : null;
@@ -48,10 +50,25 @@ public final class CacheGate implements Gateway, Observer {
             connection.front = null;
             behind.begin(connection);
         } else {
-            Lookup lookup = new Lookup(this, datastore.site(connection.clientRegion), connection);
+            Lookup lookup = new Lookup(this, site(connection, node), connection);
             connection.front = lookup;
             lookup.begin(node, datastore.patience());
         }
+    }
+
+    /** Returns the node from which a client calls a cache. External clients share one, unless their own zone has no path. */
+    private Node site(Connection connection, CacheNode cache) {
+        if (connection.instance != null) {
+            return connection.instance;
+        }
+        if (world.hasActiveFault()) {
+            for (Node each : world.nodes()) {
+                if (each instanceof ClientSite site && site.hosts(connection) && !world.connects(site, cache)) {
+                    return site;
+                }
+            }
+        }
+        return datastore.site(connection.clientRegion);
     }
 
     /** The cache has answered or not; says whether it answers the transaction. */
@@ -112,6 +129,7 @@ public final class CacheGate implements Gateway, Observer {
         } else {
             later(lookup, () -> {
                 connection.front = null;
+                lookup.attempt().answeredBy = lookup.cache.id;
                 connection.client.committed(connection, lookup.attempt());
             });
         }
@@ -140,7 +158,7 @@ public final class CacheGate implements Gateway, Observer {
             versions[i] = attempt.commit;
             newest.put(rows[i], Math.max(newest.get(rows[i]), attempt.commit));
         }
-        datastore.put(attempt.region, attempt.id, rows, versions);
+        datastore.put(world.node(attempt.cacheClient), attempt.id, rows, versions);
     }
 
     private void storeRead(Attempt attempt) {
@@ -149,7 +167,7 @@ public final class CacheGate implements Gateway, Observer {
             Version version = attempt.read[i];
             versions[i] = version == null ? 0 : version.timestamp;
         }
-        datastore.put(attempt.region, attempt.id, attempt.plan.rows, versions);
+        datastore.put(world.node(attempt.cacheClient), attempt.id, attempt.plan.rows, versions);
     }
 
     // ---- what the cache is not asked
@@ -185,14 +203,15 @@ public final class CacheGate implements Gateway, Observer {
     /** One transaction that only reads and asks the cache first, with all its rows at once. */
     static final class Lookup {
         private final CacheGate gate;
-        private final CacheSite site;
+        private final Node site;
         private final Connection connection;
         private final Attempt attempt;
         private final Timer patience;
         private boolean open = true;
         private boolean hit;
+        private CacheNode cache;
 
-        Lookup(CacheGate gate, CacheSite site, Connection connection) {
+        Lookup(CacheGate gate, Node site, Connection connection) {
             this.gate = gate;
             this.site = site;
             this.connection = connection;
@@ -201,6 +220,7 @@ public final class CacheGate implements Gateway, Observer {
         }
 
         void begin(CacheNode node, long patienceNanos) {
+            cache = node;
             patience.set(patienceNanos);
             gate.world().send(site, node, new CacheNode.Get(this));
         }
@@ -233,7 +253,7 @@ public final class CacheGate implements Gateway, Observer {
             return attempt;
         }
 
-        CacheSite site() {
+        Node site() {
             return site;
         }
 

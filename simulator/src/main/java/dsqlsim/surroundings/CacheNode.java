@@ -87,7 +87,7 @@ final class CacheNode extends Node {
     }
 
     /** The versions that there were. */
-    private static final class Got extends Message<CacheSite> {
+    private static final class Got extends Message<Node> {
         private final Lookup lookup;
         private final long[] found;
 
@@ -176,7 +176,7 @@ final class CacheNode extends Node {
         }
     }
 
-    /** The place of a region's applications that ask the cache: outside, as all clients. */
+    /** The place of a region's external clients. */
     static final class CacheSite extends Node {
         CacheSite(World world, int region) {
             super(world, "client", "cache-clients." + world.geography().regionName(region), region, -1, -1);

@@ -12,6 +12,7 @@ import dsqlsim.surroundings.CacheNode.Put;
 import dsqlsim.surroundings.CacheNode.Replicate;
 import dsqlsim.surroundings.CacheNode.Update;
 import dsqlsim.txn.Incident;
+import dsqlsim.world.Node;
 import dsqlsim.world.World;
 import java.util.List;
 import java.util.Locale;
@@ -82,9 +83,9 @@ public final class Datastore {
         return readTime.sample(Randomness.key(Randomness.key(key, "read"), identity));
     }
 
-    /** An application in a region stores versions of rows. */
-    void put(int region, long identity, int[] rows, long[] versions) {
-        world.send(sites[region], primary.primary(), new Put(identity, rows, versions));
+    /** A client stores versions of rows. */
+    void put(Node client, long identity, int[] rows, long[] versions) {
+        world.send(client, primary.primary(), new Put(identity, rows, versions));
     }
 
     CacheCluster primary() {

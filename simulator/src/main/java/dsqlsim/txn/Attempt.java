@@ -20,6 +20,8 @@ public final class Attempt {
     public int endpoint = -1;
     /** The id of the node that acknowledged the commit to the client; -1 if none did. */
     public int answeredBy = -1;
+    /** The id of the node from which its client updates the cache; -1 without a cache. */
+    public int cacheClient = -1;
 
     /** The id of the connection that carries it, once BEGIN has been sent. Only architectures that can report OC001 must set it. */
     public long connection;

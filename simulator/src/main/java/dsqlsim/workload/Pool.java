@@ -321,7 +321,9 @@ final class Pool {
         if (connectTimeouts != null) {
             connectTimeouts.start(slot.connectTimer);
         }
-        if (!trial) {
+        // A zone that takes no new requests says nothing about the service. Its remaining requests still count.
+        slot.measured = !trial && (zone == null || zone.connections() > 0);
+        if (slot.measured) {
             at.observer().connecting(at.workload(), at.region(), to, slot.connection.id, at.now());
         }
         at.gateway().connect(slot.connection);
@@ -330,10 +332,10 @@ final class Pool {
     /** The connection of a slot has come, or never will. One that only tries home is nobody's: no user waits for it. */
     private void connected(Slot slot, boolean succeeded) {
         at.simulation().cancel(slot.connectTimer);
-        if (slot.trial) {
+        opening -= slot.trial ? 0 : 1;
+        if (!slot.measured) {
             return;
         }
-        opening--;
         at.observer()
                 .connected(
                         at.workload(),
@@ -397,6 +399,7 @@ final class Pool {
             at.simulation().at(slot.askedAt + limit, slot.connectTimer);
             return;
         }
+        region.handshakeTimedOut |= handshake > spec.connectTimeoutNanos() / 2;
         at.gateway().close(slot.connection);
         failedToOpen(slot);
     }

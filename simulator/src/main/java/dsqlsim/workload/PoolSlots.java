@@ -75,6 +75,8 @@ final class PoolSlots {
         final Event connectTimer;
         /** The pool that took this slot last. */
         Pool pool;
+        /** True if its opening counts towards the availability of new connections. */
+        boolean measured;
         /** How often a connection was opened here. */
         int openings;
         /** Null while the slot is free. */

@@ -12,6 +12,8 @@ final class RegionalPools {
 
     final PoolSlots slots;
     final StaleConnections stale;
+    /** True if a connection timed out mostly because of the round trips of its handshake. */
+    boolean handshakeTimedOut;
 
     private final ClientSide at;
     private final Router router;

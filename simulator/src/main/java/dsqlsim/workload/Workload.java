@@ -166,6 +166,10 @@ final class Workload {
     List<String> warnings() {
         List<String> warnings = new ArrayList<>(scripts.warnings());
         warnings.addAll(pool.stale.warnings());
+        if (pool.handshakeTimedOut || (standbyPool != null && standbyPool.handshakeTimedOut)) {
+            warnings.add(at.spec().name() + ": connections timed out during their handshake, which takes several"
+                    + " round trips. Check connections.connect-timeout.");
+        }
         pool.dnsWarning().ifPresent(warnings::add);
         if (standbyPool != null) {
             warnings.addAll(standbyPool.stale.warnings());

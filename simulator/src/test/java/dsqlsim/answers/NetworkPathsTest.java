@@ -65,6 +65,68 @@ class NetworkPathsTest {
                 .isBetween(27.0, 41.0); // The last requests of the zone make four attempts of 2 s.
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4, 100})
+    void theBacklogOfARemovedZoneDoesNotProlongTheOutage(int pool) throws InvalidScenario {
+        LoggedRun run = run(
+                "aurora-multi-az",
+                "partition: {between: [us-east-1a, us-east-1b]}",
+                HOSTED,
+                "application.zonal-shift=20s",
+                "workload.app.connections.pool=" + pool);
+
+        assertThat(rto(run)).isBetween(18.0, 23.0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {HOSTED, "workload.app.application=external"})
+    void aCacheHitNeedsAPath(String application) throws InvalidScenario {
+        LoggedRun run = run(
+                "aurora-multi-az",
+                "for: 30s, partition: {between: [us-east-1a, us-east-1c], clients: true}",
+                application,
+                "cache={primary: us-east-1}",
+                "workload.app.zone=us-east-1c",
+                "workload.app.transactions={reads: 1, writes: 0}",
+                "workload.app.keys={space: 5}");
+
+        assertThat(rto(run)).isBetween(29.0, 35.0);
+        assertThat(run.violated).isEmpty();
+    }
+
+    @Test
+    void completePacketLossActsAsAPartitionOfASelfManagedServer() throws InvalidScenario {
+        String fault = "impair: {isolate: [us-east-1a], loss: 100%";
+
+        assertThat(run("self-managed", fault + "}", HOSTED)
+                        .result
+                        .faults()
+                        .get(0)
+                        .findings()
+                        .application()
+                        .sentences())
+                .contains("The database was not fully back");
+        assertThat(rto(run(
+                        "self-managed",
+                        fault + ", clients: true}",
+                        "self-managed.standby=async",
+                        "self-managed.failover=automatic")))
+                .isBetween(10.0, 60.0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1s, true", "2s, false"})
+    void aHandshakeThatTimesOutGetsAWarning(String timeout, boolean warns) throws InvalidScenario {
+        LoggedRun run = run(
+                "aurora-multi-az",
+                "",
+                "duration=10s",
+                "network.client-delay=125ms",
+                "workload.app.connections.connect-timeout=" + timeout);
+
+        assertThat(run.result.warnings().toString().contains("handshake")).isEqualTo(warns);
+    }
+
     @Test
     void aPoolOfOneMovesToAnotherZoneAndBack() throws InvalidScenario {
         LoggedRun run = run(

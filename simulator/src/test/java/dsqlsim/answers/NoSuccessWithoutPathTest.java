@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A request succeeds only if its users reach its instance, and the instance reaches the server that answers. The model asserts this. */
+/** A request succeeds only if its users reach its instance, and the instance reaches the server or cache that answers. The model asserts this. */
 @Tag("slow")
 class NoSuccessWithoutPathTest implements AnswerProperty {
     @Test
@@ -34,7 +34,9 @@ class NoSuccessWithoutPathTest implements AnswerProperty {
                         system.choices.any("isolate: [" + zone + "]", "between: [[" + zone + "], " + others + "]"),
                         system.choices.any("", "", ", direction: inbound", ", direction: outbound"),
                         system.choices.sometimes("clients: true", "clients: only"));
-        String text = system.choices.any(system.withFault(), system.withoutFaults() + "faults:\n") + partition;
+        String text = system.choices.any(system.withFault(), system.withoutFaults() + "faults:\n")
+                + partition
+                + system.choices.any("", "cache: {primary: " + region + "}\n");
         LoggedRun run = system.choices.get("application").equals("external")
                 ? new LoggedRun(
                         text,

@@ -9,7 +9,7 @@ final class PathInvariant {
     private PathInvariant() {}
 
     static void check(World world, Node users, Node instance, Attempt succeeded) {
-        // A cache answers without a server, and a fault that began during the attempt may have let its messages pass.
+        // A fault that began during the attempt may have let its messages pass.
         boolean needsServer = succeeded.answeredBy >= 0 && succeeded.beganAt > world.faultChangedAtNanos();
         if (!hasPath(world, users, instance)
                 || (needsServer && !hasPath(world, instance, world.node(succeeded.answeredBy)))) {

@@ -151,6 +151,7 @@ final class RegionalFleet implements Hosting.Fleet {
             if (zonalShiftNanos != Long.MAX_VALUE) {
                 steps.after(zonalShiftNanos, () -> {
                     if (target.degradedSinceNanos == since) {
+                        note(EventTypes.ZONAL_SHIFT, target);
                         remove(target, target.changes);
                     }
                 });
@@ -169,13 +170,12 @@ final class RegionalFleet implements Hosting.Fleet {
         target.removed = true;
         rebalance();
         if (isServing()) {
-            world.observer()
-                    .noted(
-                            EventTypes.ZONE_REMOVED,
-                            spec.name(),
-                            world.geography().zoneName(region, target.zone),
-                            world.now());
+            note(EventTypes.ZONE_REMOVED, target);
         }
+    }
+
+    private void note(String type, ZoneTarget target) {
+        world.observer().noted(type, spec.name(), world.geography().zoneName(region, target.zone), world.now());
     }
 
     /** Divides the pool among the zones that the load balancer uses. Without a healthy zone, it uses all. */

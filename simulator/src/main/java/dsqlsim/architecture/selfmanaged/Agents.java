@@ -233,7 +233,7 @@ final class Agents {
             Machine primary = site.primary;
             desk.tell(EventTypes.FAILURE_DETECTED, primary);
             boolean silent =
-                    primary.up() ? primary.paused() || !world.reachable(candidate(), primary) : primary.lostPower();
+                    primary.up() ? primary.paused() || !world.connects(candidate(), primary) : primary.lostPower();
             election.set(sample(config.electionTime, "election") + (silent ? config.peerTimeout : 0));
         }
         noteIfStandbyLags();

@@ -26,7 +26,7 @@ final class LeaseStore extends Node {
 
     /** Returns true if the agent on a machine runs and gets answers from this store. */
     boolean serves(Machine machine) {
-        return !machine.paused() && !paused() && world.reachable(machine, this) && world.reachable(this, machine);
+        return !machine.paused() && !paused() && machine.up() && up() && world.connects(machine, this);
     }
 
     void renew() {

@@ -204,8 +204,9 @@ final class Machine extends Instance {
         return running
                 && !paused()
                 && now() >= connectsAtNanos
-                && world.reachable(this, primary)
-                && world.reachable(primary, this);
+                && up()
+                && primary.up()
+                && world.connects(this, primary);
     }
 
     boolean fenced() {

@@ -197,10 +197,7 @@ final class Site {
 
         /** True if a machine answers when they look. */
         boolean sees(Node machine) {
-            return machine.up()
-                    && !machine.paused()
-                    && world.reachable(this, machine)
-                    && world.reachable(machine, this);
+            return machine.up() && !machine.paused() && up() && world.connects(this, machine);
         }
 
         void tell(String event, Node about) {

@@ -82,6 +82,17 @@ public record SmallerLoad(LoadScale scale, Map<String, Integer> folds, double ro
         for (String id : CONNECTION_LIMITS) {
             settings = limited(settings, id, real -> Long.toString(connectionLimit(scenario.workloads(), real)));
         }
+        double realLimit = scenario.settings().number("engine.max-connections");
+        if (Double.isFinite(realLimit)
+                && !settings.text("aurora-global.write-forwarding").equals("off")) {
+            // Pools shrink unequally, so the same share of the smaller limit could hold sessions that the real one
+            // rejects.
+            double limit = settings.number("engine.max-connections");
+            settings = limited(settings, "aurora-global.forwarding-share", real -> {
+                double sessions = real == 0 ? 0 : connectionLimit(scenario.workloads(), real * realLimit) + 0.5;
+                return BigDecimal.valueOf(Math.min(100, 100 * sessions / limit)).toPlainString() + "%";
+            });
+        }
         for (String id : BANDWIDTHS) {
             settings = limited(settings, id, real -> Math.max(1, (long) (room * rowsWritten * real)) + "B");
         }

@@ -30,6 +30,30 @@ class ScaleModelTest {
     }
 
     @Test
+    void aCopyRejectsForwardedSessionsIfTheRealSystemDoes() throws InvalidScenario {
+        for (int pool : List.of(240, 260, 300)) {
+            Scenario real = read("""
+                    duration: 30s
+                    topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+                    settings: {aurora-global.write-forwarding: session, engine.max-connections: 1000}
+                    workload:
+                      - {name: far, region: us-east-2, arrivals: 3000/s, transactions: {writes: 1}, connections: {pool: %d}}
+                      - {name: jobs, region: us-east-1, arrivals: 1/s, transactions: {writes: 1}}
+                    """.formatted(pool));
+            for (RunFidelity form : List.of(RunFidelity.SCALED, RunFidelity.LIGHT)) {
+                Scenario copy = ScaleModel.of(real).apply(real, form);
+                int sessions = copy.workloads().get(0).connections().pool();
+                double limit = copy.settings().number("engine.max-connections");
+
+                assertThat(sessions).isLessThan(pool / 2);
+                assertThat(sessions > limit * copy.settings().number("aurora-global.forwarding-share"))
+                        .as("pool of %d, %s", pool, form)
+                        .isEqualTo(pool > 250);
+            }
+        }
+    }
+
+    @Test
     void sparseHeartbeatsKeepLatencyAndAborts() throws InvalidScenario {
         Scenario scenario = read("""
                 duration: 30s
