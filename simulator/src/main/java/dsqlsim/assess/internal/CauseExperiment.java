@@ -61,13 +61,15 @@ record CauseExperiment(
         return setting != null && !setting.workaround();
     }
 
-    /** More retries can hide conflicts, and a migration can hide any cause. The measurement then gives the name. */
+    /** More retries can hide conflicts, a driver read-only connections, and a migration any cause. The measurement then gives the name. */
     FindingCause cause() {
         if (isDirect()) {
             return setting.cause();
         }
         return FindingCause.observed(symptom)
-                .filter(each -> setting == null || each.kind().equals(FindingCause.CONTENTION))
+                .filter(each -> setting == null
+                        || RecoveryPhase.CONTENTION.is(each.kind())
+                        || RecoveryPhase.READ_ONLY_CONNECTION.is(each.kind()))
                 .orElse(setting == null ? FindingCause.unexplained(symptom) : setting.cause());
     }
 
