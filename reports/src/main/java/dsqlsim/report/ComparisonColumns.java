@@ -255,7 +255,8 @@ final class ComparisonColumns {
             return Figures.duration(design.service().after()) + ", then degraded";
         }
         if (!design.recovered()) {
-            return design.allUnavailable() ? "down*" : unrecovered(design);
+            Optional<Extent> bound = design.openDowntime().filter(each -> each.is(ExtentKind.AT_LEAST));
+return design.allUnavailable() ? bound.map(Extent::text).orElse("down") + "*" : unrecovered(design);
         }
         return design.openDowntime()
                 .map(Extent::text)
@@ -301,7 +302,7 @@ final class ComparisonColumns {
         }
         Degradation degradation = design.service().degradation();
         return DegradationLabel.of(degradation)
-                + (degradation.ended() ? " for " + Figures.duration(degradation.seconds()) : "");
+                + design.openDowntime().map(each -> ", " + each.text()).orElse(degradation.ended() ? " for " + Figures.duration(degradation.seconds()) : "");
     }
 
     private String loss(WorstCase design) {

@@ -167,7 +167,10 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
         if (seconds == 0) {
             return OutageWithoutFault.worst(result).isPresent() ? "no outage caused by a fault" : "no outage";
         }
-        if (degraded().isPresent()) {
+        if (FigureOverRuns.isRepeated(result) && time.seconds() == null && time.downtime() != null && !isRepeated()) {
+return subject() + ", for " + Extent.of(time.downtime().total(), false).text();
+}
+if (degraded().isPresent()) {
             double down = degraded().get().after();
             return (down == 0 ? "degraded" : "down for " + Figures.duration(down) + ", then degraded") + ": "
                     + Story.plural(time.operation()) + " in " + time.region();
