@@ -30,8 +30,8 @@ final class MatrixLines {
                 row(
                         name,
                         ink.tone(AssessmentWords.tone(cell), AssessmentWords.status(cell)),
-                        effect == null ? "none" : AssessmentWords.downtime(effect),
-                        effect == null ? "none" : AssessmentWords.dataLoss(effect),
+                        effect == null ? "none" : fitted(AssessmentWords.downtime(effect)),
+                        effect == null ? "none" : fitted(AssessmentWords.dataLoss(effect)),
                         StateReport.abortRates(cell),
                         AssessmentWords.objective(objectives, cell).orElse(Figures.NONE)),
                 "");
@@ -39,7 +39,12 @@ final class MatrixLines {
         return screen.text().stripTrailing();
     }
 
-    private static List<String> notes(MatrixCell cell) {
+    /** Drops the smaller unit of a lower bound, so that it fits its column. */
+private static String fitted(String figure) {
+return figure.replaceFirst("^(at least \\S+ \\S+) .*", "$1");
+}
+
+private static List<String> notes(MatrixCell cell) {
         List<String> notes = new ArrayList<>();
         FailureEffect effect = cell.effect();
         if (effect != null && effect.degradation() != null) {

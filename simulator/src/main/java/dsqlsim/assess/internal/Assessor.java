@@ -56,7 +56,8 @@ public final class Assessor {
                     "remedies for " + own.architecture().name(),
                     share(AssessmentStage.ADVICE),
                     RUNS_PER_TARGET * targets(own));
-            Advisor advisor = new Advisor(trials, own, columns.get(0));
+            columns.replaceAll(column -> trials.each(column, row -> row.followed(trials)));
+Advisor advisor = new Advisor(trials, own, columns.get(0));
             files = advice(advisor, AssessmentStage.ADVICE);
             if (request.until() == AssessmentStage.END) {
                 progress.stageEnded(files);

@@ -77,10 +77,10 @@ public record CellRun(String text, long seed, RunStyle style, RunRequest request
         return MeasurementReader.ofBaseline(result, tally.types(result.run().simulated()));
     }
 
-    /** Returns this run followed beyond its verdict. Its first try lasts for some seconds. */
+    /** Returns this run followed beyond its verdict. Its first try lasts for some seconds, or until its planned end. */
     CellRun followed(double seconds) {
         String longer = Document.editable(text)
-                .put("duration", (long) Math.ceil(seconds) + "s")
+                .put("duration", (long) Math.ceil(Math.max(seconds, read().durationNanos() / 1e9)) + "s")
                 .toString();
         return new CellRun(longer, seed, style, request.followed());
     }

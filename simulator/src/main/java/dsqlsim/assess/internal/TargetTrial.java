@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.failure.internal.ShareTest.ShareVerdict;
 import dsqlsim.report.EffectDetail;
@@ -101,7 +102,12 @@ record TargetTrial(
                 .orElseThrow();
     }
 
-    SystemTarget place() {
+    /** Returns true if conflicts cause the outage. The database keeps its full load then, so the outage is expensive to follow. */
+boolean hasConflicts() {
+return measured.sample().cause() == CauseKind.CONFLICTS;
+}
+
+SystemTarget place() {
         return new SystemTarget(system, row, target);
     }
 

@@ -134,7 +134,7 @@ final class Trials {
                 && !measured.effect().detail().permanent()
                 && DelayedEffects.arePossible(trial.system().scenario());
         boolean open = measured.isCutShort() && (measured.verdict() == null || measured.verdict() == Verdict.MISSED);
-        return early || open ? trial.showing(followed(trial.shown())) : trial;
+        return (early || open) && !trial.shown().run().request().isFollowed() ? trial.showing(followed(trial.shown())) : trial;
     }
 
     /** Returns the same run if the longer one, which can have a lighter form, contradicts it. */
@@ -296,7 +296,10 @@ final class Trials {
                 || !trial.measured().effect().downtime().is(ExtentKind.MEASURED)) {
             return null;
         }
-        Scenario scenario = trial.system().scenario();
+        if (trial.hasConflicts() && trial.shown().run().request().isFollowed()) {
+return null; // Each run of the range would have to be followed at full load.
+}
+Scenario scenario = trial.system().scenario();
         List<Double> seeds =
                 trial.runs().stream().map(each -> wholeOutage(each).seconds()).toList();
         return RangeStudy.of(

@@ -124,7 +124,8 @@ public final class FailureRun {
             return outcomeAfter(duration, asked);
         }
         Shortening waiting = judges() ? Shortening.WAITS : Shortening.SETTLED;
-        return outcomeAfter(duration, watchesTemporaryFailure() ? Shortening.WHILE_DOWN : waiting);
+        // A followed run must not settle before it reaches the outage that a watch has found.
+        return outcomeAfter(duration, follows() || watchesTemporaryFailure() ? Shortening.WHILE_DOWN : waiting);
     }
 
     private boolean judges() {
@@ -136,7 +137,7 @@ public final class FailureRun {
     }
 
     private boolean follows() {
-        return request.proof() == RunProof.WHOLE_MISS;
+        return request.isFollowed();
     }
 
     /** A run that waits for a repair reduces its load, which hides a type that sometimes fails. One run at full size therefore keeps it. */

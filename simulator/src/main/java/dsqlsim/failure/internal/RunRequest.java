@@ -142,7 +142,11 @@ public record RunRequest(
         return number == other.number && fidelity.compareTo(other.fidelity) >= 0;
     }
 
-    public boolean isFullSize() {
+    public boolean isFollowed() {
+return proof == RunProof.WHOLE_MISS;
+}
+
+public boolean isFullSize() {
         return fidelity == RunFidelity.FULL;
     }
 
