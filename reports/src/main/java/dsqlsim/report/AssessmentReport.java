@@ -21,7 +21,10 @@ public final class AssessmentReport {
     public static String html(AssessmentResult result) {
         ComposedReport report = new AssessmentSections(result).document().showing(HtmlReport.SHOWN);
         String style = Resources.text("dsqlsim/report/page.css") + Resources.text("dsqlsim/report/assessment.css");
-        return OptionalLibrary.call("jte", () -> ReportPage.Template.page(to -> JteassessmentGenerated.render(to, null, report, style, result.version())));
+        return OptionalLibrary.call(
+                "jte",
+                () -> ReportPage.Template.page(
+                        to -> JteassessmentGenerated.render(to, null, report, style, result.version())));
     }
 
     /** Returns the document in Markdown, without its pictures. */

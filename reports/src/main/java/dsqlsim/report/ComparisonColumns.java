@@ -256,7 +256,7 @@ final class ComparisonColumns {
         }
         if (!design.recovered()) {
             Optional<Extent> bound = design.openDowntime().filter(each -> each.is(ExtentKind.AT_LEAST));
-return design.allUnavailable() ? bound.map(Extent::text).orElse("down") + "*" : unrecovered(design);
+            return design.allUnavailable() ? bound.map(Extent::text).orElse("down") + "*" : unrecovered(design);
         }
         return design.openDowntime()
                 .map(Extent::text)
@@ -302,7 +302,9 @@ return design.allUnavailable() ? bound.map(Extent::text).orElse("down") + "*" : 
         }
         Degradation degradation = design.service().degradation();
         return DegradationLabel.of(degradation)
-                + design.openDowntime().map(each -> ", " + each.text()).orElse(degradation.ended() ? " for " + Figures.duration(degradation.seconds()) : "");
+                + design.openDowntime()
+                        .map(each -> ", " + each.text())
+                        .orElse(degradation.ended() ? " for " + Figures.duration(degradation.seconds()) : "");
     }
 
     private String loss(WorstCase design) {

@@ -140,8 +140,10 @@ public final class Judge {
             boolean tested = faults.stream()
                     .anyMatch(each -> each.noEffect() == null
                             && each.objective() != null
-                            && Objects.equals(each.objective().rto(), fault.objective().rto())
-                            && Objects.equals(each.objective().rpo(), fault.objective().rpo())
+                            && Objects.equals(
+                                    each.objective().rto(), fault.objective().rto())
+                            && Objects.equals(
+                                    each.objective().rpo(), fault.objective().rpo())
                             && each.disruption().equals(fault.disruption()));
             judged.add(tested ? fault.judged(null) : untested(fault));
         }

@@ -40,11 +40,11 @@ final class MatrixLines {
     }
 
     /** Drops the smaller unit of a lower bound, so that it fits its column. */
-private static String fitted(String figure) {
-return figure.replaceFirst("^(at least \\S+ \\S+) .*", "$1");
-}
+    private static String fitted(String figure) {
+        return figure.replaceFirst("^(at least \\S+ \\S+) .*", "$1");
+    }
 
-private static List<String> notes(MatrixCell cell) {
+    private static List<String> notes(MatrixCell cell) {
         List<String> notes = new ArrayList<>();
         FailureEffect effect = cell.effect();
         if (effect != null && effect.degradation() != null) {

@@ -32,7 +32,9 @@ public final class ReportPage {
      * run again, or is null.
      */
     public static String render(ComposedReport report, String version, String link) {
-        return OptionalLibrary.call("jte", () -> Template.page(to -> JtereportGenerated.render(to, null, new ReportPage(report, version, link))));
+        return OptionalLibrary.call(
+                "jte",
+                () -> Template.page(to -> JtereportGenerated.render(to, null, new ReportPage(report, version, link))));
     }
 
     /** Where the scenario can be changed and run again; null if that is not known. */

@@ -27,7 +27,8 @@ public final class RiskPage {
 
     /** The page; {@code longerThan}: the times in seconds that were asked for. */
     public static String render(RiskResult result, List<Double> longerThan) {
-        return OptionalLibrary.call("jte", () -> Template.page(to -> JteriskGenerated.render(to, null, new RiskPage(result, longerThan))));
+        return OptionalLibrary.call(
+                "jte", () -> Template.page(to -> JteriskGenerated.render(to, null, new RiskPage(result, longerThan))));
     }
 
     /** The result that the page is about. */

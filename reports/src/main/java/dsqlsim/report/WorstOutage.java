@@ -168,9 +168,10 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
             return OutageWithoutFault.worst(result).isPresent() ? "no outage caused by a fault" : "no outage";
         }
         if (FigureOverRuns.isRepeated(result) && time.seconds() == null && time.downtime() != null && !isRepeated()) {
-return subject() + ", for " + Extent.of(time.downtime().total(), false).text();
-}
-if (degraded().isPresent()) {
+            return subject() + ", for "
+                    + Extent.of(time.downtime().total(), false).text();
+        }
+        if (degraded().isPresent()) {
             double down = degraded().get().after();
             return (down == 0 ? "degraded" : "down for " + Figures.duration(down) + ", then degraded") + ": "
                     + Story.plural(time.operation()) + " in " + time.region();

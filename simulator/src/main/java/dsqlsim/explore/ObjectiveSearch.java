@@ -76,8 +76,7 @@ final class ObjectiveSearch {
         }
         List<TargetCoverage> coverage = new ArrayList<>();
         for (FailureGenerator.TargetedKind each : generator.sources()) {
-            Function<Verdict, Long> tries =
-                    verdict -> totals.events().getOrDefault(each.label() + " " + verdict, 0L);
+            Function<Verdict, Long> tries = verdict -> totals.events().getOrDefault(each.label() + " " + verdict, 0L);
             long failed = tries.apply(Verdict.MISSED) + tries.apply(Verdict.UNKNOWN);
             coverage.add(new TargetCoverage(each.kind(), each.target(), tries.apply(Verdict.MET), failed));
         }

@@ -155,7 +155,8 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
     private Optional<FailureTry> sparse(Draft varied) {
         return ScaleModel.withSparseHeartbeats(read(varied.text()))
                 .map(scenario -> once(varied, scenario))
-                .filter(tried -> tried.verdict() != Verdict.UNKNOWN && tried.result().verdict() != RunVerdict.VIOLATED)
+                .filter(tried ->
+                        tried.verdict() != Verdict.UNKNOWN && tried.result().verdict() != RunVerdict.VIOLATED)
                 .filter(tried -> tried.result().faults().stream().noneMatch(ScaleModel::isCloseCall));
     }
 
@@ -277,13 +278,16 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
     }
 
     private SearchFinding explain(
-            FailureTry tried, UnaryOperator<String> command, Consumer<String> progress, Function<Draft, FailureTry> run) {
+            FailureTry tried,
+            UnaryOperator<String> command,
+            Consumer<String> progress,
+            Function<Draft, FailureTry> run) {
         List<FailureTry> failed = new ArrayList<>(List.of(tried));
         for (int i = 1; i <= OTHER_SEEDS; i++) {
             progress.accept("other seed " + i + " of " + OTHER_SEEDS);
             Draft other = Draft.of(tried.input());
-            failed.add(
-                    run.apply(other.put("seed", String.valueOf(tried.result().run().seed() ^ i))));
+            failed.add(run.apply(
+                    other.put("seed", String.valueOf(tried.result().run().seed() ^ i))));
         }
         failed.removeIf(each -> each.verdict() != tried.verdict());
         Optional<FailureTry> confirmed = failed.stream()
@@ -333,7 +337,11 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
     /** Explains a try, with sparse heartbeats for the other seeds. The figures still come from real ones. */
     SearchFinding explainQuickly(FailureTry tried, UnaryOperator<String> command) {
         boolean violated = tried.result().verdict() == RunVerdict.VIOLATED;
-        return explain(tried, command, step -> {}, other -> violated ? once(other) : sparse(other).orElseGet(() -> once(other)));
+        return explain(
+                tried,
+                command,
+                step -> {},
+                other -> violated ? once(other) : sparse(other).orElseGet(() -> once(other)));
     }
 
     /** Returns a try with the figures that {@code run} prints for its text; empty if that run has another verdict, or is too long. */

@@ -110,7 +110,10 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
                 ? Reproduction.line("dsqlsim", scenario, scenario.seed(), true)
                 : Reproduction.piped(scenario, scenario.seed());
         return new RunOutcome(
-                Reproduction.withCommand(run(scenario, scenario.topology().design()), command), this, () -> command, null);
+                Reproduction.withCommand(run(scenario, scenario.topology().design()), command),
+                this,
+                () -> command,
+                null);
     }
 
     /**

@@ -65,7 +65,9 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
 
     private RunOutcome run(Scenario scenario) {
         if (parent != null) {
-            progress("shrinking", "a milder form with " + Figures.counted(scenario.faults().size(), "fault"));
+            progress(
+                    "shrinking",
+                    "a milder form with " + Figures.counted(scenario.faults().size(), "fault"));
         }
         FailureTry tried = failure.simulate(scenario.source().overrides());
         boolean unplaced = scenario.workloads().stream().anyMatch(each -> each.application() == null);
@@ -92,7 +94,9 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
     private static String remedies(String text) {
         List<String> rows = FailureCell.rowsOfOwnFaults(Dsqlsim.yaml(text).read());
         return "\nremedies: " + command("assess", text) + " --only " + Reproduction.quoted(String.join(",", rows))
-                + (rows.size() > 1 ? "\nThat command tests each fault alone. Test its remedies with this property." : "");
+                + (rows.size() > 1
+                        ? "\nThat command tests each fault alone. Test its remedies with this property."
+                        : "");
     }
 
     /** Writes a scenario to the build's folder, and returns a command for it. The name depends on the text, so tests can run in parallel. */

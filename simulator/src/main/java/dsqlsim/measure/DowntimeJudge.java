@@ -27,7 +27,13 @@ final class DowntimeJudge {
      * @param anyRecovered true if an outage of any client region ended after the first injection
      * @param downAtEnd true if the last outage left no service, and not a degraded one, when the run ended
      */
-    record Observation(List<Exposure> exposures, List<Period> pauses, long runEnd, Sample normal, boolean anyRecovered, boolean downAtEnd) {}
+    record Observation(
+            List<Exposure> exposures,
+            List<Period> pauses,
+            long runEnd,
+            Sample normal,
+            boolean anyRecovered,
+            boolean downAtEnd) {}
 
     /**
      * The judged downtime of a series.
@@ -61,7 +67,8 @@ final class DowntimeJudge {
             List<Charge> charges = other.counted.charges().stream()
                     .map(each -> new Charge(each.outage().withSample(own), each.causes(), each.certainUntil()))
                     .toList();
-            SeriesCharges same = other.counted.nanos() > counted.nanos() ? new SeriesCharges(series(), charges) : counted;
+            SeriesCharges same =
+                    other.counted.nanos() > counted.nanos() ? new SeriesCharges(series(), charges) : counted;
             return new SeriesDowntime(same, provenNanos, doubts, unfinished, endedEarly, met, mayResume);
         }
 
@@ -212,7 +219,8 @@ final class DowntimeJudge {
             if (!allows(counted.nanos())) {
                 return Optional.empty();
             }
-            long to = counted.charges().get(counted.charges().size() - 1).outage().to();
+            long to =
+                    counted.charges().get(counted.charges().size() - 1).outage().to();
             if (to < seen.runEnd && to + pauseNanos(to) >= seen.runEnd) {
                 return Optional.of(doubt(DoubtKind.SILENT_AT_END, seen.runEnd - to));
             }
@@ -283,7 +291,10 @@ final class DowntimeJudge {
     }
 
     private long pauseNanos(long from) {
-        return seen.pauses.stream().filter(each -> each.from() == from).mapToLong(Period::nanos).reduce(0, Math::max);
+        return seen.pauses.stream()
+                .filter(each -> each.from() == from)
+                .mapToLong(Period::nanos)
+                .reduce(0, Math::max);
     }
 
     private boolean metFault() {

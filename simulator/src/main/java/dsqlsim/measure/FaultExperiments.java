@@ -378,7 +378,8 @@ final class FaultExperiments {
             }
             for (ServiceOutage each : candidates) {
                 // The start of an outage is moved back to an injection shortly before it.
-                boolean moved = outage.from() == firstAt[fault] && Math.abs(each.to() - outage.to()) <= entry.withinNanos();
+                boolean moved =
+                        outage.from() == firstAt[fault] && Math.abs(each.to() - outage.to()) <= entry.withinNanos();
                 long leadNanos = Math.max(slackNanos(outage), moved ? RULES.lastingNanos() : 0);
                 if (each.period().overlaps(outage.period()) && each.from() - outage.from() <= leadNanos) {
                     Period common = new Period(Math.max(each.from(), outage.from()), Math.min(each.to(), outage.to()));

@@ -65,7 +65,8 @@ record FaultRecovery(RunOutages run, int fault, List<SeriesDowntime> clients, Re
         // A few served requests may be luck, so they do not show that a partial outage has ended.
         series.outages().stream()
                 .filter(ServiceOutage::ended)
-                .forEach(each -> pauses.add(series.pause(each.to(), OutageRules.RULES.fewestUnserved() / each.unserved())));
+                .forEach(each ->
+                        pauses.add(series.pause(each.to(), OutageRules.RULES.fewestUnserved() / each.unserved())));
         long firstAt = exposures.get(0).injection().at();
         boolean anyRecovered = run.origins().stream()
                 .flatMap(each -> each.outages().stream())
@@ -73,8 +74,8 @@ record FaultRecovery(RunOutages run, int fault, List<SeriesDowntime> clients, Re
         boolean downAtEnd = charged.unfinished() != null
                 && series.profile().down(charged.unfinished()).stream()
                         .anyMatch(each -> each.to() == FaultWindows.NEVER);
-        Observation seen =
-                new Observation(exposures, pauses, run.runEnd(), series.profile().normal(), anyRecovered, downAtEnd);
+        Observation seen = new Observation(
+                exposures, pauses, run.runEnd(), series.profile().normal(), anyRecovered, downAtEnd);
         return DowntimeJudge.judge(charged, seen, entry);
     }
 
@@ -82,8 +83,10 @@ record FaultRecovery(RunOutages run, int fault, List<SeriesDowntime> clients, Re
     List<Doubt> doubts() {
         // Beside a proven miss, a silence decides nothing. A lax objective would not have raised that doubt.
         boolean missed = provenNanos() > entry().rtoNanos();
-        List<Doubt> doubts =
-                clients.stream().flatMap(each -> each.doubts().stream()).filter(each -> !(missed && each.isSilence())).toList();
+        List<Doubt> doubts = clients.stream()
+                .flatMap(each -> each.doubts().stream())
+                .filter(each -> !(missed && each.isSilence()))
+                .toList();
         // A pool's successful connections do not show that transactions would have been served.
         boolean tested = clients.stream()
                 .anyMatch(each -> each.hasOutage() || (each.series().carriesTransactions() && each.met()));

@@ -55,7 +55,8 @@ final class FaultWindows {
         if (!faults.get(fault).kind().equals("rolling-restart")) {
             return now;
         }
-        long period = fault < traits.faultPeriods().size() ? traits.faultPeriods().get(fault) : 0;
+        long period =
+                fault < traits.faultPeriods().size() ? traits.faultPeriods().get(fault) : 0;
         long first = all.stream()
                 .filter(each -> each.fault == fault)
                 .mapToLong(Injection::at)
@@ -179,7 +180,8 @@ final class FaultWindows {
         }
         for (Injection each : injections()) {
             PossibleCause cause = asCause(each);
-            boolean recent = cause.reach() == FaultReach.REGION && from - each.healed < OutageRules.RULES.lastingNanos();
+            boolean recent =
+                    cause.reach() == FaultReach.REGION && from - each.healed < OutageRules.RULES.lastingNanos();
             boolean leftBacklog =
                     cause.strikesComponents() && each.healed < from && (recent || each.healed >= backlogFrom);
             if (leftBacklog && (found == null || (found.healed == NEVER && each.at > found.at))) {

@@ -276,6 +276,8 @@ final class Phases {
     }
 
     private static int[] without(int[] set, int phase) {
-        return contains(set, phase) ? Arrays.stream(set).filter(each -> each != phase).toArray() : set;
+        return contains(set, phase)
+                ? Arrays.stream(set).filter(each -> each != phase).toArray()
+                : set;
     }
 }

@@ -52,7 +52,9 @@ final class RollbackAudit {
             if (intended == null) {
                 otherwise.apply(at).lost(attempt, at, commits.workload(i), commits.rows(i));
             } else {
-                Loss loss = intended.fault() < 0 ? ofRestore(byFault, intended, otherwise.apply(at)) : byFault[intended.fault()];
+                Loss loss = intended.fault() < 0
+                        ? ofRestore(byFault, intended, otherwise.apply(at))
+                        : byFault[intended.fault()];
                 loss.rolledBack(attempt, at, commits.workload(i), commits.rows(i));
             }
         }
@@ -60,7 +62,10 @@ final class RollbackAudit {
 
     private static Loss ofRestore(Loss[] byFault, Rollback rollback, Loss otherwise) {
         Period discarded = new Period(Math.max(0, rollback.pointNanos()), rollback.repointedNanos());
-        return Stream.of(byFault).filter(each -> each.restores && discarded.holds(each.injectedAt())).findFirst().orElse(otherwise);
+        return Stream.of(byFault)
+                .filter(each -> each.restores && discarded.holds(each.injectedAt()))
+                .findFirst()
+                .orElse(otherwise);
     }
 
     private static Rollback covering(List<Rollback> rollbacks, long acknowledgedAt) {

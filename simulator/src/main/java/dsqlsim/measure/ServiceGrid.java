@@ -178,7 +178,9 @@ final class ServiceGrid {
      */
     long pausedUntil(long time, double requests) {
         int first = index(time) + 1;
-        for (double left = requests; first < size && cells[first].requests > 0 && left >= cells[first].requests; first++) {
+        for (double left = requests;
+                first < size && cells[first].requests > 0 && left >= cells[first].requests;
+                first++) {
             left -= cells[first].requests;
         }
         int end = first;

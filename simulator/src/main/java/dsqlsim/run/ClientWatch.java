@@ -67,7 +67,8 @@ final class ClientWatch implements Observer {
         this.badThisSecond = new long[workloads];
         for (int i = 0; i < workloads; i++) {
             latencies.add(new QuietTotals());
-            fastestNanos[i] = new long[scenario.workloads().get(i).transactions().size() + 1];
+            fastestNanos[i] =
+                    new long[scenario.workloads().get(i).transactions().size() + 1];
         }
     }
 

@@ -194,7 +194,9 @@ final class ResultOfRun {
 
     /** Warns if a fault passes with an outage that began only with the response to it, and that a failover alone must not cause. */
     private Optional<String> outageOfResponse(FaultResult fault) {
-        if (fault.objective() == null || fault.objective().rtoVerdict() != Verdict.MET || ResponseRule.ACTIONS.contains(fault.kind())) {
+        if (fault.objective() == null
+                || fault.objective().rtoVerdict() != Verdict.MET
+                || ResponseRule.ACTIONS.contains(fault.kind())) {
             return Optional.empty();
         }
         boolean forbidden = objectives().stream()
@@ -206,7 +208,9 @@ final class ResultOfRun {
                 .reduce(Double.MAX_VALUE, Math::min);
         return builder.events().stream()
                 .filter(each -> forbidden && each.type().equals(EventTypes.OPERATOR_DECIDED))
-                .filter(each -> each.at() > fault.at() && began > fault.at() && each.at() <= began + fault.objective().within())
+                .filter(each -> each.at() > fault.at()
+                        && began > fault.at()
+                        && each.at() <= began + fault.objective().within())
                 .findFirst()
                 .map(each -> "The outage of '" + fault.id() + "' began only after the action '" + each.subject()
                         + "', which counts as a response to it. If the action is planned, test it without that fault.");

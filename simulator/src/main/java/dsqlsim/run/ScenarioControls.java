@@ -56,9 +56,7 @@ final class ScenarioControls implements ControlRunner {
         LoadScale scale = scenario.settings().scale();
         boolean single = main.plan.faults().size() == 1
                 && main.listeners.recorder.injectionTimes(fault).size() == 1;
-        if (!single
-                || main.restores != null
-                || !scenario.around().operations().isEmpty()) {
+        if (!single || main.restores != null || !scenario.around().operations().isEmpty()) {
             return null;
         }
         FaultEntry entry = main.plan.faults().get(fault);

@@ -153,7 +153,8 @@ final class ScenarioFacts {
                 keyspace::label,
                 !architecture.span().several(),
                 scenario.faults().stream().map(Fault::everyNanos).toList(),
-                index -> index < scenario.faults().size() && ResponseRule.isMild(scenario.faults().get(index)));
+                index -> index < scenario.faults().size()
+                        && ResponseRule.isMild(scenario.faults().get(index)));
     }
 
     /** The index of the only full region that a fault names; -1 if there is none. */

@@ -48,7 +48,9 @@ class ArchitecturesHealTest implements AnswerProperty {
                 .filter(each -> each.start() > healedAt && each.start() < healedAt + 20)
                 .toList();
         assertThat(later).as("%s", text).anyMatch(each -> each.workload() == 0);
-        assertThat(later.stream().filter(each -> !each.succeeded() && !each.conflict()).count())
+        assertThat(later.stream()
+                        .filter(each -> !each.succeeded() && !each.conflict())
+                        .count())
                 .as("failures of %d requests after %d s in %s", later.size(), healedAt, text)
                 .isZero();
     }
@@ -59,9 +61,23 @@ class ArchitecturesHealTest implements AnswerProperty {
                 .settings();
         double database = switch (system.architecture) {
             case "aurora-multi-az", "aurora-global" ->
-                seconds(settings, "aurora.", "failover-detect", "restart-time", "promotion-time", "dns-update", "dns-ttl");
+                seconds(
+                        settings,
+                        "aurora.",
+                        "failover-detect",
+                        "restart-time",
+                        "promotion-time",
+                        "dns-update",
+                        "dns-ttl");
             case "self-managed" ->
-                seconds(settings, "self-managed.", "restart-time", "failover-after", "loop-wait", "promote-time", "repoint");
+                seconds(
+                        settings,
+                        "self-managed.",
+                        "restart-time",
+                        "failover-after",
+                        "loop-wait",
+                        "promote-time",
+                        "repoint");
             case "active-active-lww" -> seconds(settings, "active-active-lww.", "takeover-timeout", "give-up");
             default -> seconds(settings, "", "health.window", "health.sustain", "membership.stable-time");
         };
@@ -69,12 +85,14 @@ class ArchitecturesHealTest implements AnswerProperty {
                 || system.choices.get("application").equals("standby");
         double traffic = settings.number("route53.failure-threshold") * seconds(settings, "route53.", "interval")
                 + seconds(settings, "", "route53.propagation", "routing.dns-ttl");
-        return (int) Math.ceil(seconds(settings, "network.", "connection-timeout") + database + (checksHealth ? traffic : 0));
+        return (int) Math.ceil(
+                seconds(settings, "network.", "connection-timeout") + database + (checksHealth ? traffic : 0));
     }
 
     private static double seconds(Settings settings, String prefix, String... timers) {
         return Stream.of(timers)
-                .mapToDouble(each -> DistributionParser.parse(settings.text(prefix + each)).quantile(0.999) / 1e9)
+                .mapToDouble(each ->
+                        DistributionParser.parse(settings.text(prefix + each)).quantile(0.999) / 1e9)
                 .sum();
     }
 }

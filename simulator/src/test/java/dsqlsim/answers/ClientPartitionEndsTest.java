@@ -31,7 +31,11 @@ class ClientPartitionEndsTest implements AnswerProperty {
         String regions = system.twoRegions ? UserSystem.HOME + ", " + UserSystem.OTHER : UserSystem.HOME;
         String text = system.withoutFaults()
                 + "faults: [{at: %ds, for: %ds, partition: {isolate: [%s], clients: only%s}}]\n"
-                        .formatted(FAULT_AT, seconds, regions, system.choices.any("", "", ", direction: inbound", ", direction: outbound"));
+                        .formatted(
+                                FAULT_AT,
+                                seconds,
+                                regions,
+                                system.choices.any("", "", ", direction: inbound", ", direction: outbound"));
         Scenario scenario = ScenarioReader.read("generated.yaml", text, List.of());
         LoggedRun run = new LoggedRun(text, "duration=150s");
         if (run.result.events().stream().anyMatch(each -> each.type().equals(EventTypes.TRAFFIC_SWITCH_STARTED))) {
@@ -48,10 +52,14 @@ class ClientPartitionEndsTest implements AnswerProperty {
                     .mapToDouble(each -> Math.max(endsAt, each.start()))
                     .min()
                     .orElseThrow();
-            assertThat(requests.stream().anyMatch(each -> each.succeeded() && each.end() > FAULT_AT + seconds && each.end() < nextStart + 1))
+            assertThat(requests.stream()
+                            .anyMatch(each ->
+                                    each.succeeded() && each.end() > FAULT_AT + seconds && each.end() < nextStart + 1))
                     .as("workload %d is served by %.1f s in %s", workload, nextStart + 1, text)
                     .isTrue();
-            assertThat(requests.stream().filter(each -> each.start() > endsAt && !each.succeeded() && !each.conflict()).limit(3))
+            assertThat(requests.stream()
+                            .filter(each -> each.start() > endsAt && !each.succeeded() && !each.conflict())
+                            .limit(3))
                     .as("failures after %.1f s in %s", endsAt, text)
                     .isEmpty();
         }
@@ -63,7 +71,8 @@ class ClientPartitionEndsTest implements AnswerProperty {
                 ? settings.nanos("network.connection-timeout")
                 : pool.deadAfterNanos();
         // TCP's backoff is no longer than the partition, which lasts at most 30 s.
-        long attempt = Math.min(Math.min(clients.timeoutNanos(), clients.deadlineNanos()), Math.min(deadAfter, 30_000_000_000L));
+        long attempt = Math.min(
+                Math.min(clients.timeoutNanos(), clients.deadlineNanos()), Math.min(deadAfter, 30_000_000_000L));
         long connect = Math.min(clients.timeoutNanos(), clients.connections().connectTimeoutNanos());
         long validation = pool.validationNanos() == WorkloadSpec.NONE ? 0 : pool.validationNanos();
         long refillBackoff = pool.keptFull() ? 5_000_000_000L : 0;

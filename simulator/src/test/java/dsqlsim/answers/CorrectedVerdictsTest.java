@@ -146,12 +146,17 @@ class CorrectedVerdictsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'load: {factor: x1.1}'", "'slow: {role: writer, factor: x1.2}'", "'impair: {isolate: eu-west-1, delay: 2ms}'"})
+    @CsvSource({
+        "'load: {factor: x1.1}'",
+        "'slow: {role: writer, factor: x1.2}'",
+        "'impair: {isolate: eu-west-1, delay: 2ms}'"
+    })
     void aFileAndItsRunAgreeThatAMildFaultGetsNoResponse(String fault) throws InvalidScenario {
         String text = GLOBAL + UserSystem.objectives("rto: 5s") + "faults: [{at: 15s, " + fault
                 + "}, {at: 20s, switchover: {to: eu-west-2}}]";
 
-        assertThat(FileFault.of(ScenarioReader.read("system.yaml", text, List.of()))).hasSize(2);
+        assertThat(FileFault.of(ScenarioReader.read("system.yaml", text, List.of())))
+                .hasSize(2);
         assertThat(new LoggedRun(text).result.faults())
                 .extracting(each -> each.objective().verdict())
                 .containsExactly(Verdict.MET, Verdict.MISSED);
@@ -164,7 +169,8 @@ class CorrectedVerdictsTest {
                 + ", add-instance: {to: eu-west-2}}]";
         Scenario scenario = ScenarioReader.read("system.yaml", text, List.of());
 
-        assertThat(OperatorPolicy.in(scenario, scenario.topology().design()).notes()).hasSize(added);
+        assertThat(OperatorPolicy.in(scenario, scenario.topology().design()).notes())
+                .hasSize(added);
     }
 
     @Test
@@ -175,7 +181,8 @@ class CorrectedVerdictsTest {
                 """;
 
         assertThat(new LoggedRun(text).result.warnings()).anyMatch(each -> each.contains("'spare' began only after"));
-        assertThat(new LoggedRun(text.replace("reader", "writer")).result.warnings()).noneMatch(each -> each.contains("began only after"));
+        assertThat(new LoggedRun(text.replace("reader", "writer")).result.warnings())
+                .noneMatch(each -> each.contains("began only after"));
     }
 
     @Test

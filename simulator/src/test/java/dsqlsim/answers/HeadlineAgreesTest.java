@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 /** With two faults, {@code metrics.rto} and each headline agree with the log of the run as written, and not with a control run. */
 @Tag("slow")
 class HeadlineAgreesTest implements AnswerProperty {
-    private static final Pattern LENGTH = Pattern.compile("(?:(?:unavailable|failed|stalled) for|Back after) ([\\d.]+) s");
+    private static final Pattern LENGTH =
+            Pattern.compile("(?:(?:unavailable|failed|stalled) for|Back after) ([\\d.]+) s");
     private static final Pattern SHARE =
             Pattern.compile("(\\d+) % of (read|write)s in \\S+ \\(workload (app|jobs)\\) failed for");
 
@@ -52,7 +53,8 @@ class HeadlineAgreesTest implements AnswerProperty {
         }
         LENGTH.matcher(gist)
                 .results()
-                .forEach(each -> assertThat(Double.valueOf(each.group(1))).as(context).isLessThanOrEqualTo(most));
+                .forEach(each ->
+                        assertThat(Double.valueOf(each.group(1))).as(context).isLessThanOrEqualTo(most));
         for (Headline each : Headline.of(run.result)) {
             if (each.label().equals("Service back after")) {
                 assertThat(staysDown(run)).as("%s of %s", each, context).isFalse();
@@ -72,12 +74,15 @@ class HeadlineAgreesTest implements AnswerProperty {
                 .mapToObj(series -> run.requests(series / 2, series % 2 == 0).stream()
                         .filter(each -> each.end() > run.duration - 60)
                         .toList())
-                .anyMatch(last -> last.size() > 10 && last.stream().noneMatch(each -> each.succeeded() || each.conflict()));
+                .anyMatch(last ->
+                        last.size() > 10 && last.stream().noneMatch(each -> each.succeeded() || each.conflict()));
     }
 
     /** A workload of which only a share failed must have had a success between its failures. */
     private static void requirePartial(LoggedRun run, MatchResult share, String context) {
-        String outcomes = run.requests(share.group(3).equals("app") ? 0 : 1, share.group(2).equals("read")).stream()
+        String outcomes = run
+                .requests(share.group(3).equals("app") ? 0 : 1, share.group(2).equals("read"))
+                .stream()
                 .filter(each -> each.start() > UserSystem.FAULT_AT && each.end() < run.duration)
                 .map(each -> each.isPrompt() ? "+" : "-")
                 .collect(Collectors.joining());

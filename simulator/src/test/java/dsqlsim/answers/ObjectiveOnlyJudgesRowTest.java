@@ -33,12 +33,18 @@ class ObjectiveOnlyJudgesRowTest implements AnswerProperty {
             return;
         }
         Extent downtime = lax.effect().downtime();
-        ObjectiveOnlyJudgesTest.requireSame(limits + ", downtime", downtime, strict.effect().downtime(), MARGIN_SECONDS);
-        ObjectiveOnlyJudgesTest.requireSame(limits + ", data loss", lax.effect().dataLoss(), strict.effect().dataLoss(), MARGIN_SECONDS);
+        ObjectiveOnlyJudgesTest.requireSame(
+                limits + ", downtime", downtime, strict.effect().downtime(), MARGIN_SECONDS);
+        ObjectiveOnlyJudgesTest.requireSame(
+                limits + ", data loss", lax.effect().dataLoss(), strict.effect().dataLoss(), MARGIN_SECONDS);
         if (downtime.is(ExtentKind.MEASURED) && strict.rtoVerdict() == Verdict.MISSED) {
-            assertThat(strict.effect().downtime().kind()).as("%s, a miss of %s", limits, downtime).isEqualTo(ExtentKind.MEASURED);
+            assertThat(strict.effect().downtime().kind())
+                    .as("%s, a miss of %s", limits, downtime)
+                    .isEqualTo(ExtentKind.MEASURED);
         }
-        assertThat(strict.evidence().cause()).as("%s, cause of %s", limits, downtime).isEqualTo(lax.evidence().cause());
+        assertThat(strict.evidence().cause())
+                .as("%s, cause of %s", limits, downtime)
+                .isEqualTo(lax.evidence().cause());
     }
 
     private static CellMeasurement row(UserSystem system, String limits) {

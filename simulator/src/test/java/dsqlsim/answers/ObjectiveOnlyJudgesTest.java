@@ -59,7 +59,9 @@ class ObjectiveOnlyJudgesTest implements AnswerProperty {
             // A take-out that responds to no fault is a second one. Objectives decide how two faults share an outage.
             boolean single = lax.faults().stream().skip(1).allMatch(each -> each.objective() == null);
             String metric = single ? "rto" : "rto during first";
-            assertThat(strict.metrics().get(metric)).as(metric).isEqualTo(lax.metrics().get(metric));
+            assertThat(strict.metrics().get(metric))
+                    .as(metric)
+                    .isEqualTo(lax.metrics().get(metric));
             assertThat(other.rto()).isEqualTo(one.rto());
         }
         for (RecoveryTime time : one.rto()) {

@@ -52,7 +52,8 @@ public final class UserFaults {
     /** Returns the list entry of a fault that is repaired after some seconds. It destroys no data, and no operator responds. */
     String repaired(String id, int at, int seconds) {
         String kind = choices.any(Stream.of(kinds())
-                .filter(each -> !ONCE.contains(each) && !List.of("upgrade", "blue-green").contains(each))
+                .filter(each -> !ONCE.contains(each)
+                        && !List.of("upgrade", "blue-green").contains(each))
                 .toArray(String[]::new));
         String argument = argument(kind).replace("lose: true", "stall: true");
         return "  - {id: %s, at: %ds, for: %ds, %s: %s}\n".formatted(id, at, seconds, kind, argument);

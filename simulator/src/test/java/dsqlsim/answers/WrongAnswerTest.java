@@ -27,7 +27,9 @@ public class WrongAnswerTest {
     @Tag("campaign")
     Stream<DynamicTest> isFound(@TempDir Path folder) throws IOException {
         return mutants().stream()
-                .filter(each -> each.getFileName().toString().matches(".*(" + System.getProperty("dsqlsim.wrong-answer", "") + ").*"))
+                .filter(each -> each.getFileName()
+                        .toString()
+                        .matches(".*(" + System.getProperty("dsqlsim.wrong-answer", "") + ").*"))
                 .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> {
                     List<String> lines = lines(file);
                     try (URLClassLoader loader = patch(lines).load(folder.resolve(file.getFileName()))) {

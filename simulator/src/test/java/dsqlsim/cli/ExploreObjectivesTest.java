@@ -138,12 +138,15 @@ class ExploreObjectivesTest {
         assertThat(explore("clear", options, dsql, external)).isZero();
         assertThat(printed).contains("1 passing run used sparse heartbeats", omitted);
         assertThat(folder.resolve("clear.junit")).content().contains(omitted);
-        assertThat(explore("off", options, dsql, external, "measure.scale-model=off")).isZero();
+        assertThat(explore("off", options, dsql, external, "measure.scale-model=off"))
+                .isZero();
         assertThat(printed).doesNotContain(omitted);
-        assertThat(explore("close", options, dsql, external, "objectives.infrastructure.rto=1500ms")).isZero();
+        assertThat(explore("close", options, dsql, external, "objectives.infrastructure.rto=1500ms"))
+                .isZero();
         assertThat(printed).doesNotContain(omitted);
 
-        assertThat(explore("a", "--runs 1 --kinds region", dsql, external, "objectives.region.rto=1s")).isEqualTo(1);
+        assertThat(explore("a", "--runs 1 --kinds region", dsql, external, "objectives.region.rto=1s"))
+                .isEqualTo(1);
         String figure = onlyFinding().get("details").get(0).asText();
         assertThat(printed).contains(figure);
     }

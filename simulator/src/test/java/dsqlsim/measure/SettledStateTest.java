@@ -45,13 +45,16 @@ class SettledStateTest {
             int rate = random.nextInt(60, 160);
             int rows = rate * random.nextInt(3, 9);
             String load = "arrivals: " + rate + "/s, keys: {space: " + rows + "}, retry: {attempts: 1}";
-            SettledState shorter = state(regionLoss(38, load, "at: 20s").seed(seed).run().result());
-            SettledState longer = state(regionLoss(80, load, "at: 20s").seed(seed).run().result());
+            SettledState shorter =
+                    state(regionLoss(38, load, "at: 20s").seed(seed).run().result());
+            SettledState longer =
+                    state(regionLoss(80, load, "at: 20s").seed(seed).run().result());
             assertThat(shorter.from()).isCloseTo(longer.from(), within(1.5));
             for (SettledState each : List.of(shorter, longer)) {
                 assertThat(each.status()).isEqualTo(SettledStatus.SETTLED);
                 StateChange change = each.workloads().get(0);
-                assertThat(change.after().commitP50()).isGreaterThan(2 * change.before().commitP50());
+                assertThat(change.after().commitP50())
+                        .isGreaterThan(2 * change.before().commitP50());
                 assertTheory(change.before(), rate, rows);
                 assertTheory(change.after(), rate, rows);
             }
@@ -79,17 +82,24 @@ class SettledStateTest {
                 "quorum-wait.p50 > 60ms",
                 "aborts-on(main) > 0",
                 "events(eviction-decided) == 0");
-        String expect = lines.stream().map(each -> each + " during settled dark").toList().toString();
-        RunResult result = scenario.set("expect", expect).run().meetsExpectations().result();
+        String expect = lines.stream()
+                .map(each -> each + " during settled dark")
+                .toList()
+                .toString();
+        RunResult result =
+                scenario.set("expect", expect).run().meetsExpectations().result();
         StateFigures after = state(result).workloads().get(0).after();
-        assertThat(result.expectations()).extracting(ExpectationResult::value).startsWith(after.abortRate(), after.commitP50());
+        assertThat(result.expectations())
+                .extracting(ExpectationResult::value)
+                .startsWith(after.abortRate(), after.commitP50());
         assertThat(result.phases()).extracting(RunResult.PhaseResult::name).containsExactly("before", "dark");
         assertThat(state(scenario.set("expect", "[]").run().result())).isEqualTo(state(result));
     }
 
     @Test
     void aGrowingQueueIsNoSettledState() {
-        RunResult result = unsettled(regionLoss(30, "arrivals: 50/s, connections: {pool: 3}", "at: 5s"), SettledStatus.QUEUE_GROWS);
+        RunResult result = unsettled(
+                regionLoss(30, "arrivals: 50/s, connections: {pool: 3}", "at: 5s"), SettledStatus.QUEUE_GROWS);
         StateChange change = state(result).workloads().get(0);
         assertThat(change.pool()).isEqualTo(3);
         assertThat(change.before().connections()).isLessThan(2);
@@ -120,19 +130,22 @@ class SettledStateTest {
                 .set("faults", "[{id: dark, at: 5s, impair: {isolate: [us-east-2], loss: 8%}}]")
                 .set("objectives.region.within", "20s");
         unsettled(scenario, SettledStatus.TOO_SHORT);
-        assertThat(state(scenario.set("duration", "25s").run().result()).status()).isEqualTo(SettledStatus.SETTLED);
+        assertThat(state(scenario.set("duration", "25s").run().result()).status())
+                .isEqualTo(SettledStatus.SETTLED);
     }
 
     @Test
     void aRunThatEndsTooEarlyPassesNothing() {
         Dsqlsim scenario = regionLoss(13, "arrivals: 50/s", "at: 5s");
         unsettled(scenario, SettledStatus.TOO_SHORT);
-        assertThatThrownBy(() -> scenario.run().meets("gave-up == 0 during settled dark")).hasMessageContaining("too little time");
+        assertThatThrownBy(() -> scenario.run().meets("gave-up == 0 during settled dark"))
+                .hasMessageContaining("too little time");
     }
 
     @Test
     void aFaultThatIsRepairedEarlyShowsTheStateAfterIt() {
-        SettledState state = state(unsettled(regionLoss(20, "arrivals: 50/s", "at: 5s, for: 1s"), SettledStatus.REPAIRED));
+        SettledState state =
+                state(unsettled(regionLoss(20, "arrivals: 50/s", "at: 5s, for: 1s"), SettledStatus.REPAIRED));
         assertThat(state.from()).isGreaterThan(6);
     }
 
@@ -140,7 +153,9 @@ class SettledStateTest {
     void thePhaseEndsAtTheRepairOrTheNextFault() {
         Dsqlsim repaired = regionLoss(24, "arrivals: 50/s", "at: 5s, for: 15s");
         assertThat(state(repaired.run().result()).to()).isEqualTo(20);
-        SettledState cut = state(regionLoss(24, "arrivals: 50/s", "at: 5s}, {at: 18s, region-outage: us-west-2").run().result());
+        SettledState cut = state(regionLoss(24, "arrivals: 50/s", "at: 5s}, {at: 18s, region-outage: us-west-2")
+                .run()
+                .result());
         assertThat(cut.status()).isEqualTo(SettledStatus.SETTLED);
         assertThat(cut.to()).isEqualTo(18);
     }

@@ -66,7 +66,12 @@ final class LwwDeployment implements Deployment, Survivors {
             deadline = Math.min(
                     deadline,
                     Outlook.whileRunning(
-                            world.now(), lastFaultChangeNanos, config.takeover, config.giveUp, config.resend, Placement.BEATS_MISSED * config.heartbeat));
+                            world.now(),
+                            lastFaultChangeNanos,
+                            config.takeover,
+                            config.giveUp,
+                            config.resend,
+                            Placement.BEATS_MISSED * config.heartbeat));
         }
         return new Outlook(!anyUp, diverging, deadline);
     }

@@ -57,7 +57,7 @@ public final class Assessor {
                     share(AssessmentStage.ADVICE),
                     RUNS_PER_TARGET * targets(own));
             columns.replaceAll(column -> trials.each(column, row -> row.followed(trials)));
-Advisor advisor = new Advisor(trials, own, columns.get(0));
+            Advisor advisor = new Advisor(trials, own, columns.get(0));
             files = advice(advisor, AssessmentStage.ADVICE);
             if (request.until() == AssessmentStage.END) {
                 progress.stageEnded(files);

@@ -13,7 +13,10 @@ final class FasterRepointing implements Remedy {
     @Override
     public List<SystemChange> propose(Symptom symptom) {
         boolean forwards = symptom.system().is(Family.AURORA)
-                && !symptom.system().settings().text("aurora-global.write-forwarding").equals("off");
+                && !symptom.system()
+                        .settings()
+                        .text("aurora-global.write-forwarding")
+                        .equals("off");
         String id = symptom.system().is(Family.SELF_MANAGED)
                 ? "self-managed.repoint"
                 : forwards && !symptom.followsMistake() ? "aurora-global.repoint" : "backup.repoint";

@@ -43,8 +43,9 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
     record TestedFact(UserFact fact, String need, FoundMargin margin) {}
 
     static RowTrial of(Trials trials, SystemFile system, FailureRow row) {
-        List<TargetTrial> targets = trials.each(trials.row(system, row), each -> each.hasConflicts() ? each : trials.followed(each));
-TargetTrial worst = TargetTrial.worst(targets);
+        List<TargetTrial> targets =
+                trials.each(trials.row(system, row), each -> each.hasConflicts() ? each : trials.followed(each));
+        TargetTrial worst = TargetTrial.worst(targets);
         // Each fact is tested on the worst target that it entered.
         List<TargetTrial> worstFirst = new ArrayList<>(targets);
         worstFirst.sort(Comparator.comparing(
@@ -67,12 +68,12 @@ TargetTrial worst = TargetTrial.worst(targets);
     }
 
     /** Returns this row with its misses by conflicts followed too. The first stage leaves them out. */
-RowTrial followed(Trials trials) {
-List<TargetTrial> whole = trials.each(targets, trials::followed);
-return new RowTrial(whole, application(trials, TargetTrial.worst(whole)), range, facts);
-}
+    RowTrial followed(Trials trials) {
+        List<TargetTrial> whole = trials.each(targets, trials::followed);
+        return new RowTrial(whole, application(trials, TargetTrial.worst(whole)), range, facts);
+    }
 
-/** Returns this row with the range of its RTO. */
+    /** Returns this row with the range of its RTO. */
     RowTrial ranged(Trials trials) {
         return new RowTrial(targets, application, trials.range(worst()), facts);
     }

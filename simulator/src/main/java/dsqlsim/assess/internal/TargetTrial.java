@@ -1,7 +1,7 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.ShareVerdict;
 import dsqlsim.report.EffectDetail;
 import dsqlsim.report.Extent.ExtentKind;
@@ -103,11 +103,11 @@ record TargetTrial(
     }
 
     /** Returns true if conflicts cause the outage. The database keeps its full load then, so the outage is expensive to follow. */
-boolean hasConflicts() {
-return measured.sample().cause() == CauseKind.CONFLICTS;
-}
+    boolean hasConflicts() {
+        return measured.sample().cause() == CauseKind.CONFLICTS;
+    }
 
-SystemTarget place() {
+    SystemTarget place() {
         return new SystemTarget(system, row, target);
     }
 

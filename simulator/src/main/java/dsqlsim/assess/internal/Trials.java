@@ -134,7 +134,9 @@ final class Trials {
                 && !measured.effect().detail().permanent()
                 && DelayedEffects.arePossible(trial.system().scenario());
         boolean open = measured.isCutShort() && (measured.verdict() == null || measured.verdict() == Verdict.MISSED);
-        return (early || open) && !trial.shown().run().request().isFollowed() ? trial.showing(followed(trial.shown())) : trial;
+        return (early || open) && !trial.shown().run().request().isFollowed()
+                ? trial.showing(followed(trial.shown()))
+                : trial;
     }
 
     /** Returns the same run if the longer one, which can have a lighter form, contradicts it. */
@@ -297,9 +299,9 @@ final class Trials {
             return null;
         }
         if (trial.hasConflicts() && trial.shown().run().request().isFollowed()) {
-return null; // Each run of the range would have to be followed at full load.
-}
-Scenario scenario = trial.system().scenario();
+            return null; // Each run of the range would have to be followed at full load.
+        }
+        Scenario scenario = trial.system().scenario();
         List<Double> seeds =
                 trial.runs().stream().map(each -> wholeOutage(each).seconds()).toList();
         return RangeStudy.of(

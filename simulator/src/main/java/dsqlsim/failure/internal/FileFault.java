@@ -44,9 +44,8 @@ public record FileFault(int index, Fault fault, List<Integer> responses, List<In
         List<FileFault> causes = List.copyOf(all);
         for (int i = 0; i < faults.size(); i++) {
             Fault order = faults.get(i);
-            Optional<FileFault> cause = isOrder(order)
-                    ? cause(causes, order.atNanos(), order.kind())
-                    : Optional.empty();
+            Optional<FileFault> cause =
+                    isOrder(order) ? cause(causes, order.atNanos(), order.kind()) : Optional.empty();
             if (cause.isPresent()) {
                 cause.get().responses.add(i);
             } else if (isOrder(order)) {
@@ -89,7 +88,9 @@ public record FileFault(int index, Fault fault, List<Integer> responses, List<In
                 .filter(each -> each.atNanos() <= atNanos && each.untilNanos() >= atNanos)
                 .toList();
         long latest = active.stream().mapToLong(PossibleCause::atNanos).reduce(-1, Math::max);
-        return new ResponseRule(action, atNanos, true).cause(active, latest, each -> false).map(each -> causes.get(each.fault()));
+        return new ResponseRule(action, atNanos, true)
+                .cause(active, latest, each -> false)
+                .map(each -> causes.get(each.fault()));
     }
 
     /** Returns true if it names a shard or partition that only a split creates. Such a fault cannot be tested alone. */

@@ -220,15 +220,26 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
     private static boolean isAnswered(Scenario scenario, Fault loss) {
         return scenario.around().monitors().stream().anyMatch(each -> each.order() != null)
                 || scenario.around().operations().stream()
-                        .filter(each -> !Clusters.ACTIONS.contains(each.order().action()) && !each.order().resizes())
+                        .filter(each -> !Clusters.ACTIONS.contains(each.order().action())
+                                && !each.order().resizes())
                         .anyMatch(each -> each.after() != null
-                                || settles(scenario, loss, each.order().action(), each.order().region(), each.atNanos()));
+                                || settles(
+                                        scenario,
+                                        loss,
+                                        each.order().action(),
+                                        each.order().region(),
+                                        each.atNanos()));
     }
 
     /** Returns the first failover or switchover under {@code faults} that {@link #settles} a loss. */
     private static Optional<Fault> orderFor(Scenario scenario, Fault loss) {
         return orders(scenario).stream()
-                .filter(each -> settles(scenario, loss, each.kind(), ((Operate) each.action()).to().region(), decidedAt(each)))
+                .filter(each -> settles(
+                        scenario,
+                        loss,
+                        each.kind(),
+                        ((Operate) each.action()).to().region(),
+                        decidedAt(each)))
                 .findFirst();
     }
 
@@ -247,7 +258,10 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
                 .filter(each -> !each.equals(home)
                         && loss(scenario, Target.region(each)).isEmpty())
                 .findFirst();
-        return loss.isEmpty() || to.isEmpty() || isAnswered(scenario, loss.get()) || orderFor(scenario, loss.get()).isPresent()
+        return loss.isEmpty()
+                        || to.isEmpty()
+                        || isAnswered(scenario, loss.get())
+                        || orderFor(scenario, loss.get()).isPresent()
                 ? new OperatorPolicy(scenario, List.of())
                 : decided(
                         scenario,

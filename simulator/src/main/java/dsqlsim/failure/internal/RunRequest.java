@@ -143,10 +143,10 @@ public record RunRequest(
     }
 
     public boolean isFollowed() {
-return proof == RunProof.WHOLE_MISS;
-}
+        return proof == RunProof.WHOLE_MISS;
+    }
 
-public boolean isFullSize() {
+    public boolean isFullSize() {
         return fidelity == RunFidelity.FULL;
     }
 

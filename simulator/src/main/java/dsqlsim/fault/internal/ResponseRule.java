@@ -70,9 +70,12 @@ public record ResponseRule(String action, long atNanos, boolean failing) {
     public static boolean isMild(Fault fault) {
         if (fault.action() instanceof Impair impair) {
             Impair.Impairment links = impair.impairment();
-            return links.loss() <= MILD_LOSS && links.delay().mean() + links.jitter().mean() <= MILD_DELAY_NANOS;
+            return links.loss() <= MILD_LOSS
+                    && links.delay().mean() + links.jitter().mean() <= MILD_DELAY_NANOS;
         }
-        return fault.action() instanceof Load || fault.action() instanceof HotKeys || (fault.action() instanceof Slow slow && slow.factor() <= MILD_FACTOR);
+        return fault.action() instanceof Load
+                || fault.action() instanceof HotKeys
+                || (fault.action() instanceof Slow slow && slow.factor() <= MILD_FACTOR);
     }
 
     /** True if clients are failing after a fault, or if the fault lasts and is a reason to act before they do. */

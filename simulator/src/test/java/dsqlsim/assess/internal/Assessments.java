@@ -79,7 +79,15 @@ public final class Assessments {
     public static CellMeasurement firstSeedOfRow(String text, String failure) {
         TargetTrial trial = firstTarget(system(text, FEW_RUNS), failure);
         TargetTrial.TargetRun first = trial.runs().get(0);
-        return trials().followed(new TargetTrial(trial.system(), trial.row(), trial.target(), List.of(first), first, first.measured(), trial.share())).measured();
+        return trials().followed(new TargetTrial(
+                        trial.system(),
+                        trial.row(),
+                        trial.target(),
+                        List.of(first),
+                        first,
+                        first.measured(),
+                        trial.share()))
+                .measured();
     }
 
     /** Runs the first target of a row until its verdict is settled. */
