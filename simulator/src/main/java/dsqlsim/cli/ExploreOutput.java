@@ -93,7 +93,7 @@ record ExploreOutput(
                 : search.explained(shrinks, this::writeMiss, command);
         Output output = new Output(spec);
         if (quiet) {
-            output.line(result.report().head().answer());
+            output.line(result.report().head().answer() + search.omittedChecks());
             result.findings().forEach(each -> output.line(each.cause() + ", again: " + each.reproduce()));
         } else {
             output.report(result.report(), request.base());

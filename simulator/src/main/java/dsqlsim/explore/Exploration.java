@@ -82,6 +82,11 @@ public final class Exploration {
         return StoredSearch.result(request, totals, state, command);
     }
 
+    /** Returns the sentences that name the safety checks which a search omitted, after a space; empty if it omitted none. */
+    public String omittedChecks() {
+        return ObjectiveSearch.omittedChecks(totals);
+    }
+
     /** Explores until the budget of runs or time is used up, or something is found if that is enough. */
     public Totals run() throws InterruptedException {
         Thread[] threads =

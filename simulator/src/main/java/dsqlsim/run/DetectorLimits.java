@@ -13,7 +13,10 @@ import dsqlsim.fault.Target;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OutageEvidence;
+import dsqlsim.report.RunResult.PhaseResult;
 import dsqlsim.report.RunResult.SystemEvent;
+import dsqlsim.report.WorkloadResult;
+import dsqlsim.report.WorkloadResult.Attempts;
 import dsqlsim.report.internal.DetectorNotes;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.scenario.Scenario;
@@ -21,6 +24,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Finds the outages that last because DSQL's inferred detector left a degraded part in service. They are no flaw of the user's system. */
 final class DetectorLimits {
@@ -35,6 +40,7 @@ final class DetectorLimits {
             Architecture architecture,
             List<FaultResult> faults,
             List<SystemEvent> events,
+            Supplier<List<PhaseResult>> phases,
             boolean degradedApplication) {
         if (architecture.family() != Architecture.Family.DSQL) {
             return List.of();
@@ -55,6 +61,7 @@ final class DetectorLimits {
                         && !(removed && degradedApplication)
                         && outlastsDetection(fault, time, dueSeconds)
                         && isSymptom(time, removed)
+                        && !lacksOnlyConnections(fault, time, phases.get())
                         && !usesEvictedRegion(scenario, time.region(), events)) {
                     warnings.add(DetectorNotes.limit(time.region(), on));
                 }
@@ -83,6 +90,35 @@ final class DetectorLimits {
             case SATURATION, CONTENTION -> !removed;
             default -> false;
         };
+    }
+
+    /** Returns true if requests queued for the pool, while the degraded database served those with a connection in time. */
+    private static boolean lacksOnlyConnections(FaultResult fault, RecoveryTime time, List<PhaseResult> phases) {
+        OutageEvidence evidence =
+                time.downtime() == null ? null : time.downtime().evidence();
+        if (evidence == null || time.goodWithin() == null || !evidence.subjects().containsValue(OutageEvidence.POOL)) {
+            return false;
+        }
+        return phases.stream()
+                .filter(each -> each.name().equals(fault.id()))
+                .flatMap(each -> each.workloads().stream())
+                .anyMatch(each -> each.name().equals(time.workload()) && databaseSeconds(each) <= time.goodWithin());
+    }
+
+    /** Returns the time of an attempt whose operations all take their p99; infinite if over 1 % of the attempts got no answer. */
+    private static double databaseSeconds(WorkloadResult load) {
+        Attempts attempts = load.attempts();
+        long unanswered = attempts.unknown() + attempts.failed().timeout() + attempts.failed().unavailable();
+        // The attempts of a phase include those that waited for a connection until after it. Its latencies do not.
+        long begun = load.latency().get("begin").count();
+        if (100 * unanswered >= begun) {
+            return Double.POSITIVE_INFINITY;
+        }
+        return Stream.of("begin", "read", "statement", "commit")
+                .map(load.latency()::get)
+                .filter(each -> each.count() > 0)
+                .mapToDouble(each -> each.p99() * each.count() / begun)
+                .sum();
     }
 
     /** Returns true if a fault leaves a part of the database half working. The detector does not watch the links of clients. */

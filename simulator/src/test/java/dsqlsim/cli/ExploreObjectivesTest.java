@@ -138,6 +138,8 @@ class ExploreObjectivesTest {
         assertThat(explore("clear", options, dsql, external)).isZero();
         assertThat(printed).contains("1 passing run used sparse heartbeats", omitted);
         assertThat(folder.resolve("clear.junit")).content().contains(omitted);
+        assertThat(explore("clear", options + " --quiet", dsql, external)).isZero();
+        assertThat(printed).contains(omitted);
         assertThat(explore("off", options, dsql, external, "measure.scale-model=off"))
                 .isZero();
         assertThat(printed).doesNotContain(omitted);

@@ -86,6 +86,29 @@ class DegradedPartsTest {
         assertThat(result.warnings()).singleElement().asString().contains("Increase connections.pool");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "for: 30s, "})
+    void aFullPoolIsTheCauseOnlyIfALargerOneHelps(String length) throws InvalidScenario {
+        assertThat(writes(behindSlowLink(length, "50ms", 100)).seconds()).isZero();
+        assertThat(MarkdownReport.render(RunReport.of(behindSlowLink(length, "50ms", 1), List.of())))
+                .contains("the connection pool is saturated")
+                .doesNotContain("inferred detector");
+
+        assertThat(behindSlowLink(length, "200ms", 1).warnings()).contains(DetectorNotes.limit("us-east-1", false));
+    }
+
+    private static RunResult behindSlowLink(String length, String delay, int pool) throws InvalidScenario {
+        return run(
+                "lossy-peer",
+                "duration=60s",
+                "expect=[]",
+                "health.detector=off",
+                "workload=[{name: api, region: us-east-1, arrivals: 10/s, timeout: 10s, connections: {pool: " + pool
+                        + "}, transactions: {reads: 1, writes: 1}}]",
+                "objectives={region: {rto: 5s, within: 400ms}}",
+                "faults=[{at: 10s, " + length + "impair: {isolate: [us-east-1], delay: " + delay + "}}]");
+    }
+
     @Test
     void aSilentRegionIsLeftToTheHeartbeats() throws InvalidScenario {
         RunResult result = run(
