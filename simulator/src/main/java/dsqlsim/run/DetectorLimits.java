@@ -96,7 +96,9 @@ final class DetectorLimits {
     private static boolean lacksOnlyConnections(FaultResult fault, RecoveryTime time, List<PhaseResult> phases) {
         OutageEvidence evidence =
                 time.downtime() == null ? null : time.downtime().evidence();
-        if (evidence == null || time.goodWithin() == null || !evidence.subjects().containsValue(OutageEvidence.POOL)) {
+        if (evidence == null
+                || time.goodWithin() == null
+                || !evidence.subjects().containsValue(OutageEvidence.POOL)) {
             return false;
         }
         return phases.stream()
@@ -108,7 +110,9 @@ final class DetectorLimits {
     /** Returns the time of an attempt whose operations all take their p99; infinite if over 1 % of the attempts got no answer. */
     private static double databaseSeconds(WorkloadResult load) {
         Attempts attempts = load.attempts();
-        long unanswered = attempts.unknown() + attempts.failed().timeout() + attempts.failed().unavailable();
+        long unanswered = attempts.unknown()
+                + attempts.failed().timeout()
+                + attempts.failed().unavailable();
         // The attempts of a phase include those that waited for a connection until after it. Its latencies do not.
         long begun = load.latency().get("begin").count();
         if (100 * unanswered >= begun) {

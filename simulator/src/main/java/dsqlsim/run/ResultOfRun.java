@@ -235,7 +235,12 @@ final class ResultOfRun {
         }
         warnings.addAll(of.deployment.stoppedForGood());
         List<String> undetected = DetectorLimits.warnings(
-                scenario, of.architecture, faults, builder.events(), builder::phases, of.surroundings.application.hadDegradedZone());
+                scenario,
+                of.architecture,
+                faults,
+                builder.events(),
+                builder::phases,
+                of.surroundings.application.hadDegradedZone());
         warnings.addAll(undetected);
         // More capacity does not replace a degraded part.
         if (undetected.isEmpty()) {
