@@ -94,16 +94,16 @@ asynchronous-replication-2:
   setting: "Patroni: synchronous_mode, or PostgreSQL: synchronous_standby_names"
 
 sync-standby:
-  keys: "self-managed.standbys"
-  if: server sync
-  cause: Commits wait while no synchronous standby is left
-  setting: "PostgreSQL: a third server with primary_conninfo"
-
-sync-standby-2:
   keys: "self-managed.sync-strict"
   if: patroni sync
   cause: Commits wait while no synchronous standby is left
   setting: "Patroni: synchronous_mode_strict"
+
+sync-standby-2:
+  keys: "self-managed.standbys"
+  if: server sync
+  cause: Commits wait while no synchronous standby is left
+  setting: "PostgreSQL: a third server with primary_conninfo"
 
 sync-standby-3:
   keys: "self-managed.standby"
@@ -121,7 +121,7 @@ self-managed.failover-after:
   keys: "self-managed.failover-after"
   if: patroni
   cause: The failover waits for the primary's long lease
-  setting: "Patroni: ttl"
+  setting: "Patroni: ttl, which must be at least loop_wait plus twice retry_timeout"
 
 self-managed.proxy-interval:
   keys: "self-managed.proxy-interval"
@@ -139,7 +139,7 @@ read-only-connection:
   keys: "connections.on-read-only"
   if: any
   cause: The pool keeps connections to a read-only instance
-  setting: "The pool's handling of SQLSTATE 25006, such as exceptionOverrideClassName in HikariCP"
+  setting: "The pool's handling of SQLSTATE 25006, such as exceptionOverrideClassName in HikariCP, with a class that returns MUST_EVICT"
 
 contention:
   keys: "(tables|transactions|keys)[.].*"
@@ -265,7 +265,7 @@ zonal-shift:
   keys: "application.zonal-shift"
   if: hosted
   cause: The load balancer keeps using a zone whose links are faulty
-  setting: "Application Recovery Controller: a zonal shift of the load balancer"
+  setting: "Application Recovery Controller: a zonal shift, which needs zonal_shift.config.enabled on the load balancer"
 
 table-lock:
   keys: ".*lock-timeout"

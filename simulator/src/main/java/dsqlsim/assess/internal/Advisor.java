@@ -76,7 +76,7 @@ final class Advisor {
                     .ifPresent(all::add);
         }
         for (RemedyTrial each : single) {
-            if (all.stream().noneMatch(known -> known.text().equals(each.text()))) {
+            if (all.stream().noneMatch(known -> known.texts().equals(each.texts()))) {
                 all.add(each);
             }
         }

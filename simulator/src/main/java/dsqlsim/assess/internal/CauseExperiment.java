@@ -75,14 +75,14 @@ record CauseExperiment(
 
     /** Returns sentences with the quantity that differs between the runs, and the limit that the change lifts. */
     String mechanism() {
-        String condition = "If you " + lowered(change) + values() + ", ";
         String others = changes.stream()
                 .filter(each -> !each.equals(change))
                 .map(CauseExperiment::lowered)
                 .collect(Collectors.joining("; "));
-        String end = (removesSymptom() ? "." : ", which is still too much.")
-                + (others.isEmpty() ? "" : " For that, you must also " + others + ".");
-        String start = load();
+        String condition = (others.isEmpty() ? "If you " : "If you also ") + lowered(change) + values() + ", ";
+String end = removesSymptom() ? "." : ", which is still too much.";
+// The figures that follow are those of the runs with the other changes.
+String start = (others.isEmpty() ? "" : "It is not enough to " + others + ". ") + load();
         FailureEffect is = after.measured().effect();
         if (symptom.losesData()) {
             double loss = after.measured().harm(ObjectivePart.RPO);
@@ -155,6 +155,8 @@ record CauseExperiment(
         FailureEffect was = before.measured().effect();
         Map<String, Double> parts = was == null || was.rto() == null ? Map.of() : was.parts();
         return parts.keySet().stream()
+// A backlog shrinks with the outage before it, whatever the cause.
+.filter(id -> !RecoveryPhase.CATCH_UP.is(id) || id.equals(cause().kind()))
                 .max(Comparator.comparingDouble(id -> parts.get(id) - is.parts().getOrDefault(id, 0.0)))
                 .flatMap(RecoveryPhase::of)
                 .filter(each ->
@@ -164,7 +166,7 @@ record CauseExperiment(
     private String share(RecoveryPhase phase) {
         FailureEffect was = before.measured().effect();
         double seconds = phase.secondsIn(was.parts());
-        return "Of the downtime, " + (seconds > NEARLY_ALL * was.rto() ? "nearly all" : Figures.duration(seconds))
+        return (changes.size() > 1 ? "Of the remaining downtime, " : "Of the downtime, ") + (seconds > NEARLY_ALL * was.rto() ? "nearly all" : Figures.duration(seconds))
                 + " goes to " + phase.label() + ". ";
     }
 
@@ -185,9 +187,8 @@ record CauseExperiment(
         List<String> texts = new ArrayList<>();
         boolean saysNewValue = change.words().matches(".*\\d.*");
         values.forEach((key, each) -> texts.add((values.size() > 1 ? key.substring(key.lastIndexOf('.') + 1) + " " : "")
-                + each.was()
-                + (saysNewValue || !each.is().matches("\\d.*") ? "" : ", then " + each.is())));
+                + (saysNewValue || !each.is().matches("\\d.*") ? "now " + each.was() : "from " + each.was() + " to " + each.is())));
         String text = String.join("; ", texts).replaceAll("(\\d)m\\b", "$1 min").replaceAll("(\\d)(m?s|h|%)", "$1 $2");
-        return texts.isEmpty() ? "" : " (now " + text + ")";
+        return texts.isEmpty() ? "" : " (" + text + ")";
     }
 }

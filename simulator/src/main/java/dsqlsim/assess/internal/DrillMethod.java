@@ -68,7 +68,7 @@ record DrillMethod(String advice, List<FisStep> steps) {
                             List.of(blocked(fault, "the application's subnets")))
                     : dsql(fault, home);
         }
-        DrillMethod method = family == Family.AURORA ? aurora(fault, home, isRds(scenario)) : ownMachines(fault);
+        DrillMethod method = family == Family.AURORA ? aurora(fault, home, scenario) : ownMachines(fault);
         return fault.kind().equals("region-outage") && !fault.lasts()
                 ? method.and("The region returns after " + length(fault)
                         + ". Keep the drill running until the service has moved back.")
@@ -115,14 +115,15 @@ record DrillMethod(String advice, List<FisStep> steps) {
                 });
     }
 
-    private static DrillMethod aurora(Fault fault, String home, boolean rds) {
+    private static DrillMethod aurora(Fault fault, String home, Scenario scenario) {
+boolean rds = isRds(scenario);
         List<Target> targets = fault.action().targets();
         Target target = targets.isEmpty() ? null : targets.get(0);
         if (fault.kind().equals("reboot")) {
             return fis(reboot(Map.of(), "the rebooted instances"));
         }
         if (fault.kind().equals("crash") && target != null && "writer".equals(target.role())) {
-            if (rds && fault.lasts()) {
+            if (rds && scenario.settings().number("aurora.readers") > 0) {
                 return fis(failover(home, true)).and("The drill omits the time in which RDS detects the failure.");
             }
             DrillMethod reboot = fis(reboot(Map.of(), "the writer"));

@@ -410,7 +410,7 @@ final class MeasurementReader {
                 && service.degradation() != null
                 && service.after() != null
                 && service.after() > 0) {
-            return "Service was fully back after " + Figures.duration(longest.seconds()) + ". Before that, "
+            return "Service was fully back after " + Figures.duration(longest.seconds()) + ". Besides the outage itself, "
                     + service.degradation().text() + ".";
         }
         return missedRto

@@ -384,8 +384,8 @@ final class OptionSearch {
                 .filter(each -> each.set.system().architecture().name().equals(architecture))
                 .findFirst();
         if (passing.isPresent()) {
-            return " did as well in its screening, at " + Figures.value(passing.get().cost, "USD")
-                    + " a month, but leads by no criterion.";
+            return " did as well in a first test, at " + Figures.value(passing.get().cost, "USD")
+                    + " a month, but is not the simplest, the cheapest or the quickest.";
         }
         return obstacles.getOrDefault(architecture, " cannot run this file.");
     }

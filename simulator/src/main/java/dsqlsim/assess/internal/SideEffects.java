@@ -30,7 +30,7 @@ record SideEffects(List<String> sentences, @Nullable Symptom broken) {
 
     private static final double DOWNTIME_SECONDS = 10;
     private static final double LOSS_SECONDS = 2;
-    private static final double LATENCY_SECONDS = 0.002;
+    private static final double LATENCY_SECONDS = 0.001;
     private static final double TAIL_SECONDS = 0.02;
     private static final double SHARE = 0.02;
 

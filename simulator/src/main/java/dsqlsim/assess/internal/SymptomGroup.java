@@ -56,13 +56,19 @@ record SymptomGroup(FindingCause cause, List<Symptom> symptoms, List<CauseExperi
                         .toList());
     }
 
-    /** Returns the mechanism of each cause in sentences; null without an experiment. */
+    /** Returns the mechanism of each cause, for downtime and for data loss; null without an experiment. */
     String mechanism() {
-        Map<FindingCause, String> sentences = new LinkedHashMap<>();
-        for (CauseExperiment each : experiments) {
+        Map<String, String> sentences = new LinkedHashMap<>();
+        String named = worst().trial().row().name();
+for (CauseExperiment each : experiments) {
             String row = each.symptom().trial().row().name();
-            String place = row.equals(worst().trial().row().name()) ? "" : "In '" + FailureNames.of(row) + "': ";
-            sentences.putIfAbsent(each.cause(), place + each.mechanism() + otherCases(each));
+            String text = each.mechanism() + otherCases(each);
+if (!row.equals(named)) {
+text = "In '" + FailureNames.of(row) + "', " + Character.toLowerCase(text.charAt(0)) + text.substring(1);
+}
+if (sentences.putIfAbsent(each.cause().title() + each.symptom().part(), text) == null) {
+named = row;
+}
         }
         return sentences.isEmpty() ? null : String.join(" ", sentences.values());
     }

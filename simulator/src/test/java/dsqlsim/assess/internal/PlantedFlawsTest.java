@@ -41,7 +41,56 @@ class PlantedFlawsTest {
                 .startsWith("Back up");
     }
 
-    /** {@code -Ddsqlsim.planted-seed=N} gives other systems, and {@code -Ddsqlsim.planted=PATTERN} selects some by name. */
+    @Test
+void aMissingStandbyIsOneFindingForDowntimeAndDataLoss() {
+assertThat(findings("instance", """
+                dsqlsim: 1
+                topology: {architecture: self-managed, regions: [eu-west-1]}
+                workload: [{arrivals: 2/s, timeout: 2s, transactions: {writes: 1}}]
+                objectives: {infrastructure: {rto: 5m, rpo: 1m}}
+                """)).singleElement().satisfies(each -> {
+assertThat(each.title()).contains("has no standby");
+assertThat(each.mechanism()).contains("the data at risk falls", "service is back");
+});
+}
+
+@Test
+void twoFlawsInOneRowAreTwoFindingsWithOneFix() {
+assertThat(findings("app-outage", """
+                dsqlsim: 1
+                topology: {architecture: active-active-lww, regions: [eu-west-1, eu-west-2]}
+                workload:
+                  - {arrivals: 2/s, timeout: 2s, transactions: {writes: 1},
+                     application: {standby: eu-west-2, capacity: 25%, scale-up: 8m}}
+                settings: {routing.dns-ttl: 10m}
+                objectives: {failures: {app-outage: {rto: 4m}}}
+                """)).hasSize(2).allSatisfy(each -> {
+assertThat(each.mechanism()).startsWith("It is not enough to").doesNotContain("Of the downtime");
+assertThat(each.remedies()).filteredOn(remedy -> remedy.fixes() && !remedy.change().startsWith("Migrate")).hasSize(1);
+});
+}
+
+@Test
+void aDelayOfTheServiceIsACauseWithoutARemedy() {
+assertThat(findings("app-outage", """
+                dsqlsim: 1
+                topology: {architecture: active-active-lww, regions: [eu-west-1, eu-west-2]}
+                workload:
+                  - {arrivals: 2/s, timeout: 2s, transactions: {writes: 1}, application: {standby: eu-west-2, switch: accelerator}}
+                settings: {application.health-check: 10s}
+                objectives: {failures: {app-outage: {rto: 35s}}}
+                """)).singleElement().satisfies(each -> {
+assertThat(each.kind()).isEqualTo("traffic-switch");
+assertThat(each.mechanism()).contains("shortest plausible time");
+assertThat(each.remedies()).noneMatch(remedy -> remedy.fixes());
+});
+}
+
+private static List<AssessmentFinding> findings(String row, String text) {
+return assess(Assessments.read(text, Assessments.FEW_RUNS), List.of(row)).result().findings();
+}
+
+/** {@code -Ddsqlsim.planted-seed=N} gives other systems, and {@code -Ddsqlsim.planted=PATTERN} selects some by name. */
     @TestFactory
     @Tag("campaign")
     Stream<DynamicTest> eachFlawIsOneFindingWithARemedyThatPasses() {

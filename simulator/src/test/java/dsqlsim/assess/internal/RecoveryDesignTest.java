@@ -43,7 +43,7 @@ class RecoveryDesignTest {
                 assertThat(method.text(row.name()) + method.template(row.name()))
                         .doesNotContainIgnoringCase("aurora", "cluster");
                 if (row.name().equals("zone")
-                        || target.label().equals("writer crashed")
+                        || target.label().matches("writer (crashed|restarted)")
                         || target.fault().kind().equals("failover")) {
                     assertThat(method.template(row.name()))
                             .as(target.label())
