@@ -21,10 +21,12 @@ public final class AssessmentReport {
     public static String html(AssessmentResult result) {
         ComposedReport report = new AssessmentSections(result).document().showing(HtmlReport.SHOWN);
         String style = Resources.text("dsqlsim/report/page.css") + Resources.text("dsqlsim/report/assessment.css");
-        return OptionalLibrary.call(
+        String page = OptionalLibrary.call(
                 "jte",
                 () -> ReportPage.Template.page(
                         to -> JteassessmentGenerated.render(to, null, report, style, result.version())));
+        // A figure keeps its unit on its line. Attributes, styles and commands stay as they are.
+        return page.replaceAll("(\\d) (?=(?:m?s|min|h|%)(?!\\w)[^<>]*<(?!/(?:style|script|code|pre)))", "$1\u00a0");
     }
 
     /** Returns the document in Markdown, without its pictures. */

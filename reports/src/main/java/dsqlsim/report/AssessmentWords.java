@@ -55,7 +55,11 @@ final class AssessmentWords {
         List<String> unknown = failures(judged, Verdict.UNKNOWN);
         if (missed.isEmpty() && unknown.isEmpty()) {
             return name + " meets its objectives in "
-                    + (judged.size() == 1 ? "the " + failure : judged.size() == 2 ? "both " + failure + "s" : "all " + Figures.counted(judged.size(), failure))
+                    + (judged.size() == 1
+                            ? "the " + failure
+                            : judged.size() == 2
+                                    ? "both " + failure + "s"
+                                    : "all " + Figures.counted(judged.size(), failure))
                     + " with an objective"
                     + (judged.stream().anyMatch(each -> !each.assumed().isEmpty())
                                     || result.margins().stream()

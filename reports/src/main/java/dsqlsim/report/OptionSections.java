@@ -210,9 +210,9 @@ final class OptionSections {
             columns.put("As it is", result.column(result.own().name()));
             options.forEach(each -> columns.put(title(each), each.changed().cells()));
             blocks.add(MatrixSections.sideBySide(result, columns));
-if (options.stream().anyMatch(RemedyOption::screened)) {
-blocks.add(new ReportText(Tone.SOFT, "'Screened' means that a first test met the objective."));
-}
+            if (options.stream().anyMatch(RemedyOption::screened)) {
+                blocks.add(new ReportText(Tone.SOFT, "'Screened' means that a first test met the objective."));
+            }
         }
         for (RemedyOption option : options) {
             List<ReportBlock> parts = new ArrayList<>();

@@ -112,7 +112,9 @@ class AssessmentReportTest {
                 "zone", OWN, "zone", Verdict.MISSED, "c.yaml", "target", List.of("target"), effect, 30, 0));
         partial = new PartialAssessment(AssessmentStage.ADVICE, List.of());
         options = List.of(option(Verdict.UNKNOWN, cell("zone", Verdict.UNKNOWN, 20)));
-        String html = AssessmentReport.html(result());
+        String page = AssessmentReport.html(result());
+        assertThat(page).contains("110\u00a0s");
+        String html = page.replace("\u00a0", " ");
 
         assertThat(html.substring(html.indexOf("<body>"), html.indexOf("<section id=\"matrix\""))
                         .replaceAll("<[^>]*>", " "))
@@ -213,7 +215,7 @@ class AssessmentReportTest {
         AssessmentResult result = result();
         return List.of(
                 AssessmentReport.markdown(result).replace("\\", ""),
-                AssessmentReport.html(result).replaceAll("&#(39|x27);", "'"),
+                AssessmentReport.html(result).replace("\u00a0", " ").replaceAll("&#(39|x27);", "'"),
                 TerminalReport.render(AssessmentReport.summary(result), false, 100)
                         .replaceAll("\\s+", " "),
                 AssessmentReport.junit(result),

@@ -78,11 +78,10 @@ record CauseExperiment(
         String others = changes.stream()
                 .filter(each -> !each.equals(change))
                 .map(CauseExperiment::lowered)
-                .collect(Collectors.joining("; "));
-        String condition = (others.isEmpty() ? "If you " : "If you also ") + lowered(change) + values() + ", ";
-String end = removesSymptom() ? "." : ", which is still too much.";
-// The figures that follow are those of the runs with the other changes.
-String start = (others.isEmpty() ? "" : "It is not enough to " + others + ". ") + load();
+                .collect(Collectors.joining(", and "));
+        String condition = "If you " + lowered(change) + values() + (others.isEmpty() ? "" : ", and " + others) + ", ";
+        String end = removesSymptom() ? "." : ", which is still too much.";
+        String start = load();
         FailureEffect is = after.measured().effect();
         if (symptom.losesData()) {
             double loss = after.measured().harm(ObjectivePart.RPO);
@@ -95,9 +94,20 @@ String start = (others.isEmpty() ? "" : "It is not enough to " + others + ". ") 
             return start + condition + (is == null ? "there is no downtime" : "more requests are served") + end;
         }
         String back = is.rto() == 0 ? "there is no downtime" : "service is back in " + Figures.duration(is.rto());
+        if (!others.isEmpty()) {
+            // The first run has the other changes, so its phases are not those of the unchanged system.
+            return start
+                    + condition
+                    + back
+                    + end
+                    + shortenedPhase(is)
+                            .map(phase -> " Without the first change, " + share(phase) + ".")
+                            .orElse("");
+        }
         return start
                 + shortenedPhase(is)
-                        .map(phase -> share(phase) + condition + rest(phase, is))
+                        .map(phase ->
+                                share(phase).replaceFirst("^nearly", "Nearly") + ". " + condition + rest(phase, is))
                         .orElse(condition)
                 + back
                 + end;
@@ -150,24 +160,27 @@ String start = (others.isEmpty() ? "" : "It is not enough to " + others + ". ") 
                 .pool();
     }
 
-    /** Returns the recovery phase that the change shortens most; empty if that phase explains nothing. */
+    /** Returns the recovery phase that the change shortens most; empty if that phase explains at most a quarter of the gain. */
     private Optional<RecoveryPhase> shortenedPhase(FailureEffect is) {
         FailureEffect was = before.measured().effect();
         Map<String, Double> parts = was == null || was.rto() == null ? Map.of() : was.parts();
         return parts.keySet().stream()
-// A backlog shrinks with the outage before it, whatever the cause.
-.filter(id -> !RecoveryPhase.CATCH_UP.is(id) || id.equals(cause().kind()))
+                // Backlogs and retries shrink with the outage behind them, whatever its cause.
+                .filter(id -> !(RecoveryPhase.CATCH_UP.is(id) || RecoveryPhase.RETRY.is(id))
+                        || id.equals(cause().kind())
+                        || cause().kind().equals("client-delay"))
                 .max(Comparator.comparingDouble(id -> parts.get(id) - is.parts().getOrDefault(id, 0.0)))
                 .flatMap(RecoveryPhase::of)
                 .filter(each ->
-                        each.secondsIn(parts) > each.secondsIn(is.parts()) && !Symptom.UNSPECIFIC.contains(each));
+                        each.secondsIn(parts) - each.secondsIn(is.parts()) > Math.max(0, was.rto() - is.rto()) / 4
+                                && !Symptom.UNSPECIFIC.contains(each));
     }
 
     private String share(RecoveryPhase phase) {
         FailureEffect was = before.measured().effect();
         double seconds = phase.secondsIn(was.parts());
-        return (changes.size() > 1 ? "Of the remaining downtime, " : "Of the downtime, ") + (seconds > NEARLY_ALL * was.rto() ? "nearly all" : Figures.duration(seconds))
-                + " goes to " + phase.label() + ". ";
+        return (seconds > NEARLY_ALL * was.rto() ? "nearly all" : Figures.duration(seconds))
+                + " of the downtime goes to " + phase.label();
     }
 
     private static String rest(RecoveryPhase phase, FailureEffect is) {
@@ -187,7 +200,9 @@ String start = (others.isEmpty() ? "" : "It is not enough to " + others + ". ") 
         List<String> texts = new ArrayList<>();
         boolean saysNewValue = change.words().matches(".*\\d.*");
         values.forEach((key, each) -> texts.add((values.size() > 1 ? key.substring(key.lastIndexOf('.') + 1) + " " : "")
-                + (saysNewValue || !each.is().matches("\\d.*") ? "now " + each.was() : "from " + each.was() + " to " + each.is())));
+                + (saysNewValue || !each.is().matches("\\d.*")
+                        ? "now " + each.was()
+                        : "from " + each.was() + " to " + each.is())));
         String text = String.join("; ", texts).replaceAll("(\\d)m\\b", "$1 min").replaceAll("(\\d)(m?s|h|%)", "$1 $2");
         return texts.isEmpty() ? "" : " (" + text + ")";
     }

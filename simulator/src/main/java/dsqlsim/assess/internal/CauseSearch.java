@@ -1,10 +1,10 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.run.internal.MeasuredOutage;
-import dsqlsim.ledger.Ledger;
-import java.util.Collection;
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
+import dsqlsim.ledger.Ledger;
+import dsqlsim.run.internal.MeasuredOutage;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -124,11 +124,12 @@ final class CauseSearch {
                 .filter(each -> each.setting() != null)
                 .toList();
         if (confirmed.isEmpty()) {
-            confirmed = firstRemoval(symptom, ArchitectureMoves.of(symptom.system()).values());
-}
-if (confirmed.isEmpty()) {
-confirmed = firstRemoval(symptom, fasterService(symptom));
-}
+            confirmed =
+                    firstRemoval(symptom, ArchitectureMoves.of(symptom.system()).values());
+        }
+        if (confirmed.isEmpty()) {
+            confirmed = firstRemoval(symptom, fasterService(symptom));
+        }
         if (confirmed.isEmpty()) {
             add(FindingCause.unexplained(symptom), symptom, List.of());
             return;
@@ -148,22 +149,26 @@ confirmed = firstRemoval(symptom, fasterService(symptom));
     }
 
     /** Returns a shorter time for each timer of the outage. Users cannot order that, so it confirms a cause and is no remedy. */
-private static List<SystemChange> fasterService(Symptom symptom) {
-if (symptom.losesData() || FindingCause.observed(symptom).isEmpty()) {
-return List.of();
-}
-MeasuredOutage outage = symptom.trial().measured().outage();
-return outage.timers().stream()
-.filter(id -> outage.phaseOf(id).is(symptom.evidence().cause()))
-.flatMap(id -> Ledger.find(id).stream())
-.filter(each -> each.low() != null)
-.map(each -> SystemChange.ofSetting("Assume the shortest plausible time for " + outage.phaseOf(each.id()).label(),
-SystemChange.ChangeEffort.REWRITE, each.id(), each.low()))
-.toList();
-}
+    private static List<SystemChange> fasterService(Symptom symptom) {
+        if (symptom.losesData() || FindingCause.observed(symptom).isEmpty()) {
+            return List.of();
+        }
+        MeasuredOutage outage = symptom.trial().measured().outage();
+        return outage.timers().stream()
+                .filter(id -> outage.phaseOf(id).is(symptom.evidence().cause()))
+                .flatMap(id -> Ledger.find(id).stream())
+                .filter(each -> each.low() != null)
+                .map(each -> SystemChange.ofSetting(
+                        "Assume the shortest plausible time for "
+                                + outage.phaseOf(each.id()).label(),
+                        SystemChange.ChangeEffort.REWRITE,
+                        each.id(),
+                        each.low()))
+                .toList();
+    }
 
-private List<CauseExperiment> firstRemoval(Symptom symptom, Collection<SystemChange> moves) {
-for (SystemChange move : moves) {
+    private List<CauseExperiment> firstRemoval(Symptom symptom, Collection<SystemChange> moves) {
+        for (SystemChange move : moves) {
             Optional<CauseExperiment> found = CauseExperiment.of(screening, symptom, List.of(move), move)
                     .filter(each -> each.after().row().applies()
                             && each.removesSymptom()
@@ -181,20 +186,22 @@ for (SystemChange move : moves) {
     }
 
     /** Adds a group that one change removes. If another finding needs that change anyway, it takes the group's symptoms. */
-private static void join(List<SymptomGroup> all, SymptomGroup group, List<CauseExperiment> single) {
-CauseExperiment first = single.get(0);
-for (int i = 0; i < all.size(); i++) {
-SymptomGroup owner = all.get(i);
-if (first.isDirect() && owner.cause().equals(first.cause())) {
-List<CauseExperiment> own = single.stream().filter(each -> group.symptoms().contains(each.symptom())).toList();
-all.set(i, owner.with(new SymptomGroup(owner.cause(), group.symptoms(), own)));
-return;
-}
-}
-all.add(group);
-}
+    private static void join(List<SymptomGroup> all, SymptomGroup group, List<CauseExperiment> single) {
+        CauseExperiment first = single.get(0);
+        for (int i = 0; i < all.size(); i++) {
+            SymptomGroup owner = all.get(i);
+            if (first.isDirect() && owner.cause().equals(first.cause())) {
+                List<CauseExperiment> own = single.stream()
+                        .filter(each -> group.symptoms().contains(each.symptom()))
+                        .toList();
+                all.set(i, owner.with(new SymptomGroup(owner.cause(), group.symptoms(), own)));
+                return;
+            }
+        }
+        all.add(group);
+    }
 
-/** Joins the findings whose symptoms one change removes, such as a driver that replaces both DNS and the pool's checks. */
+    /** Joins the findings whose symptoms one change removes, such as a driver that replaces both DNS and the pool's checks. */
     private List<SymptomGroup> merged() {
         List<SymptomGroup> all = new ArrayList<>(findings.values());
         Comparator<SymptomGroup> worstFirst = Comparator.comparing(SymptomGroup::worst, SymptomGroup.WORST_FIRST);
@@ -208,7 +215,7 @@ all.add(group);
                     group -> group.symptoms().stream().allMatch(each -> removed.contains(each.key()));
             Optional<SymptomGroup> joined = all.stream().filter(covered).reduce(SymptomGroup::with);
             all.removeIf(covered);
-joined.ifPresent(group -> join(all, group, single));
+            joined.ifPresent(group -> join(all, group, single));
             all.sort(worstFirst);
         }
         return all;

@@ -116,7 +116,7 @@ record DrillMethod(String advice, List<FisStep> steps) {
     }
 
     private static DrillMethod aurora(Fault fault, String home, Scenario scenario) {
-boolean rds = isRds(scenario);
+        boolean rds = isRds(scenario);
         List<Target> targets = fault.action().targets();
         Target target = targets.isEmpty() ? null : targets.get(0);
         if (fault.kind().equals("reboot")) {

@@ -410,8 +410,8 @@ final class MeasurementReader {
                 && service.degradation() != null
                 && service.after() != null
                 && service.after() > 0) {
-            return "Service was fully back after " + Figures.duration(longest.seconds()) + ". Besides the outage itself, "
-                    + service.degradation().text() + ".";
+            return "Service was fully back after " + Figures.duration(longest.seconds())
+                    + ". Besides the outage itself, " + service.degradation().text() + ".";
         }
         return missedRto
                 ? service.sentence()

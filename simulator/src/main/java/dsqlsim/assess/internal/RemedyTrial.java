@@ -51,11 +51,11 @@ record RemedyTrial(
     }
 
     /** Returns the texts of the changes, whatever their order. */
-List<String> texts() {
-return changes.stream().map(SystemChange::text).sorted().toList();
-}
+    List<String> texts() {
+        return changes.stream().map(SystemChange::text).sorted().toList();
+    }
 
-/** Returns some changes as one sentence without its full stop. */
+    /** Returns some changes as one sentence without its full stop. */
     static String text(List<SystemChange> changes) {
         StringBuilder text = new StringBuilder(changes.get(0).text());
         for (SystemChange each : changes.subList(1, changes.size())) {

@@ -60,15 +60,16 @@ record SymptomGroup(FindingCause cause, List<Symptom> symptoms, List<CauseExperi
     String mechanism() {
         Map<String, String> sentences = new LinkedHashMap<>();
         String named = worst().trial().row().name();
-for (CauseExperiment each : experiments) {
+        for (CauseExperiment each : experiments) {
             String row = each.symptom().trial().row().name();
             String text = each.mechanism() + otherCases(each);
-if (!row.equals(named)) {
-text = "In '" + FailureNames.of(row) + "', " + Character.toLowerCase(text.charAt(0)) + text.substring(1);
-}
-if (sentences.putIfAbsent(each.cause().title() + each.symptom().part(), text) == null) {
-named = row;
-}
+            if (!row.equals(named)) {
+                text = "In '" + FailureNames.of(row) + "', " + Character.toLowerCase(text.charAt(0))
+                        + text.substring(1);
+            }
+            if (sentences.putIfAbsent(each.cause().title() + each.symptom().part(), text) == null) {
+                named = row;
+            }
         }
         return sentences.isEmpty() ? null : String.join(" ", sentences.values());
     }
@@ -76,10 +77,11 @@ named = row;
     /** The worst case before a change need not be the worst one after it. */
     private String otherCases(CauseExperiment shown) {
         double longest = experiments.stream()
-                .filter(each -> each.cause().equals(shown.cause()))
+                .filter(each ->
+                        each.cause().equals(shown.cause()) && !each.symptom().losesData())
                 .mapToDouble(each -> each.after().measured().outage().seconds())
                 .max()
-                .orElseThrow();
+                .orElse(0);
         return !shown.symptom().losesData()
                         && Double.isFinite(longest)
                         && longest > 1.25 * shown.after().measured().outage().seconds()

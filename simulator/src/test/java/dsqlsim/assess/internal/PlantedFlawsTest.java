@@ -42,21 +42,23 @@ class PlantedFlawsTest {
     }
 
     @Test
-void aMissingStandbyIsOneFindingForDowntimeAndDataLoss() {
-assertThat(findings("instance", """
+    void aMissingStandbyIsOneFindingForDowntimeAndDataLoss() {
+        assertThat(findings("instance", """
                 dsqlsim: 1
                 topology: {architecture: self-managed, regions: [eu-west-1]}
                 workload: [{arrivals: 2/s, timeout: 2s, transactions: {writes: 1}}]
                 objectives: {infrastructure: {rto: 5m, rpo: 1m}}
                 """)).singleElement().satisfies(each -> {
-assertThat(each.title()).contains("has no standby");
-assertThat(each.mechanism()).contains("the data at risk falls", "service is back");
-});
-}
+            assertThat(each.title()).contains("has no standby");
+            assertThat(each.mechanism())
+                    .contains("the data at risk falls", "service is back")
+                    .doesNotContain("other cases");
+        });
+    }
 
-@Test
-void twoFlawsInOneRowAreTwoFindingsWithOneFix() {
-assertThat(findings("app-outage", """
+    @Test
+    void twoFlawsInOneRowAreTwoFindingsWithOneFix() {
+        assertThat(findings("app-outage", """
                 dsqlsim: 1
                 topology: {architecture: active-active-lww, regions: [eu-west-1, eu-west-2]}
                 workload:
@@ -65,14 +67,16 @@ assertThat(findings("app-outage", """
                 settings: {routing.dns-ttl: 10m}
                 objectives: {failures: {app-outage: {rto: 4m}}}
                 """)).hasSize(2).allSatisfy(each -> {
-assertThat(each.mechanism()).startsWith("It is not enough to").doesNotContain("Of the downtime");
-assertThat(each.remedies()).filteredOn(remedy -> remedy.fixes() && !remedy.change().startsWith("Migrate")).hasSize(1);
-});
-}
+            assertThat(each.mechanism()).startsWith("If you").contains("Without the first change");
+            assertThat(each.remedies())
+                    .filteredOn(remedy -> remedy.fixes() && !remedy.change().startsWith("Migrate"))
+                    .hasSize(1);
+        });
+    }
 
-@Test
-void aDelayOfTheServiceIsACauseWithoutARemedy() {
-assertThat(findings("app-outage", """
+    @Test
+    void aDelayOfTheServiceIsACauseWithoutARemedy() {
+        assertThat(findings("app-outage", """
                 dsqlsim: 1
                 topology: {architecture: active-active-lww, regions: [eu-west-1, eu-west-2]}
                 workload:
@@ -80,17 +84,19 @@ assertThat(findings("app-outage", """
                 settings: {application.health-check: 10s}
                 objectives: {failures: {app-outage: {rto: 35s}}}
                 """)).singleElement().satisfies(each -> {
-assertThat(each.kind()).isEqualTo("traffic-switch");
-assertThat(each.mechanism()).contains("shortest plausible time");
-assertThat(each.remedies()).noneMatch(remedy -> remedy.fixes());
-});
-}
+            assertThat(each.kind()).isEqualTo("traffic-switch");
+            assertThat(each.mechanism()).contains("shortest plausible time");
+            assertThat(each.remedies()).noneMatch(remedy -> remedy.fixes());
+        });
+    }
 
-private static List<AssessmentFinding> findings(String row, String text) {
-return assess(Assessments.read(text, Assessments.FEW_RUNS), List.of(row)).result().findings();
-}
+    private static List<AssessmentFinding> findings(String row, String text) {
+        return assess(Assessments.read(text, Assessments.FEW_RUNS), List.of(row))
+                .result()
+                .findings();
+    }
 
-/** {@code -Ddsqlsim.planted-seed=N} gives other systems, and {@code -Ddsqlsim.planted=PATTERN} selects some by name. */
+    /** {@code -Ddsqlsim.planted-seed=N} gives other systems, and {@code -Ddsqlsim.planted=PATTERN} selects some by name. */
     @TestFactory
     @Tag("campaign")
     Stream<DynamicTest> eachFlawIsOneFindingWithARemedyThatPasses() {
