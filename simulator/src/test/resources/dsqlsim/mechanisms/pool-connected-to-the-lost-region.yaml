@@ -20,7 +20,7 @@ workload:
     keys: {space: 120, distribution: zipf, skew: 0.9}
     retry: {attempts: 7, base: 25ms, cap: 1s, jitter: none}
     connections: {pool: 5}
-    routing: {by: dns, policy: weighted, weights: {us-east-1: 100, us-east-2: 255}}
+    routing: {by: dns, policy: weighted, weights: {us-east-1: 10, us-east-2: 255}}
   - name: w2
     region: us-east-2
     clients: {count: 5, think: 80ms}

@@ -29,20 +29,20 @@ class OneNameTest {
             """;
     private static final String TWO_REGIONS = "topology.regions=[us-east-1, us-east-2]";
 
-    /** The list price of a GB, times the billed copies. */
+    /** The list price of a GB, times the billed copies, plus the same for the retained full backups. */
     private static final Map<String, Double> PRICES = Map.of(
             "dsql-single-region",
-            0.33,
+            0.33 + 35 * 0.10,
             "dsql-multi-region",
-            2 * 0.33,
+            2 * 0.33 + 35 * 0.10,
             "aurora-multi-az",
             0.10,
             "aurora-global",
             2 * 0.10,
             "self-managed",
-            0.08,
+            0.08 + 7 * 0.023,
             "active-active-lww",
-            6 * 0.08);
+            6 * 0.08 + 35 * 0.023);
 
     @ParameterizedTest
     @ValueSource(strings = {"dsql-multi-region", "aurora-global", "self-managed"})
