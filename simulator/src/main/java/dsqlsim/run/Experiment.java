@@ -226,6 +226,10 @@ public final class Experiment {
             Options options,
             BiConsumer<Simulation, Clients> driver) {
         Experiment experiment = new Experiment(scenario, architecture, seed, options);
+        if (experiment.listeners.recorder != null) {
+            // A driven architecture can be a real database, which must get no load from a second run.
+            experiment.listeners.recorder.compareWith(null);
+        }
         driver.accept(experiment.simulation, experiment.clients);
         experiment.listeners.finish(experiment.simulation.now());
         return new ResultOfRun(experiment).trial();

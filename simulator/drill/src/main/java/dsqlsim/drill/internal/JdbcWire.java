@@ -81,11 +81,7 @@ final class JdbcWire implements DrillGateway.Wire, AutoCloseable {
 
     @Override
     public void close(Connection connection) {
-        JdbcSession session = sessions.remove(connection.id);
-        // A client's timer can expire after all connections were closed.
-        if (session != null) {
-            workers.execute(session::close);
-        }
+        workers.execute(sessions.remove(connection.id)::close);
     }
 
     /** Closes every connection, so that no transaction holds a lock during the audit. */
