@@ -233,7 +233,9 @@ public final class CacheGate implements Gateway, Observer {
 
         /** {@code found} null: the cache did not answer. */
         void got(long[] found) {
-            if (open) {
+            if (connection.attempt != attempt) {
+                cancel(); // The database connection broke during the lookup.
+            } else if (open) {
                 open = false;
                 patience.cancel();
                 hit = gate.looked(this, found);

@@ -48,6 +48,7 @@ final class Forwarding {
                 return;
             }
             if (attempt != null) {
+                give(this, ClientRequest.ROLLBACK, 0);
                 broken(this);
             } else {
                 session.reject(Outcome.FAILED_UNAVAILABLE);
@@ -137,7 +138,26 @@ final class Forwarding {
             DbInstance to = ends && state.remote != null ? (DbInstance) state.remote.instance : writer();
             state.running = what == ClientRequest.STATEMENT ? statement : -1;
             self.tell(to, new Forward(self, state.session, state.attempt, what, statement, ++state.given), self.now());
+            if (ends && self.world().hasActiveFault()) {
+                repeatIfLost(state, what, state.given);
+            }
         }
+    }
+
+    /** Repeats a rollback or close that a long partition dropped. Otherwise the primary would keep the locks after the repair. */
+    private void repeatIfLost(Forwarded state, ClientRequest what, int number) {
+        patience.start(new Event.Deferred(AuroraKinds.TIMER, () -> {
+            SqlSession remote = state.remote;
+            if (state.given == number && state.taken < number && remote != null && !remote.over()) {
+                if (self.up()) {
+                    self.tell(
+                            (DbInstance) remote.instance,
+                            new Forward(self, state.session, null, what, 0, number),
+                            self.now());
+                }
+                repeatIfLost(state, what, number);
+            }
+        }));
     }
 
     /** Closes the primary's end of a lost session, which releases its locks. A host without power cannot do that. */
