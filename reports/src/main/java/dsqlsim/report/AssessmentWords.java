@@ -316,7 +316,8 @@ final class AssessmentWords {
     /** Returns the same as separate phrases. The first one always describes the outage. */
     static List<String> figures(FailureEffect effect) {
         List<String> phrases = new ArrayList<>(outage(effect));
-        if (effect.rto() != null && !text(effect.downtime()).equals(downtime(effect))) {
+        boolean hasFigure = effect.rto() != null || effect.detail().downtime() != null;
+        if (hasFigure && !text(effect.downtime()).equals(downtime(effect))) {
             boolean only = phrases.remove("no outage");
             phrases.add(only ? 0 : phrases.size(), (only ? "downtime: " : "longest run: ") + downtime(effect));
         }

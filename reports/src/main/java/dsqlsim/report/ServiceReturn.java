@@ -87,6 +87,9 @@ public record ServiceReturn(
 
     /** Returns the sentence for a downtime of any kind. */
     public String sentence(Extent downtime) {
+        if (downtime.is(ExtentKind.MEASURED) && exceeds(downtime.seconds())) {
+            return "Back after " + Figures.duration(after) + ". In an overlapping period, " + degradation.text() + ".";
+        }
         if (downtime.is(ExtentKind.MEASURED) || downtime.seconds() == 0) {
             return sentence();
         }
@@ -97,9 +100,19 @@ public record ServiceReturn(
         return start()
                 + degradation.text(
                         downtime.is(ExtentKind.AT_LEAST)
-                                ? " for at least " + Figures.duration(degradation.seconds())
+                                ? " for at least "
+                                        + Figures.duration(Math.min(degradation.seconds(), downtime.seconds()))
                                 : length)
                 + ".";
+    }
+
+    /** True if the two figures belong to different requests, so that their sum is longer than the downtime. */
+    private boolean exceeds(double downtimeSeconds) {
+        return after != null
+                && after > 0
+                && degradation != null
+                && degradation.ended()
+                && after + degradation.seconds() > downtimeSeconds + 1;
     }
 
     private String start() {

@@ -211,7 +211,7 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
     /** The outage in full sentences. */
     String sentence() {
         String what = degraded()
-                .map(ServiceReturn::sentence)
+                .map(each -> time.recovered() ? each.sentence(Extent.of(seconds, true)) : each.sentence())
                 .orElseGet(() -> Story.capitalized(subject()) + " " + course() + ".");
         return what + hung() + shared();
     }

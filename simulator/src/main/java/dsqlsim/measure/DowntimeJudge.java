@@ -72,6 +72,12 @@ final class DowntimeJudge {
             return new SeriesDowntime(same, provenNanos, doubts, unfinished, endedEarly, met, mayResume);
         }
 
+        SeriesDowntime withoutSilences() {
+            List<Doubt> others =
+                    doubts.stream().filter(each -> !each.isSilence()).toList();
+            return new SeriesDowntime(counted, provenNanos, others, unfinished, endedEarly, met, mayResume);
+        }
+
         SeriesId series() {
             return counted.series();
         }
@@ -181,13 +187,10 @@ final class DowntimeJudge {
         return certainNanos;
     }
 
-    /** The length that an outage is known to have. A long silence before its end, or that of the run, proves nothing. */
+    /** The length that an outage is known to have. A long silence before its end proves nothing. An open, partial outage may already be over. */
     private long observedNanos(ServiceOutage outage) {
-        return endsInSilence(outage) ? outage.lastEvidence() - outage.from() : outage.nanosUntil(seen.runEnd);
-    }
-
-    private boolean endsInSilence(ServiceOutage outage) {
-        return Math.min(outage.to(), seen.runEnd) - outage.lastEvidence() > RULES.lastingNanos();
+        boolean uncertainEnd = outage.endsInSilence(seen.runEnd) || (!outage.ended() && !seen.downAtEnd);
+        return outage.nanosUntil(uncertainEnd ? Math.min(outage.lastEvidence(), seen.runEnd) : seen.runEnd);
     }
 
     // ---- an outage that the run ended in
@@ -201,7 +204,7 @@ final class DowntimeJudge {
     }
 
     private Doubt aboutEnd(ServiceOutage open) {
-        if (endsInSilence(open)) {
+        if (open.endsInSilence(seen.runEnd)) {
             return doubt(DoubtKind.SILENT_AT_END, seen.runEnd - open.lastEvidence());
         }
         long injected = seen.exposures.get(seen.exposures.size() - 1).injection.at();

@@ -44,6 +44,12 @@ record FaultRecovery(RunOutages run, int fault, List<SeriesDowntime> clients, Re
             }
             run.endpoints().forEach(each -> endpoints.add(judge(run, fault, each, charges)));
         }
+        // Beside a proven miss, a silence decides nothing. A lax objective would not have raised that doubt.
+        if (clients.stream()
+                .anyMatch(each ->
+                        each.provenNanos() > run.plan().faults().get(fault).rtoNanos())) {
+            clients.replaceAll(SeriesDowntime::withoutSilences);
+        }
         RecoveryTimes times = new RecoveryTimes(run, fault, omitted, clients, tolerated, endpoints);
         return new FaultRecovery(run, fault, List.copyOf(clients), times);
     }
@@ -81,12 +87,10 @@ record FaultRecovery(RunOutages run, int fault, List<SeriesDowntime> clients, Re
 
     /** The reasons why the run does not determine the RTO, in the order of {@link #clients}. */
     List<Doubt> doubts() {
-        // Beside a proven miss, a silence decides nothing. A lax objective would not have raised that doubt.
-        boolean missed = provenNanos() > entry().rtoNanos();
-        List<Doubt> doubts = clients.stream()
-                .flatMap(each -> each.doubts().stream())
-                .filter(each -> !(missed && each.isSilence()))
-                .toList();
+
+        List<Doubt> doubts =
+                clients.stream().flatMap(each -> each.doubts().stream()).toList();
+
         // A pool's successful connections do not show that transactions would have been served.
         boolean tested = clients.stream()
                 .anyMatch(each -> each.hasOutage() || (each.series().carriesTransactions() && each.met()));

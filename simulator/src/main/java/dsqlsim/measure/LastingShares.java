@@ -121,10 +121,6 @@ final class LastingShares {
         boolean open = runEnd - last < (waited ? 0 : chanceGapNanos) + withinNanos + grid.from(1) - grid.from(0)
                 && !windows.healedWithin(last - withinNanos, runEnd);
         return new ServiceOutage(
-                fromInjection ? injected : first,
-                open ? NEVER : last,
-                open ? runEnd : last,
-                sample,
-                Detector.LASTING_SHARE);
+                fromInjection ? injected : first, open ? NEVER : last, last, sample, Detector.LASTING_SHARE);
     }
 }

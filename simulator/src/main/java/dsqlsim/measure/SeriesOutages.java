@@ -137,7 +137,8 @@ record SeriesOutages(ServiceProfile profile, List<ServiceOutage> outages, List<S
         if (profile.grid().sample(rest).unserved() < RULES.fewestUnserved()) {
             return profile.part(outage, outage.from(), back);
         }
-        boolean silent = Math.min(outage.to(), profile.runEnd()) - outage.lastEvidence() > RULES.lastingNanos();
-        return silent ? profile.part(outage, outage.from(), outage.lastEvidence()) : outage;
+        return outage.endsInSilence(profile.runEnd())
+                ? profile.part(outage, outage.from(), outage.lastEvidence())
+                : outage;
     }
 }

@@ -38,6 +38,12 @@ record ServiceOutage(long from, long to, long lastEvidence, Sample sample, Set<D
         return to != FaultWindows.NEVER;
     }
 
+    /** True if no request tested its last part. After the last failure of an open lasting share, requests were served. */
+    boolean endsInSilence(long runEnd) {
+        return Math.min(to, runEnd) - lastEvidence > OutageRules.RULES.lastingNanos()
+                && (ended() || !detectors.contains(Detector.LASTING_SHARE));
+    }
+
     Period period() {
         return new Period(from, to);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.answers.LoggedRun.LoggedRequest;
 import dsqlsim.failure.internal.FailureOutcome;
+import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Verdict;
@@ -28,8 +29,19 @@ class LongerRunTest implements AnswerProperty {
         String text = system.withFault() + UserSystem.objectives("rto: 30s, rpo: 10s");
         List<FaultResult> faults = new LoggedRun(text).result.faults();
         LoggedRun run = new LoggedRun(text, "duration=" + (DURATION + 80) + "s");
+        List<FaultResult> cut = new LoggedRun(text, "duration=" + system.choices.between(60, 85) + "s").result.faults();
+        if (cut.size() == 1 && run.result.faults().size() == 1) {
+            requireLowerBound(cut.get(0).downtime(), run.result.faults().get(0).downtime());
+        }
         for (int i = 0; i < faults.size(); i++) {
             requireSettled(faults.get(i), run.result.faults().get(i), run);
+        }
+    }
+
+    /** A run that ends in or just after an outage states no more than a longer run measures, within the latency margin. */
+    private static void requireLowerBound(Extent cut, Extent whole) {
+        if (cut.is(ExtentKind.AT_LEAST) && whole.is(ExtentKind.MEASURED)) {
+            assertThat(cut.seconds()).as("a lower bound").isLessThanOrEqualTo(whole.seconds() + 1);
         }
     }
 
@@ -43,6 +55,9 @@ class LongerRunTest implements AnswerProperty {
                 .toList();
         if (!further.stream().allMatch(LoggedRequest::isPrompt) || run.badConnectionsAfter(DURATION - 25) > 0) {
             return;
+        }
+        if (shorter.at() > DURATION - 10 && shorter.rtoUnknown() != null) {
+            return; // An alarm acted just before the end, so the shorter run claims no figure.
         }
         assertThat(longer.rtoUnknown()).isEqualTo(shorter.rtoUnknown());
         assertThat(LoggedRun.rto(longer.rto())).as("RTO").isCloseTo(LoggedRun.rto(shorter.rto()), within(0.01));

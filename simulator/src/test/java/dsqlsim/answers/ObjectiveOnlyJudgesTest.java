@@ -25,6 +25,10 @@ class ObjectiveOnlyJudgesTest implements AnswerProperty {
     @Override
     public void check(UserSystem system) throws Exception {
         RunResult lax = run(system, "rto: 1h, rpo: 48h");
+        if (lax.faults().isEmpty()) { // Random faults may draw no injection.
+            assertThat(run(system, "rto: 1s, rpo: 0s").faults()).isEmpty();
+            return;
+        }
         double measured = LoggedRun.rto(lax.faults().get(0).rto());
         requireSameFigures(lax, run(system, "rto: " + system.choices.between(1, 12) + "s, rpo: 0s"));
         if (measured > 0 && Double.isFinite(measured)) {

@@ -122,6 +122,7 @@ class StatedFactsTest implements AnswerProperty {
                         "self-managed.data-size",
                         "self-managed.detect",
                         "self-managed.decide",
+                        "operator.decision-time",
                         own ? "backup.repoint" : "self-managed.repoint")
                 .forEach(settings::remove);
         settings.put(choices.any("self-managed.data-size", "backup.data-size"), gigabytes + "GB");

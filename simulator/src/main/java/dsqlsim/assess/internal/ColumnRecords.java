@@ -10,6 +10,7 @@ import dsqlsim.report.AssessmentResult.TransactionType;
 import dsqlsim.report.EffectDetail;
 import dsqlsim.report.EffectDetail.RunExtremes;
 import dsqlsim.report.EffectDetail.TransactionToll;
+import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.Judge;
 import dsqlsim.report.SettledState;
@@ -124,10 +125,13 @@ record ColumnRecords(Trials trials) {
             missed += run.verdict() == Verdict.MISSED ? 1 : 0;
         }
         double rto = downtime(worst);
+        // The shown run may outlast a longer one that was measured.
+        Extent longest = worst.downtime().is(ExtentKind.MEASURED)
+                ? Extent.of(worst.downtime().seconds(), shown.downtime().is(ExtentKind.MEASURED))
+                : worst.downtime();
         return worst.equals(shown) && Objects.equals(rpo, shown.rpo())
                 ? null
-                : new RunExtremes(
-                        Double.isFinite(rto) ? (Double) rto : null, rpo, runs.size(), missed, worst.downtime());
+                : new RunExtremes(Double.isFinite(rto) ? (Double) rto : null, rpo, runs.size(), missed, longest);
     }
 
     /** Returns the length of an outage; infinite if it did not end. */

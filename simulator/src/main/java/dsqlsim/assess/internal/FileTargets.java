@@ -12,6 +12,7 @@ import dsqlsim.fault.RollingRestart;
 import dsqlsim.fault.SchemaChange;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.surroundings.Order.ScheduledOrder;
+import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,11 +30,11 @@ final class FileTargets {
         this.writer = writer;
     }
 
-    /** Returns a fault of the file with its responses. It moves to the usual time, except a mistake, whose time selects the backup. */
+    /** Returns a fault of the file with its responses. It moves to the usual time, unless its own time matters. */
     FailureTarget alone(FileFault own) {
         Scenario scenario = system.scenario();
         Fault fault = own.fault();
-        long shift = own.isMistake() ? 0 : writer.atNanos - fault.atNanos();
+        long shift = keepsItsTime(own) ? 0 : writer.atNanos - fault.atNanos();
         YamlMap file = system.file();
         List<YamlMap> written = SystemFile.maps(file, "faults");
 
@@ -92,6 +93,15 @@ final class FileTargets {
         String label = fault.kind().replace('-', ' ') + " (" + fault.action().describe() + ")";
         return new FailureTarget(
                 label, style(own, !responses.isEmpty()), fault.atNanos() + shift, last, fault, faults, operations);
+    }
+
+    /** The time of a mistake selects the backup. Clients with a long, constant think time send in bursts, which a fault hits or misses. */
+    private boolean keepsItsTime(FileFault own) {
+        boolean bursts = system.scenario().workloads().stream()
+                .anyMatch(each -> each.arrivals() instanceof ArrivalsSpec.Closed closed
+                        && closed.think().mean() > TargetWriter.SECOND
+                        && closed.think().quantile(0.01) == closed.think().quantile(0.99));
+        return own.isMistake() || (bursts && own.fault().atNanos() > writer.atNanos);
     }
 
     private static RunStyle style(FileFault own, boolean answered) {

@@ -156,7 +156,8 @@ public final class FailureRun {
             return outcome(first, first);
         }
         if (!ShortRun.canExtend(scenario)) {
-            return ofFixedLength(first);
+            boolean followable = judges() && hasAllInjections() && tries.isOpen(first);
+            return ofFixedLength(first, followable ? tries.followed(first, limit, shortening) : first);
         }
         Try last = tries.followed(first, limit, shortening);
         if (!judges() || onlyRestores() || tries.isOpen(last)) {
@@ -242,25 +243,33 @@ public final class FailureRun {
         return tried.types().get().failsOutside(tried.run().trial().away(), from, thinning);
     }
 
+    /** True if a longer run injects no further fault. An open outage of a repeating fault can then be followed. */
+    private boolean hasAllInjections() {
+        return scenario.stopAttempts() == 0
+                && scenario.faults().stream()
+                        .allMatch(each -> !(each.action() instanceof RandomFaults && each.lasts())
+                                && each.atNanos() + each.count() * each.everyNanos() < scenario.durationNanos());
+    }
+
     /** A run that cannot be extended passes only if it is already long enough to show that its recovery lasts. */
-    private FailureOutcome ofFixedLength(Try only) {
-        if (!judges() || endsByItself() || !only.meetsObjectives()) {
-            return outcome(only, only);
+    private FailureOutcome ofFixedLength(Try first, Try last) {
+        if (!judges() || endsByItself() || !last.meetsObjectives()) {
+            return outcome(first, last);
         }
         String remedy = "; raise 'duration' or 'stop', because a run with repeating faults or 'stop' is not extended";
         long lagLimit = DelayedEffects.lagLimitNanos(scenario);
-        long watched = only.endNanos() - tries.recoveredNanos(only);
+        long watched = last.endNanos() - tries.recoveredNanos(last);
         boolean regionLost = scenario.faults().stream()
                 .anyMatch(each -> each.lasts() && each.disruption() == Disruption.REGION && !FileFault.isOrder(each));
         if (regionLost && lagLimit > 0 && watched < lagLimit + CONFIRMATION_NANOS) {
-            return unverified(only, only, "the run ended before db-rpo could block commits" + remedy);
+            return unverified(first, last, "the run ended before db-rpo could block commits" + remedy);
         }
-        return only.types()
+        return last.types()
                 .filter(each ->
                         watches() && !TypeEvidence.lastingFailures(scenario).isEmpty())
-                .flatMap(each -> each.shortfall(tries.recoveredNanos(only), Math.max(SECOND, watched) / 1e9))
-                .map(each -> unverified(only, only, each.reason() + remedy))
-                .orElse(outcome(only, only));
+                .flatMap(each -> each.shortfall(tries.recoveredNanos(last), Math.max(SECOND, watched) / 1e9))
+                .map(each -> unverified(first, last, each.reason() + remedy))
+                .orElse(outcome(first, last));
     }
 
     private static FailureOutcome unverified(Try first, Try last, String reason) {

@@ -117,6 +117,10 @@ public record FileFault(int index, Fault fault, List<Integer> responses, List<In
 
     /** Returns the time of the fault's last injection or healing. */
     public long endNanos() {
+        return endNanos(fault);
+    }
+
+    static long endNanos(Fault fault) {
         return fault.atNanos() + (fault.count() - 1L) * fault.everyNanos() + Math.max(0, fault.forNanos());
     }
 

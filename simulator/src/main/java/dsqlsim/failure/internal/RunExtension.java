@@ -4,6 +4,7 @@ import static dsqlsim.failure.internal.FailureRun.CONFIRMATION_NANOS;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.failure.internal.RunRequest.RunProof;
+import dsqlsim.fault.RandomFaults;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.Judge;
@@ -43,6 +44,9 @@ final class RunExtension {
 
     /** After this long, {@link Shortening#UNTIL_RECOVERED} follows a restore at less than one transaction per second and workload. */
     private static final double RESTORE_FULL_LOAD_SECONDS = 7_200;
+
+    /** A random fault is taken to be repaired after this many times its mean time to repair. */
+    private static final int RANDOM_REPAIR_TIMES = 10;
 
     /** One try, with the observer that counted its transaction types. */
     record Try(ShortRun run, Optional<TypeEvidence> types, RunResult result, double seconds) {
@@ -252,7 +256,8 @@ final class RunExtension {
     /** Returns the time at which the last fault begins or ends. */
     private long lastChangeNanos() {
         return scenario.faults().stream()
-                .mapToLong(each -> each.atNanos() + Math.max(0, each.forNanos()))
+                .mapToLong(each -> FileFault.endNanos(each)
+                        + (each.action() instanceof RandomFaults random ? RANDOM_REPAIR_TIMES * random.mttrNanos() : 0))
                 .max()
                 .orElse(0);
     }

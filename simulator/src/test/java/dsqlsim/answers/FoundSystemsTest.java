@@ -1,0 +1,39 @@
+package dsqlsim.answers;
+
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Generated systems on which a long campaign found a wrong answer. */
+@Tag("slow")
+class FoundSystemsTest {
+    @Test
+    void aConnectionBreaksDuringACacheLookup() throws Exception {
+        new NoSuccessWithoutPathTest().check(system(11002342));
+    }
+
+    @Test
+    void aPartitionDropsTheCloseOfAForwardedSession() throws Exception {
+        new ArchitecturesHealTest().check(system(12007448));
+    }
+
+    @Test
+    void hungClientsSendNoReadsDuringAMiss() throws Exception {
+        new ObjectiveOnlyJudgesTest().check(system(12004925));
+        new HeadlineAgreesTest().check(system(12014416));
+    }
+
+    @Test
+    void theOutageOfARepeatingFaultOutlastsTheFirstRun() {
+        new ObjectiveOnlyJudgesRowTest().check(system(12002316));
+    }
+
+    @Test
+    void aFaultFallsBetweenTwoBursts() throws Exception {
+        new CommandsAgreeTest().check(system(11008822));
+    }
+
+    private static UserSystem system(long seed) {
+        return new UserSystem(seed, Map.of());
+    }
+}
