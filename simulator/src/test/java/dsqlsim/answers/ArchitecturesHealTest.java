@@ -37,7 +37,7 @@ class ArchitecturesHealTest implements AnswerProperty {
             repairedAt = Math.max(repairedAt, at + seconds);
         }
         int healedAt = repairedAt + boundSeconds(system);
-        LoggedRun run = new LoggedRun(
+        LoggedRun run = LoggedRun.withSpareConnections(
                 text.toString(),
                 "duration=" + (healedAt + 25) + "s",
                 "workload.app.timeout=2s",

@@ -37,7 +37,7 @@ class ClientPartitionEndsTest implements AnswerProperty {
                                 regions,
                                 system.choices.any("", "", ", direction: inbound", ", direction: outbound"));
         Scenario scenario = ScenarioReader.read("generated.yaml", text, List.of());
-        LoggedRun run = new LoggedRun(text, "duration=150s");
+        LoggedRun run = LoggedRun.withSpareConnections(text, "duration=150s");
         if (run.result.events().stream().anyMatch(each -> each.type().equals(EventTypes.TRAFFIC_SWITCH_STARTED))) {
             return;
         }

@@ -1,5 +1,9 @@
 package dsqlsim.answers;
 
+import dsqlsim.failure.internal.LoadEstimate;
+import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.WorkloadSpec;
+import com.google.common.collect.ObjectArrays;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.Experiment;
@@ -52,7 +56,17 @@ final class LoggedRun implements Observer {
                 Options.STANDARD.withoutChecks().observing(this));
     }
 
-    /** Returns the transactions in the order of their start. */
+    /** Runs with a larger pool if an open load keeps a small one over 70 % busy before any fault. Such a pool fails requests by itself. */
+static LoggedRun withSpareConnections(String text, String... overrides) throws InvalidScenario {
+ LoggedRun run = new LoggedRun(text, overrides);
+ WorkloadSpec app = ScenarioReader.read("generated.yaml", text, List.of(overrides)).workloads().get(0);
+ double quickest = run.requests().stream().filter(each -> each.workload == 0 && each.succeeded && each.end < 10).mapToDouble(each -> each.end - each.start).min().orElse(0);
+ int pool = app.connections().pool();
+ boolean busy = !(app.arrivals() instanceof ArrivalsSpec.Closed) && quickest * LoadEstimate.rate(app) > 0.7 * pool;
+ return busy ? new LoggedRun(text, ObjectArrays.concat(overrides, "workload.app.connections.pool=" + 2 * pool)) : run;
+}
+
+/** Returns the transactions in the order of their start. */
     List<LoggedRequest> requests() {
         return List.copyOf(log.values());
     }

@@ -38,8 +38,7 @@ final class Advisor {
                 singles.stream()
                         .flatMap(List::stream)
                         .filter(RemedyTrial::isPromising)
-                        .map(RemedyTrial::changes)
-                        .toList());
+                        .map(RemedyTrial::changes).toList(), SymptomGroup.lightChanges(findings));
     }
 
     /** Adds the findings and options to a draft. With {@code verdict}, the recommended option gets the runs of a verdict. */

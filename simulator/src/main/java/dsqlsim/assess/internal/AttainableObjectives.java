@@ -106,13 +106,13 @@ final class AttainableObjectives {
                 objective.put(key(part), seconds.isInfinite() ? null : Durations.format(seconds * 1e9)));
     }
 
-    /** If no limit can be met where the system missed, the other limit is left out, because it is not worth a test. */
+    /** If no limit can be met on downtime, or wherever the system missed, the other limit is left out, because it is not worth a test. */
     private static AttainableObjective found(FailureRow row, Map<ObjectivePart, Double> limits) {
         List<String> impossible = limits.keySet().stream()
                 .filter(each -> limits.get(each).isInfinite())
                 .map(AttainableObjectives::key)
                 .toList();
-        boolean tested = impossible.size() < limits.size();
+        boolean tested = impossible.size() < limits.size() && !impossible.contains(key(ObjectivePart.RTO));
         double rto = limits.getOrDefault(ObjectivePart.RTO, row.rtoSeconds());
         double rpo = limits.getOrDefault(ObjectivePart.RPO, row.rpoSeconds());
         return new AttainableObjective(

@@ -73,14 +73,15 @@ record CauseExperiment(
                 .orElse(setting == null ? FindingCause.unexplained(symptom) : setting.cause());
     }
 
-    /** Returns sentences with the quantity that differs between the runs, and the limit that the change lifts. */
-    String mechanism() {
-        String others = changes.stream()
-                .filter(each -> !each.equals(change))
-                .map(CauseExperiment::lowered)
-                .collect(Collectors.joining(", and "));
-        String condition = "If you " + lowered(change) + values() + (others.isEmpty() ? "" : ", and " + others) + ", ";
-        String end = removesSymptom() ? "." : ", which is still too much.";
+    /** Returns the clause that names the changes, with its comma. */
+String condition() {
+ return "If you " + lowered(change) + values() + changes.stream().filter(each -> !each.equals(change)).map(each -> ", and " + lowered(each)).collect(Collectors.joining()) + ", ";
+}
+
+/** Returns sentences with the quantity that differs between the runs, and the limit that the change lifts. */
+String mechanism() {
+String condition = condition();
+String end = removesSymptom() ? "." : ", which is still too much.";
         String start = load();
         FailureEffect is = after.measured().effect();
         if (symptom.losesData()) {
@@ -94,7 +95,7 @@ record CauseExperiment(
             return start + condition + (is == null ? "there is no downtime" : "more requests are served") + end;
         }
         String back = is.rto() == 0 ? "there is no downtime" : "service is back in " + Figures.duration(is.rto());
-        if (!others.isEmpty()) {
+        if (changes.size() > 1) {
             // The first run has the other changes, so its phases are not those of the unchanged system.
             return start
                     + condition
@@ -107,7 +108,7 @@ record CauseExperiment(
         return start
                 + shortenedPhase(is)
                         .map(phase ->
-                                share(phase).replaceFirst("^nearly", "Nearly") + ". " + condition + rest(phase, is))
+                                share(phase).replaceFirst("^nearly", "Nearly").replaceFirst("^(?=\\d)", "About ") + ". " + condition + rest(phase, is))
                         .orElse(condition)
                 + back
                 + end;
@@ -199,11 +200,11 @@ record CauseExperiment(
                         || !values.get(key).was().matches("\\d[\\w .%]*"));
         List<String> texts = new ArrayList<>();
         boolean saysNewValue = change.words().matches(".*\\d.*");
-        values.forEach((key, each) -> texts.add((values.size() > 1 ? key.substring(key.lastIndexOf('.') + 1) + " " : "")
-                + (saysNewValue || !each.is().matches("\\d.*")
-                        ? "now " + each.was()
-                        : "from " + each.was() + " to " + each.is())));
-        String text = String.join("; ", texts).replaceAll("(\\d)m\\b", "$1 min").replaceAll("(\\d)(m?s|h|%)", "$1 $2");
+        values.forEach((key, each) -> {
+ String name = values.size() > 1 ? key.substring(key.lastIndexOf('.') + 1) + ": " : "";
+ texts.add(saysNewValue || !each.is().matches("\\d.*") ? (texts.isEmpty() ? "now " : "") + name + each.was() : name + "from " + each.was() + " to " + each.is());
+});
+        String text = String.join(", ", texts).replaceAll("(\\d)m\\b", "$1 min").replaceAll("(\\d)(m?s|h|%)", "$1 $2");
         return texts.isEmpty() ? "" : " (" + text + ")";
     }
 }

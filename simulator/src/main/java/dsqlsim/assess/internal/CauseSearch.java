@@ -112,13 +112,7 @@ final class CauseSearch {
 
     /** Tries changes together, and then other architectures. Changes that only halve the harm confirm a cause too. */
     private void trySeveral(Symptom symptom) {
-        Map<String, SystemChange> known = new LinkedHashMap<>();
-        findings.values().stream()
-                .flatMap(each -> each.experiments().stream())
-                .flatMap(each -> each.changes().stream())
-                .filter(each -> each.effort().isLight())
-                .forEach(each -> known.put(each.text(), each));
-        List<SystemChange> needed = RemedyCombination.against(screening, symptom, List.copyOf(known.values()));
+        List<SystemChange> needed = RemedyCombination.against(screening, symptom, SymptomGroup.lightChanges(findings.values()));
         List<CauseExperiment> confirmed = needed.stream()
                 .flatMap(each -> CauseExperiment.of(screening, symptom, needed, each).stream())
                 .filter(each -> each.setting() != null)

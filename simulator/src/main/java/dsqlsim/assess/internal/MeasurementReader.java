@@ -249,7 +249,7 @@ final class MeasurementReader {
                 null,
                 downtime,
                 fault.dataLoss(),
-                fault.findings().settled());
+                style == RunStyle.RESTORE ? null : fault.findings().settled());
     }
 
     /** Returns by workload the failed transactions, as seconds of its whole load. The load of a long outage is reduced, so counts would be too low. */

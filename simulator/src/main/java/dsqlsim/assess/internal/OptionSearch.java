@@ -89,8 +89,8 @@ final class OptionSearch {
     /** The texts of the systems that passed their screening, but not their verdict. */
     private final Set<String> refuted = new LinkedHashSet<>();
 
-    /** Screens the light changes. {@code singles} are changes that fix a finding and missed nothing else. */
-    OptionSearch(Trials trials, SystemFile system, List<Symptom> symptoms, List<List<SystemChange>> singles) {
+    /** Screens the light changes. {@code singles} fix a finding and missed nothing else. {@code confirmed} are those that showed the causes. */
+OptionSearch(Trials trials, SystemFile system, List<Symptom> symptoms, List<List<SystemChange>> singles, List<SystemChange> confirmed) {
         this.trials = trials;
         this.screening = trials.screening(symptoms);
         this.system = system;
@@ -108,6 +108,9 @@ final class OptionSearch {
         add(own, false);
 
         starts.addAll(singles);
+if (!own.remaining().isEmpty() && !confirmed.isEmpty()) {
+ starts.add(confirmed); // The greedy search can choose a cheap change that causes another miss.
+}
         if (!own.remaining().isEmpty() || symptoms.stream().anyMatch(each -> each.part() != ObjectivePart.PLACEMENT)) {
             ArchitectureMoves.of(system).forEach((name, move) -> {
                 architectures.add(name);

@@ -13,7 +13,7 @@ enum WorkingAlarm implements Remedy {
     METRIC("Let the alarm watch the probe's metric (monitoring.alarm.dimensions)", null),
     PROBE("Let the monitor read from the database (monitoring.probe: read)", null),
     PERIOD(
-            "Probe every minute, and alarm after 1 failed minute (monitoring.alarm)",
+            "Shorten the probe interval and the alarm to 1 min (monitoring.alarm)",
             "A short disturbance can then raise the alarm."),
     THIRD_REGION(
             "Run the monitor in a third region (monitoring.region)",

@@ -28,7 +28,7 @@ class OptionSearchTest {
                 .flatMap(each -> Symptom.of(each).stream())
                 .toList();
 
-        OptionChoice choice = new OptionSearch(trials, system, symptoms, List.of()).settled();
+        OptionChoice choice = new OptionSearch(trials, system, symptoms, List.of(), List.of()).settled();
 
         assertThat(choice.options().values().stream().flatMap(List::stream))
                 .containsExactlyInAnyOrder(OptionMerit.values());
