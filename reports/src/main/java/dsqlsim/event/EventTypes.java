@@ -255,6 +255,9 @@ public final class EventTypes {
     /** An application that uses write forwarding was reconfigured for a new primary region. */
     public static final String CLIENTS_RECONFIGURED = "clients-reconfigured";
 
+    /** Clients dropped the cached address of a former writer, which they had kept for long. */
+    public static final String DNS_CACHE_EXPIRED = "dns-cache-expired";
+
     /** Clients or a DNS name moved to another endpoint. */
     public static final String REROUTED = "rerouted";
 
@@ -425,6 +428,7 @@ public final class EventTypes {
             CLUSTER_RESTORED,
             CLIENTS_REPOINTED,
             CLIENTS_RECONFIGURED,
+            DNS_CACHE_EXPIRED,
             REROUTED,
             DEAD_CONNECTION_CLOSED,
             READ_ONLY_CONNECTION_CLOSED,

@@ -41,6 +41,8 @@ record Doubt(DoubtKind kind, SeriesId series, double amount) {
         RECURRING,
         /** The outage exceeds the objective only in a part that another fault may explain. The amount is that fault's index. */
         SHARED,
+        /** The outage of an overloaded system also occurs without any fault. */
+        WITHOUT_FAULT,
         /** Most requests were unserved before the first fault. The amount is their share. */
         FAILING_BEFORE
     }

@@ -27,6 +27,7 @@ final class DoubtText {
             case SHARED ->
                 "the outage is shared with '"
                         + plan.faults().get((int) doubt.amount()).id() + "', and this fault may not have prolonged it";
+            case WITHOUT_FAULT -> "the system is overloaded, and has this outage without any fault too";
             case FAILING_BEFORE ->
                 "the system was failing before the fault: " + Figures.value(doubt.amount(), "share") + " of " + subject
                         + " were not served";

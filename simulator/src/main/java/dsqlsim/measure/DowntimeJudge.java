@@ -161,7 +161,9 @@ final class DowntimeJudge {
             ServiceOutage outage = each.outage();
             long shown = observedNanos(outage);
             long certain = Math.max(0, Math.min(shown, each.certainUntil() - outage.from()));
-            if (certain < shown) {
+            if (certain < shown && each.causes().size() == 1) {
+                doubts.add(doubt(DoubtKind.WITHOUT_FAULT, 0));
+            } else if (certain < shown) {
                 otherFault = each.causes().get(1).fault();
             }
             if (outage.ended()) {
@@ -171,7 +173,7 @@ final class DowntimeJudge {
             shownNanos += shown;
             certainNanos += certain;
         }
-        if (allows(certainNanos) && !allows(shownNanos)) {
+        if (otherFault >= 0 && allows(certainNanos) && !allows(shownNanos)) {
             doubts.add(doubt(DoubtKind.SHARED, otherFault));
         }
         if (allows(shownNanos) && !allows(shownNanos + silenceNanos)) {

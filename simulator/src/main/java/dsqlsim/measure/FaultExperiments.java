@@ -34,6 +34,9 @@ import java.util.function.IntPredicate;
 final class FaultExperiments {
     private static final int REMEMBERED_PLACEBOS = 32;
 
+    /** The run that tests for an overload ends this long after the first fault. */
+    private static final long OVERLOAD_WATCH_NANOS = 600_000_000_000L;
+
     /**
      * The counts of each series in the latest runs without a fault, by the inputs of those runs. The targets of a failure differ only
      * in the fault that these runs lack. A recorder would keep its whole simulation in memory.
@@ -53,6 +56,9 @@ final class FaultExperiments {
     private final Map<Set<Integer>, Recorder> controls = new HashMap<>(); // Looked up, never iterated.
     /** By fault: its first injection; {@link FaultWindows#NEVER} for a response and for a fault that was not injected. */
     private final long[] firstAt;
+
+    /** The run that tests for an overload; null until it is needed. */
+    private Recorder withoutFaults;
 
     FaultExperiments(List<RunOutages> main, ControlRunner runner) {
         this.main = main;
@@ -228,6 +234,10 @@ final class FaultExperiments {
                     if (own.fault() == fault && outage.to() > own.at()) {
                         ServiceOutage since = series.profile()
                                 .part(outage, Math.max(run.onset(series.id(), outage), own.at()), outage.to());
+                        if (decisive && isOverload(series, outage, suspects)) {
+                            charges.add(new Charge(since, List.of(own), 0));
+                            continue;
+                        }
                         Charge charge = suspects.size() == 1
                                 ? sole(series, since, own, decisive)
                                 : contested(series, since, incident, own, decisive);
@@ -276,6 +286,23 @@ final class FaultExperiments {
             return causes.size() > 1 && Math.min(outage.to(), run.runEnd()) - from > allowedNanos
                     ? new Charge(series.profile().part(outage, from, outage.to()), causes, NEVER)
                     : null;
+        }
+
+        /** True if requests already queued before the first fault, and a run without faults has an outage at the same time. */
+        private boolean isOverload(MeasuredSeries series, ServiceOutage outage, List<Injection> suspects) {
+            Injection first = run.injections().get(0);
+            if (runner == null
+                    || outage.ended()
+                    || series.limitNanos() <= 2 * entry.withinNanos()
+                    || timing.meets(suspects.get(0), outage.period())) {
+                return false;
+            }
+            if (withoutFaults == null) {
+                withoutFaults = runner.placebo(
+                        first.fault(), first.at(), Math.min(outages().runEnd(), first.at() + OVERLOAD_WATCH_NANOS));
+            }
+            return withoutFaults != null
+                    && counterpart(outagesIn(withoutFaults, fault).series(series.id()), outage, true) != null;
         }
 
         /** Conflicts also fail requests in normal operation. If the baseline is too short to rule that out, a control run does. */
@@ -340,7 +367,9 @@ final class FaultExperiments {
             if (addedNanos > slackNanos(outage)) {
                 return new Charge(meets && decisive ? caused(series, outage, same) : outage, causes, NEVER);
             }
-            if (!meets || !decisive || wasRejected()) {
+            // Simultaneous faults must not excuse each other for an outage that begins later.
+            boolean earliest = suspects.stream().allMatch(each -> firstAt[each.fault()] == firstAt[fault]);
+            if (!(meets || earliest) || !decisive || wasRejected()) {
                 return null;
             }
             long aloneNanos = aloneNanos(series);

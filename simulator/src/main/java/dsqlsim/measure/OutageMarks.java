@@ -373,4 +373,14 @@ final class OutageMarks {
     long renamed() {
         return last(mark -> mark.type().equals(EventTypes.REROUTED) && mark.subject() == null);
     }
+
+    /** The last expiry of a stale DNS answer. Clients notice it only with their next connection, which can follow the outage. */
+    long cacheExpired() {
+        return all.stream()
+                .filter(mark -> mark.type().equals(EventTypes.DNS_CACHE_EXPIRED))
+                .filter(mark -> mark.at() > outage.from() && mark.at() - outage.to() <= 3 * SECOND_NANOS)
+                .mapToLong(this::at)
+                .max()
+                .orElse(NONE);
+    }
 }

@@ -265,6 +265,7 @@ final class RecoveryParts {
             step(RecoveryPhase.PROXY, marks.lastUpTo(end, EventTypes.PROXY_MARKED_UP));
             step(REPOINT, marks.lastUpTo(end, EventTypes.CLIENTS_RECONFIGURED));
             step(DNS, Math.max(marks.renamed(), chosen));
+            step(DNS, marks.cacheExpired());
             application();
             stale(DEAD_CONNECTION, marks.closedStale(EventTypes.DEAD_CONNECTION_CLOSED));
             stale(READ_ONLY_CONNECTION, marks.closedStale(EventTypes.READ_ONLY_CONNECTION_CLOSED));

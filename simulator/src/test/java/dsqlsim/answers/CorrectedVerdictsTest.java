@@ -53,6 +53,18 @@ class CorrectedVerdictsTest {
         return PassStatus.of(new LoggedRun(system + "faults: [{at: 20s, " + fault + "}]", overrides).result);
     }
 
+    /** Each of the two faults alone fails the pool when its connections expire. */
+    @Test
+    void simultaneousFaultsDoNotExcuseEachOtherForALaterOutage() throws Exception {
+        String refusal = "connection-failure: {target: us-east-1, share: 100%, mode: refuse}";
+        assertThat(status(
+                        AURORA,
+                        "id: one, " + refusal + "}, {id: two, at: 20s, " + refusal,
+                        "duration=150s",
+                        "workload.web.connections={pool: 2, fill: full, max-age: 50s}"))
+                .isEqualTo(PassStatus.FAIL);
+    }
+
     @Test
     void outagesThatStillRecurCannotPass() throws Exception {
         String fault = "for: 5m, schema-change: {lock-timeout: 6s, retry-after: 15s}";

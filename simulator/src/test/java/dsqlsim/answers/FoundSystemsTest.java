@@ -33,6 +33,21 @@ class FoundSystemsTest {
         new CommandsAgreeTest().check(system(11008822));
     }
 
+    @Test
+    void aStandardFailureMeetsABurst() throws Exception {
+        new StandardRowsTest().check(system(21005281));
+    }
+
+    @Test
+    void anOverloadBecomesAnOutageAfterTwoFaults() throws Exception {
+        new HarmlessFaultTest().check(system(21002810));
+    }
+
+    @Test
+    void conflictsFailTwoPercentOfALightLoad() {
+        new ObjectiveOnlyJudgesRowTest().check(system(21002989));
+    }
+
     private static UserSystem system(long seed) {
         return new UserSystem(seed, Map.of());
     }

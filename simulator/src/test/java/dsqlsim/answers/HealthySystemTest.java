@@ -20,7 +20,8 @@ class HealthySystemTest implements AnswerProperty {
 
     @Override
     public void check(UserSystem system) throws Exception {
-        LoggedRun run = new LoggedRun(system.withoutFaults() + UserSystem.objectives("rto: 1s"), "duration=40s");
+        LoggedRun run = LoggedRun.withSpareConnections(
+                system.withoutFaults() + UserSystem.objectives("rto: 1s"), "duration=40s");
         List<LoggedRequest> requests =
                 run.requests().stream().filter(each -> each.start() < 30).toList();
         assertThat(requests).hasSizeGreaterThan(10);

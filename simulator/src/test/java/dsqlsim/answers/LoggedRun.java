@@ -1,9 +1,7 @@
 package dsqlsim.answers;
 
-import dsqlsim.failure.internal.LoadEstimate;
-import dsqlsim.workload.ArrivalsSpec;
-import dsqlsim.workload.WorkloadSpec;
 import com.google.common.collect.ObjectArrays;
+import dsqlsim.failure.internal.LoadEstimate;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.Experiment;
@@ -14,6 +12,8 @@ import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Observer;
 import dsqlsim.txn.Plan;
+import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.WorkloadSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,17 +56,26 @@ final class LoggedRun implements Observer {
                 Options.STANDARD.withoutChecks().observing(this));
     }
 
-    /** Runs with a larger pool if an open load keeps a small one over 70 % busy before any fault. Such a pool fails requests by itself. */
-static LoggedRun withSpareConnections(String text, String... overrides) throws InvalidScenario {
- LoggedRun run = new LoggedRun(text, overrides);
- WorkloadSpec app = ScenarioReader.read("generated.yaml", text, List.of(overrides)).workloads().get(0);
- double quickest = run.requests().stream().filter(each -> each.workload == 0 && each.succeeded && each.end < 10).mapToDouble(each -> each.end - each.start).min().orElse(0);
- int pool = app.connections().pool();
- boolean busy = !(app.arrivals() instanceof ArrivalsSpec.Closed) && quickest * LoadEstimate.rate(app) > 0.7 * pool;
- return busy ? new LoggedRun(text, ObjectArrays.concat(overrides, "workload.app.connections.pool=" + 2 * pool)) : run;
-}
+    /** Runs with a larger pool if a closed load fills it before any fault, or an open one keeps it over 70 % busy. Such a pool fails requests by itself. */
+    static LoggedRun withSpareConnections(String text, String... overrides) throws InvalidScenario {
+        LoggedRun run = new LoggedRun(text, overrides);
+        WorkloadSpec app = ScenarioReader.read("generated.yaml", text, List.of(overrides))
+                .workloads()
+                .get(0);
+        double quickest = run.requests().stream()
+                .filter(each -> each.workload == 0 && each.succeeded && each.end < 15)
+                .mapToDouble(each -> each.end - each.start)
+                .min()
+                .orElse(0);
+        int pool = app.connections().pool();
+        boolean busy =
+                quickest * LoadEstimate.rate(app) > (app.arrivals() instanceof ArrivalsSpec.Closed ? 1 : 0.7) * pool;
+        return busy
+                ? new LoggedRun(text, ObjectArrays.concat(overrides, "workload.app.connections.pool=" + 2 * pool))
+                : run;
+    }
 
-/** Returns the transactions in the order of their start. */
+    /** Returns the transactions in the order of their start. */
     List<LoggedRequest> requests() {
         return List.copyOf(log.values());
     }

@@ -265,6 +265,17 @@ class NetworkPathsTest {
         assertThat(failedShare(run, 35)).isZero();
     }
 
+    @Test
+    void aLongDnsCacheIsTheCauseOfItsOutage() throws InvalidScenario {
+        LoggedRun run = run("aurora-multi-az", "zone-outage: us-east-1a", HOSTED, "aurora.dns-ttl=10m", "duration=12m");
+
+        assertThat(rto(run)).isGreaterThan(120);
+        assertThat(run.result.faults().get(0).rto())
+                .filteredOn(each -> each.operation().equals("write"))
+                .singleElement()
+                .satisfies(each -> assertThat(each.parts().get("dns")).isGreaterThan(0.9 * each.seconds()));
+    }
+
     private static LoggedRun run(String architecture, String fault, String... overrides) throws InvalidScenario {
         boolean twoRegions = List.of("aurora-global", "active-active-lww").contains(architecture);
         return new LoggedRun(

@@ -4,6 +4,7 @@ import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
 import dsqlsim.engine.Instance;
 import dsqlsim.engine.SqlGateway.Directory;
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.world.World;
 import java.util.Arrays;
@@ -18,6 +19,9 @@ import java.util.Set;
 final class Endpoints implements Directory {
     private static final DbInstance[] NONE = {};
 
+    /** An address that stays cached for longer after an update is reported, so that the outage gets its cause. */
+    private static final long REPORTED_STALE_NANOS = 10_000_000_000L;
+
     final ForwardingLimits forwarding;
 
     private final World world;
@@ -26,6 +30,7 @@ final class Endpoints implements Directory {
     /** The instance that the name stands for. */
     private DbInstance named;
 
+    private long namedAtNanos;
     private DbInstance writes;
     private DbInstance wroteBefore;
     private long writesSince;
@@ -70,6 +75,7 @@ final class Endpoints implements Directory {
 
     /** The name stands for another instance. */
     void name(DbInstance writer) {
+        namedAtNanos = world.now();
         named = writer;
     }
 
@@ -175,6 +181,13 @@ final class Endpoints implements Directory {
             resolvedAtNanos = Arrays.copyOf(resolvedAtNanos, site.id + 1);
         }
         if (answers[site.id] == null || world.now() >= believedUntil[site.id]) {
+            boolean inUse = world.now() - believedUntil[site.id] < REPORTED_STALE_NANOS;
+            if (answers[site.id] != named
+                    && inUse
+                    && !config.wrapper
+                    && believedUntil[site.id] - namedAtNanos > REPORTED_STALE_NANOS) {
+                world.observer().noted(EventTypes.DNS_CACHE_EXPIRED, site.name, null, world.now());
+            }
             believedUntil[site.id] = world.now() + config.dnsTtl - (answers[site.id] == null ? firstAgeNanos(site) : 0);
             answers[site.id] = named;
             resolvedAtNanos[site.id] = world.now();

@@ -38,7 +38,9 @@ final class Advisor {
                 singles.stream()
                         .flatMap(List::stream)
                         .filter(RemedyTrial::isPromising)
-                        .map(RemedyTrial::changes).toList(), SymptomGroup.lightChanges(findings));
+                        .map(RemedyTrial::changes)
+                        .toList(),
+                SymptomGroup.lightChanges(findings));
     }
 
     /** Adds the findings and options to a draft. With {@code verdict}, the recommended option gets the runs of a verdict. */

@@ -74,14 +74,19 @@ record CauseExperiment(
     }
 
     /** Returns the clause that names the changes, with its comma. */
-String condition() {
- return "If you " + lowered(change) + values() + changes.stream().filter(each -> !each.equals(change)).map(each -> ", and " + lowered(each)).collect(Collectors.joining()) + ", ";
-}
+    String condition() {
+        return "If you " + lowered(change) + values()
+                + changes.stream()
+                        .filter(each -> !each.equals(change))
+                        .map(each -> ", and " + lowered(each))
+                        .collect(Collectors.joining())
+                + ", ";
+    }
 
-/** Returns sentences with the quantity that differs between the runs, and the limit that the change lifts. */
-String mechanism() {
-String condition = condition();
-String end = removesSymptom() ? "." : ", which is still too much.";
+    /** Returns sentences with the quantity that differs between the runs, and the limit that the change lifts. */
+    String mechanism() {
+        String condition = condition();
+        String end = removesSymptom() ? "." : ", which is still too much.";
         String start = load();
         FailureEffect is = after.measured().effect();
         if (symptom.losesData()) {
@@ -108,7 +113,8 @@ String end = removesSymptom() ? "." : ", which is still too much.";
         return start
                 + shortenedPhase(is)
                         .map(phase ->
-                                share(phase).replaceFirst("^nearly", "Nearly").replaceFirst("^(?=\\d)", "About ") + ". " + condition + rest(phase, is))
+                                share(phase).replaceFirst("^nearly", "Nearly").replaceFirst("^(?=\\d)", "About ") + ". "
+                                        + condition + rest(phase, is))
                         .orElse(condition)
                 + back
                 + end;
@@ -201,9 +207,12 @@ String end = removesSymptom() ? "." : ", which is still too much.";
         List<String> texts = new ArrayList<>();
         boolean saysNewValue = change.words().matches(".*\\d.*");
         values.forEach((key, each) -> {
- String name = values.size() > 1 ? key.substring(key.lastIndexOf('.') + 1) + ": " : "";
- texts.add(saysNewValue || !each.is().matches("\\d.*") ? (texts.isEmpty() ? "now " : "") + name + each.was() : name + "from " + each.was() + " to " + each.is());
-});
+            String name = values.size() > 1 ? key.substring(key.lastIndexOf('.') + 1) + ": " : "";
+            texts.add(
+                    saysNewValue || !each.is().matches("\\d.*")
+                            ? (texts.isEmpty() ? "now " : "") + name + each.was()
+                            : name + "from " + each.was() + " to " + each.is());
+        });
         String text = String.join(", ", texts).replaceAll("(\\d)m\\b", "$1 min").replaceAll("(\\d)(m?s|h|%)", "$1 $2");
         return texts.isEmpty() ? "" : " (" + text + ")";
     }

@@ -112,7 +112,8 @@ final class CauseSearch {
 
     /** Tries changes together, and then other architectures. Changes that only halve the harm confirm a cause too. */
     private void trySeveral(Symptom symptom) {
-        List<SystemChange> needed = RemedyCombination.against(screening, symptom, SymptomGroup.lightChanges(findings.values()));
+        List<SystemChange> needed =
+                RemedyCombination.against(screening, symptom, SymptomGroup.lightChanges(findings.values()));
         List<CauseExperiment> confirmed = needed.stream()
                 .flatMap(each -> CauseExperiment.of(screening, symptom, needed, each).stream())
                 .filter(each -> each.setting() != null)

@@ -59,7 +59,23 @@ final class CellScenario {
         }
         double wanted = Math.min(BASELINE_SAMPLES / rarest, BASELINE_TOTAL / LoadEstimate.rate(scenario));
         double baseline = Math.ceil(Math.max(MIN_BASELINE_SECONDS, Math.min(MAX_BASELINE_SECONDS, wanted)));
-        return warmupNanos(scenario) + Math.round(baseline) * SECOND;
+        long earliest = warmupNanos(scenario) + Math.round(baseline) * SECOND;
+        long period = burstPeriodNanos(scenario);
+        return period == 0 ? earliest : (earliest + period - 1) / period * period;
+    }
+
+    /** Clients with a long, constant think time send in bursts, which a failure must meet. Returns the time between bursts; 0 without any. */
+    static long burstPeriodNanos(Scenario scenario) {
+        long longest = 0;
+        for (WorkloadSpec each : scenario.workloads()) {
+            if (each.arrivals() instanceof ArrivalsSpec.Closed closed
+                    && closed.count() > 1
+                    && closed.think().quantile(0.01) == closed.think().quantile(0.99)
+                    && closed.think().median() <= MAX_BASELINE_SECONDS * SECOND) {
+                longest = Math.max(longest, closed.think().median());
+            }
+        }
+        return longest > SECOND ? longest : 0;
     }
 
     private static long warmupNanos(Scenario scenario) {

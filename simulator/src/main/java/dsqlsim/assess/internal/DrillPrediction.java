@@ -1,7 +1,7 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.AssessmentResult.FailureEffect;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.internal.DrillReading;
 import dsqlsim.run.Tasks;
@@ -23,7 +23,8 @@ record DrillPrediction(String target, String text, Double low, Double high, Doub
     private static final double RESOLUTION_SECONDS = 0.5;
 
     static DrillPrediction of(String target, String text, FailureEffect effect, RecoveryRange range) {
-        Double rto = effect == null ? (Double) 0.0 : effect.downtime().is(ExtentKind.UNTIL_REPAIR) ? null : effect.rto();
+        Double rto =
+                effect == null ? (Double) 0.0 : effect.downtime().is(ExtentKind.UNTIL_REPAIR) ? null : effect.rto();
         Double rpo = effect == null ? (Double) 0.0 : effect.rpo();
         return range == null || (rto == null && effect.rto() != null)
                 ? new DrillPrediction(target, text, rto, rto, rpo, List.of())

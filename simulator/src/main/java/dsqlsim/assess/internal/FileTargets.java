@@ -12,7 +12,6 @@ import dsqlsim.fault.RollingRestart;
 import dsqlsim.fault.SchemaChange;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.surroundings.Order.ScheduledOrder;
-import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,12 +94,9 @@ final class FileTargets {
                 label, style(own, !responses.isEmpty()), fault.atNanos() + shift, last, fault, faults, operations);
     }
 
-    /** The time of a mistake selects the backup. Clients with a long, constant think time send in bursts, which a fault hits or misses. */
+    /** The time of a mistake selects the backup. The time of another fault decides whether it meets a burst of requests. */
     private boolean keepsItsTime(FileFault own) {
-        boolean bursts = system.scenario().workloads().stream()
-                .anyMatch(each -> each.arrivals() instanceof ArrivalsSpec.Closed closed
-                        && closed.think().mean() > TargetWriter.SECOND
-                        && closed.think().quantile(0.01) == closed.think().quantile(0.99));
+        boolean bursts = CellScenario.burstPeriodNanos(system.scenario()) > 0;
         return own.isMistake() || (bursts && own.fault().atNanos() > writer.atNanos);
     }
 

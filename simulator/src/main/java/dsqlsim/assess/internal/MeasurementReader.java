@@ -126,7 +126,8 @@ final class MeasurementReader {
         Extent downtime = fault.downtime();
         boolean permanent = downtime.is(ExtentKind.UNTIL_REPAIR);
         boolean ended = !permanent && (longest == null || longest.seconds() != null);
-        boolean summed = !permanent && isSum(longest);
+        boolean neverStopped = Objects.equals(service.after(), 0.0) && service.degradation() != null;
+        boolean summed = !permanent && !neverStopped && isSum(longest);
         Double rto = ended && fault.rtoUnknown() == null ? (Double) (longest == null ? 0 : longest.seconds()) : null;
         Double back = summed ? longest.seconds() : service.after();
         String degradation = service.degradation() == null || summed ? null : brief(service.degradation(), permanent);

@@ -90,7 +90,12 @@ final class OptionSearch {
     private final Set<String> refuted = new LinkedHashSet<>();
 
     /** Screens the light changes. {@code singles} fix a finding and missed nothing else. {@code confirmed} are those that showed the causes. */
-OptionSearch(Trials trials, SystemFile system, List<Symptom> symptoms, List<List<SystemChange>> singles, List<SystemChange> confirmed) {
+    OptionSearch(
+            Trials trials,
+            SystemFile system,
+            List<Symptom> symptoms,
+            List<List<SystemChange>> singles,
+            List<SystemChange> confirmed) {
         this.trials = trials;
         this.screening = trials.screening(symptoms);
         this.system = system;
@@ -108,9 +113,9 @@ OptionSearch(Trials trials, SystemFile system, List<Symptom> symptoms, List<List
         add(own, false);
 
         starts.addAll(singles);
-if (!own.remaining().isEmpty() && !confirmed.isEmpty()) {
- starts.add(confirmed); // The greedy search can choose a cheap change that causes another miss.
-}
+        if (!own.remaining().isEmpty() && !confirmed.isEmpty()) {
+            starts.add(confirmed); // The greedy search can choose a cheap change that causes another miss.
+        }
         if (!own.remaining().isEmpty() || symptoms.stream().anyMatch(each -> each.part() != ObjectivePart.PLACEMENT)) {
             ArchitectureMoves.of(system).forEach((name, move) -> {
                 architectures.add(name);

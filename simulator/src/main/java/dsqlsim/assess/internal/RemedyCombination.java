@@ -57,13 +57,16 @@ final class RemedyCombination {
     ChangeSet search(Predicate<String> tolerated) {
         SystemFile system = SystemChange.apply(original, start).orElseThrow();
         Set<String> rechecked = new LinkedHashSet<>();
-for (int step = 0; ; step++) {
+        for (int step = 0; ; step++) {
             Optional<Symptom> next = new Retest(trials, system).firstSymptom(List.copyOf(seen.values()), hopeless);
             if (next.isEmpty()) {
- // A later change can remove a symptom for which no change helped. Its row is then checked again.
- Retest retest = new Retest(trials, system);
- if (hopeless.removeIf(key -> rechecked.add(key) && isGone(key, retest))) { continue; }
- return trimmed(system); }
+                // A later change can remove a symptom for which no change helped. Its row is then checked again.
+                Retest retest = new Retest(trials, system);
+                if (hopeless.removeIf(key -> rechecked.add(key) && isGone(key, retest))) {
+                    continue;
+                }
+                return trimmed(system);
+            }
             seen.putIfAbsent(next.get().key(), next.get());
             List<SystemChange> helpful = step < MAX_STEPS ? helpful(next.get()) : List.of();
             if (helpful.isEmpty() && step < MAX_STEPS && start.isEmpty()) {
@@ -82,10 +85,13 @@ for (int step = 0; ; step++) {
     }
 
     private boolean isGone(String rowKey, Retest retest) {
- return retest.firstRemaining(seen.values().stream().filter(each -> each.rowKey().equals(rowKey)).toList()).isEmpty();
-}
+        return retest.firstRemaining(seen.values().stream()
+                        .filter(each -> each.rowKey().equals(rowKey))
+                        .toList())
+                .isEmpty();
+    }
 
-/**
+    /**
      * Returns changes that together remove one symptom, or else halve its harm; none if the search finds none. Each of them is necessary.
      * The search begins with some known changes, and drops those last.
      */

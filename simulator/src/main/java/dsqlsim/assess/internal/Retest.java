@@ -26,10 +26,12 @@ record Retest(Trials trials, SystemFile system) {
                 List<FailureTarget> targets = same.isEmpty() ? row.targets() : same;
                 TargetTrial worst =
                         TargetTrial.worst(trials.each(targets, each -> trials.candidate(system, row, each)));
-                // A loss that still grew when its run ended would look like an improvement. It can also end in an outage.
-CellMeasurement measured = worst.measured();
-boolean growing = measured.isCutShort() && (symptom.losesData() ? !symptom.isGoneIn(measured) : symptom.isGoneIn(measured));
-return Optional.of(growing ? trials.followed(worst) : worst);
+                // A loss that still grew when its run ended would look like an improvement. It can also end in an
+                // outage.
+                CellMeasurement measured = worst.measured();
+                boolean growing = measured.isCutShort()
+                        && (symptom.losesData() ? !symptom.isGoneIn(measured) : symptom.isGoneIn(measured));
+                return Optional.of(growing ? trials.followed(worst) : worst);
             }
         }
         return Optional.empty();

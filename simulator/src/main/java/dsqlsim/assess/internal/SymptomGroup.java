@@ -1,10 +1,10 @@
 package dsqlsim.assess.internal;
 
-import java.util.Collection;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.FailureNames;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,13 +41,17 @@ record SymptomGroup(FindingCause cause, List<Symptom> symptoms, List<CauseExperi
     }
 
     /** Returns the light changes that confirmed some findings, each once. */
-static List<SystemChange> lightChanges(Collection<SymptomGroup> findings) {
-Map<String, SystemChange> known = new LinkedHashMap<>();
-findings.stream().flatMap(each -> each.experiments().stream()).flatMap(each -> each.changes().stream()).filter(each -> each.effort().isLight()).forEach(each -> known.put(each.text(), each));
-return List.copyOf(known.values());
-}
+    static List<SystemChange> lightChanges(Collection<SymptomGroup> findings) {
+        Map<String, SystemChange> known = new LinkedHashMap<>();
+        findings.stream()
+                .flatMap(each -> each.experiments().stream())
+                .flatMap(each -> each.changes().stream())
+                .filter(each -> each.effort().isLight())
+                .forEach(each -> known.put(each.text(), each));
+        return List.copyOf(known.values());
+    }
 
-SymptomGroup named(FindingCause other) {
+    SymptomGroup named(FindingCause other) {
         return new SymptomGroup(other, symptoms, experiments);
     }
 
@@ -67,22 +71,26 @@ SymptomGroup named(FindingCause other) {
     /** Returns the mechanism of each cause, for downtime and for data loss; null without an experiment. */
     String mechanism() {
         Set<String> described = new TreeSet<>();
-List<String> sentences = new ArrayList<>();
-String named = worst().trial().row().name();
-for (CauseExperiment each : experiments) {
- if (!described.add(each.cause().title() + each.symptom().part())) { continue; }
- String row = each.symptom().trial().row().name();
- String text = each.mechanism() + otherCases(each);
- String condition = each.condition();
- if (!row.equals(named)) {
-  text = "In '" + FailureNames.of(row) + "', " + Character.toLowerCase(text.charAt(0)) + text.substring(1);
- } else if (text.startsWith(condition) && sentences.stream().anyMatch(earlier -> earlier.contains(condition))) {
-  text = "Also, " + text.substring(condition.length());
- }
- sentences.add(text);
- named = row;
-}
-return sentences.isEmpty() ? null : String.join(" ", sentences);
+        List<String> sentences = new ArrayList<>();
+        String named = worst().trial().row().name();
+        for (CauseExperiment each : experiments) {
+            if (!described.add(each.cause().title() + each.symptom().part())) {
+                continue;
+            }
+            String row = each.symptom().trial().row().name();
+            String text = each.mechanism() + otherCases(each);
+            String condition = each.condition();
+            if (!row.equals(named)) {
+                text = "In '" + FailureNames.of(row) + "', " + Character.toLowerCase(text.charAt(0))
+                        + text.substring(1);
+            } else if (text.startsWith(condition)
+                    && sentences.stream().anyMatch(earlier -> earlier.contains(condition))) {
+                text = "Also, " + text.substring(condition.length());
+            }
+            sentences.add(text);
+            named = row;
+        }
+        return sentences.isEmpty() ? null : String.join(" ", sentences);
     }
 
     /** The worst case before a change need not be the worst one after it. */

@@ -1,8 +1,11 @@
 package dsqlsim.failure.internal;
 
 import dsqlsim.event.EventTypes;
+import dsqlsim.fault.Conflict;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
+import dsqlsim.fault.HotKeys;
+import dsqlsim.fault.Impair;
 import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.measure.UsersAway;
 import dsqlsim.report.Figures;
@@ -28,7 +31,7 @@ import java.util.stream.Stream;
  * after seconds, whatever its load. That is too short to show that a rare type fails, or that a few percent of a type fail. The evidence
  * that a type needs depends only on its own requests, so other load cannot hide it.
  *
- * <p>After a lasting regional failure, every type is watched. After any other, only the types that a scale model thins are watched.
+ * <p>After a lasting failure that is regional or strikes requests by chance, every type is watched. After any other, only the types that a scale model thins are watched.
  */
 final class TypeEvidence implements Observer {
     private static final long SECOND = 1_000_000_000L;
@@ -146,7 +149,7 @@ final class TypeEvidence implements Observer {
     private final double tolerated;
     private final StateChanges changes;
     private final boolean lasting;
-    private final boolean regional;
+    private final boolean everyType;
 
     /** By workload, and then by position in its mix. */
     private final List<List<TypeHistory>> types = new ArrayList<>();
@@ -158,7 +161,7 @@ final class TypeEvidence implements Observer {
         this.failureNanos = failure.atNanos();
         this.changes = new StateChanges(rtoNanos(scenario, failure) / SECOND);
         this.lasting = failure.lasts();
-        this.regional = lasting && failure.disruption() == Disruption.REGION;
+        this.everyType = lasting && needsEveryType(failure);
         this.lateNanos = objective
                 .map(Scenario.Objective::withinNanos)
                 .filter(each -> each >= 0)
@@ -192,10 +195,17 @@ final class TypeEvidence implements Observer {
             return Optional.empty();
         }
         return lastingFailures(scenario).stream()
-                .filter(each -> each.disruption() == Disruption.REGION)
+                .filter(TypeEvidence::needsEveryType)
                 .findFirst()
                 .or(() -> modelled ? judgedFailures(scenario).findFirst() : Optional.empty())
                 .map(each -> new TypeEvidence(scenario, each, judged));
+    }
+
+    private static boolean needsEveryType(Fault failure) {
+        return failure.disruption() == Disruption.REGION
+                || failure.action() instanceof Conflict
+                || failure.action() instanceof HotKeys
+                || failure.action() instanceof Impair;
     }
 
     private static Stream<Fault> judgedFailures(Scenario scenario) {
@@ -224,7 +234,7 @@ final class TypeEvidence implements Observer {
     private List<TypeHistory> watched() {
         return types.stream()
                 .flatMap(List::stream)
-                .filter(each -> regional || each.thinned)
+                .filter(each -> everyType || each.thinned)
                 .toList();
     }
 
@@ -314,7 +324,7 @@ final class TypeEvidence implements Observer {
             int tries = Math.min(TIMELY_ATTEMPTS, type.workload.retry().attempts());
             // If no failure is tolerated, no number of requests can show that there is none.
             boolean suspicious = tolerated > 0
-                    && (seen.unserved > 0 || (regional && CORRELATION * seen.chanceOfAborts(tries) >= tolerated));
+                    && (seen.unserved > 0 || (everyType && CORRELATION * seen.chanceOfAborts(tries) >= tolerated));
             double wanted = suspicious
                     ? Math.min(MAX_TOLERATED, MIN_TOLERATED + TOLERATED_PER_FAILURE * seen.unserved) / tolerated
                     : requestsWithoutSign(type);

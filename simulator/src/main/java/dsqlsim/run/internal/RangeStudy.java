@@ -125,7 +125,11 @@ public final class RangeStudy {
             coverDemotion();
         }
         boolean noOutage = high == 0 && Collections.max(seeds) == 0;
-        if (noOutage || (seedsDiffer() && 2 * (Collections.max(seeds) - Collections.min(seeds)) > high - low)) {
+        // The length of a backlog varies with the seed, and no parameter covers it.
+        boolean backlog = RecoveryPhase.CATCH_UP.secondsIn(typical.parts()) > 2 * MINOR_SHARE * typical.seconds();
+        if (noOutage
+                || backlog
+                || (seedsDiffer() && 2 * (Collections.max(seeds) - Collections.min(seeds)) > high - low)) {
             addSeeds(2 * BRIEF_SEEDS);
         }
         coverSeeds();

@@ -3,11 +3,13 @@ package dsqlsim.assess.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.AssessmentAdvice.RemedyOption;
+import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.AssessmentFinding;
 import dsqlsim.report.AssessmentStage;
 import dsqlsim.run.Tasks;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullOnly;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -88,6 +90,25 @@ class PlantedFlawsTest {
             assertThat(each.mechanism()).contains("shortest plausible time");
             assertThat(each.remedies()).noneMatch(remedy -> remedy.fixes());
         });
+    }
+
+    @Test
+    @FullOnly
+    void aMonitorWithThreeFlawsIsRepairedBeforeAMigration() {
+        AssessmentResult result = assess(Assessments.read("""
+   dsqlsim: 1
+   topology: {architecture: aurora-global, regions: [eu-west-1, eu-west-2]}
+   workload: [{arrivals: 2/s, timeout: 2s, transactions: {writes: 1}, application: {standby: eu-west-2}}]
+   monitoring:
+     - {region: eu-west-2, watches: eu-west-1, probe: control-plane, every: 2m, reaction: 1m,
+        alarm: {period: 5m, breaching: 3 of 3, missing: breaching}, action: {failover: {to: eu-west-2}}}
+   objectives: {region: {rto: 10m, rpo: 1m}}
+   """, Assessments.FEW_RUNS), List.of("partition", "endpoint"))
+                .result();
+
+        assertThat(result.findings()).hasSize(3);
+        assertThat(String.join(" ", result.advice().options().get(0).summary()))
+                .contains("third region", "read from the database", "the alarm");
     }
 
     private static List<AssessmentFinding> findings(String row, String text) {
