@@ -19,6 +19,7 @@ final class Readmission {
 
     private long stableSince = -1;
     private long allLedAt;
+    private long lackedQuorumAt;
     private boolean caughtUp;
     private long voting;
     private boolean needed;
@@ -76,10 +77,14 @@ final class Readmission {
         if (stableSince < 0) {
             stableSince = now;
         }
-        needed = (leaderless & ~voting) == 0
-                && now - allLedAt >= Math.max(config.stableTime, config.detect + config.electionMax);
+        // A member whose replica is stopped would raise the quorum of a shard that already lacks one.
+        boolean helps = (leaderless & ~voting) == 0;
+        needed = helps && now - allLedAt >= Math.max(config.stableTime, config.detect + config.electionMax);
+        lackedQuorumAt = helps ? lackedQuorumAt : now;
         long healthySince = Math.max(stableSince, self.health.suspectedAt(evicted));
-        due = needed || caughtUp && now - healthySince >= probations[evicted].nanos();
+        due = needed
+                || (helps && caughtUp && now - Math.max(healthySince, lackedQuorumAt) >= probations[evicted].nanos());
+        self.rule(!due || (leaderless & ~voting) == 0, "readmits-no-stopped-replica-without-quorum");
         self.rule(
                 !due || needed || now - self.health.suspectedAt(evicted) >= config.stableTime,
                 "readmits-after-good-probes");

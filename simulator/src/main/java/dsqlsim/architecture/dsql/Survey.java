@@ -81,7 +81,8 @@ final class Survey {
             }
         }
         pending.removeIf(each -> now() > each.dueAt());
-        samples.removeIf(each -> now() - each.sentAt() - limit(each.path()) > rules.window());
+        samples.removeIf(each ->
+                now() - each.sentAt() > rules.window() && now() - each.sentAt() - limit(each.path()) > rules.window());
         complaints.removeIf(each -> now() - each.sentAt() > rules.window());
         return new Observations(samples);
     }
