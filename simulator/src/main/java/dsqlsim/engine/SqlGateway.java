@@ -49,7 +49,7 @@ public final class SqlGateway extends SessionGateway {
                 }
             }));
         } else if (to.up()) {
-            world.send(site, to, new SqlConnect(connection, site, connection.readers));
+            world.send(site, to, new SqlConnect(connection, site, connection.readers, injections));
         } else if (!to.lostPower()) {
             refuseAfter(connection, 2 * world.nominalDelay(site, to));
         }
@@ -78,7 +78,7 @@ public final class SqlGateway extends SessionGateway {
         Instance to = target(connection, end.reading);
         if (to != null && to.up()) {
             long readyAt = world.now() + site.handshake(connection, to);
-            world.send(site, to, new SqlOpen(connection, connection.attempt, end, site), readyAt);
+            world.send(site, to, new SqlOpen(connection, connection.attempt, end, site, injections), readyAt);
         } else {
             long after =
                     to == null ? AT_ONCE : to.lostPower() ? to.silence(connection) : 2 * world.nominalDelay(site, to);

@@ -6,6 +6,7 @@ import dsqlsim.architecture.ClientMessages.Opening;
 import dsqlsim.architecture.ClientMessages.Question;
 import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
+import dsqlsim.architecture.Injections;
 import dsqlsim.engine.SqlGateway.ClientEnd;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
@@ -50,17 +51,21 @@ public final class SqlMessages {
         private final ClientSite site;
         private final boolean reading;
 
-        SqlConnect(Connection connection, ClientSite site, boolean reading) {
+        private final Injections injections;
+
+        SqlConnect(Connection connection, ClientSite site, boolean reading, Injections injections) {
             super(connection, SqlKinds.CONNECT);
+            this.injections = injections;
             this.site = site;
             this.reading = reading;
         }
 
         @Override
         protected void deliver() {
-            SqlSession session = to.accept(connection, site, null);
+            boolean refused = injections.refuses(connection.id, connection.servingRegion); // A fault began in transit.
+            SqlSession session = refused ? null : to.accept(connection, site, null);
             long work = session == null ? 0 : to.connectWork(connection) + site.handshake(connection, to);
-            boolean full = session == null && to.accepts();
+            boolean full = session == null && !refused && to.accepts();
             to.answer(site, new SqlConnected(connection, session, reading, full), work);
         }
     }
@@ -144,7 +149,10 @@ public final class SqlMessages {
         private final ClientEnd end;
         private final ClientSite site;
 
-        SqlOpen(Connection connection, Attempt attempt, ClientEnd end, ClientSite site) {
+        private final Injections injections;
+
+        SqlOpen(Connection connection, Attempt attempt, ClientEnd end, ClientSite site, Injections injections) {
+            this.injections = injections;
             this.connection = connection;
             this.attempt = attempt;
             this.end = end;
@@ -163,8 +171,12 @@ public final class SqlMessages {
 
         @Override
         protected void deliver() {
+            // A fault that dropped the first session also refuses the second.
+            SqlSession first = end.reading ? end.writer() : end.reader();
+            boolean dropped =
+                    (first == null || first.over()) && injections.refuses(connection.id, connection.servingRegion);
             if (end.current() == null && connection.attempt == attempt) {
-                SqlSession session = to.accept(connection, site, null);
+                SqlSession session = dropped ? null : to.accept(connection, site, null);
                 if (session == null) {
                     to.answer(site, new NotTaken(connection, attempt), 0);
                 } else {

@@ -48,6 +48,11 @@ class FoundSystemsTest {
         new ObjectiveOnlyJudgesRowTest().check(system(21002989));
     }
 
+    @Test
+    void connectionsAreDroppedWhileOneOpens() throws Exception {
+        new FaultStrikesTest().check(system(22000560));
+    }
+
     private static UserSystem system(long seed) {
         return new UserSystem(seed, Map.of());
     }
