@@ -30,6 +30,9 @@ final class ClientWatch implements Observer {
     /** A client is slow if its fastest request takes more than the limit divided by this. */
     private static final int SLOW_CLIENT_DIVISOR = 3;
 
+    /** The lock waits per transaction from which rows count as contended. */
+    private static final double CONTENDED_SHARE = 0.1;
+
     final AbortLog aborts = new AbortLog();
 
     private final long lateNanos;
@@ -52,6 +55,8 @@ final class ClientWatch implements Observer {
     /** Transactions that were offered before the quiet period began and have not ended. */
     private long openFromBefore;
 
+    private long lockWaits;
+    private long multiRowWrites;
     private long commitsBeforeFault;
     private long writesBeforeFault;
     private long firstFaultNanos = -1;
@@ -130,6 +135,11 @@ final class ClientWatch implements Observer {
         return replicationLag.mean(0, third) > LAG_GROWTH * replicationLag.mean(2, third) + LAG_NOISE_NANOS;
     }
 
+    /** True if transactions that write several rows often wait for locks. Their deadlocks can pile up after any quiet period. */
+    boolean risksDeadlocks() {
+        return multiRowWrites > 0 && lockWaits > CONTENDED_SHARE * multiRowWrites;
+    }
+
     double commitsPerSecond() {
         return firstFaultNanos <= 0 ? 0 : commitsBeforeFault * 1e9 / firstFaultNanos;
     }
@@ -141,6 +151,12 @@ final class ClientWatch implements Observer {
     @Override
     public void offered(int workload, int region, long transaction, Plan plan, long now) {
         open++;
+        multiRowWrites += plan.writes() > 1 ? 1 : 0;
+    }
+
+    @Override
+    public void lockWaited(int region, long waitNanos, long now) {
+        lockWaits++;
     }
 
     @Override

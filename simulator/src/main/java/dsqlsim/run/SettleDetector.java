@@ -33,6 +33,9 @@ final class SettleDetector implements Experiment.EarlyEnd {
     /** An open-ended run gives up after this long at full load since the last fault change. */
     private static final long MAX_FULL_LOAD_NANOS = 7_200 * SECOND;
 
+    /** The quiet period of a load whose deadlocks can pile up. */
+    private static final long CONTENDED_QUIET_NANOS = 120 * SECOND;
+
     private static final long IN_FLIGHT_NANOS = 3 * SECOND;
 
     private static final double FULL_RATE = Double.POSITIVE_INFINITY;
@@ -177,6 +180,7 @@ final class SettleDetector implements Experiment.EarlyEnd {
         return deadlines.canSettle()
                 && deadlines.activeFaultsAreConstant(now)
                 && deadlines.clientsTriedHome(now, seenFaultChangeNanos)
+                && !(clients.risksDeadlocks() && now - clients.quietSinceNanos() < CONTENDED_QUIET_NANOS)
                 && !clients.backlogGrows((untilNanos - now) / 1e9);
     }
 

@@ -70,7 +70,18 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
     /** Returns this row with its misses by conflicts followed too. The first stage leaves them out. */
     RowTrial followed(Trials trials) {
         List<TargetTrial> whole = trials.each(targets, trials::followed);
-        return new RowTrial(whole, application(trials, TargetTrial.worst(whole)), range, facts);
+        TargetTrial worst = TargetTrial.worst(whole);
+        FailureEffect effect = worst.measured().effect();
+        // A database that was not interrupted needs no second control run of the followed length.
+        boolean known = application != null
+                && Objects.equals(application.database(), 0.0)
+                && worst.target().equals(worst().target())
+                && effect.detail().application() != null;
+        return new RowTrial(
+                whole,
+                known ? withDatabase(effect.detail().application(), application) : application(trials, worst),
+                range,
+                facts);
     }
 
     /** Returns this row with the range of its RTO. */
@@ -103,6 +114,10 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
                 .effect()
                 .detail()
                 .application();
+        return withDatabase(known, both);
+    }
+
+    private static ServiceRecovery withDatabase(ServiceRecovery known, ServiceRecovery both) {
         return new ServiceRecovery(
                         known.strategies(),
                         known.service(),

@@ -115,6 +115,11 @@ public final class RangeStudy {
             varied.addAll(Variation.behind(phase, scenario));
         }
         varied.removeIf(id -> Variation.isStated(id, scenario));
+        if (RecoveryPhase.RESTORE.isIn(typical.parts())) {
+            varied.removeAll(
+                    RecoveryPhase.SUSPECT
+                            .parameters()); // No restore awaits the detector, whose probes are costly over hours.
+        }
         boolean demotionApart = !RecoveryPhase.REBUILD.isIn(typical.parts()) && varied.remove(DEMOTION);
         if (!varied.isEmpty()) {
             coverParameters(endSeeds);
