@@ -135,9 +135,19 @@ final class FaultWindows {
         return last > after ? last : -1;
     }
 
-    /** True if a gap does not end an outage: it is brief, and no fault starts in it. */
+    /** True if a gap does not end an outage: it is brief, and no fault separates its sides. */
     boolean isPause(long from, long to) {
-        return to <= from || (to - from < OutageRules.RULES.lastingNanos() && next(from) > to);
+        return to <= from || (to - from < OutageRules.RULES.lastingNanos() && !separates(from, to));
+    }
+
+    /** True if an injection in a gap starts an outage of its own. A mild fault that joins another does not; control runs show its part. */
+    boolean separates(long from, long to) {
+        return next(from) <= to
+                && (from <= next(0)
+                        || injections().stream()
+                                .filter(each -> each.at >= from && each.at <= to)
+                                .anyMatch(each -> !traits.mildFaults().test(each.fault)
+                                        || of(each.fault).size() > 1));
     }
 
     /** True if a fault healed in an interval. */

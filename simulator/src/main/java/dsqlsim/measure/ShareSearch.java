@@ -43,7 +43,7 @@ record ShareSearch(ServiceGrid grid, FaultWindows windows, double limit, IntPred
                 cell++) {
             if (grid.lastUnserved(cell) >= 0) {
                 long next = grid.firstUnserved(cell);
-                if (next - lastUnserved > RULES.lastingNanos() && windows.next(lastUnserved) <= next) {
+                if (next - lastUnserved > RULES.lastingNanos() && windows.separates(lastUnserved, next)) {
                     break;
                 }
                 lastUnserved = grid.lastUnserved(cell);

@@ -53,6 +53,11 @@ class FoundSystemsTest {
         new FaultStrikesTest().check(system(22000560));
     }
 
+    @Test
+    void aHarmlessFaultStartsInThePauseOfAnOutage() throws Exception {
+        new HarmlessFaultTest().check(system(22008941));
+    }
+
     private static UserSystem system(long seed) {
         return new UserSystem(seed, Map.of());
     }

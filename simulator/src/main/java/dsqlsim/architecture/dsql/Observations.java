@@ -1,5 +1,6 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.kernel.LongMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -50,7 +51,7 @@ record Observations(List<ProbeResult> all) {
     }
 
     private Observations select(Predicate<ProbeResult> which) {
-        List<ProbeResult> selected = new ArrayList<>();
+        List<ProbeResult> selected = new ArrayList<>(all.size());
         for (ProbeResult each : all) {
             if (which.test(each)) {
                 selected.add(each);
@@ -64,14 +65,27 @@ record Observations(List<ProbeResult> all) {
     }
 
     double badShare() {
-        return all.isEmpty() ? 0 : (double) bad().size() / all.size();
+        return all.isEmpty() ? 0 : (double) (all.size() - count(null)) / all.size();
+    }
+
+    /** Counts the probes with a symptom, or for null the good ones. */
+    private int count(@Nullable ProbeFailure symptom) {
+        int count = 0;
+        for (ProbeResult each : all) {
+            count += each.symptom() == symptom ? 1 : 0;
+        }
+        return count;
     }
 
     /** Returns each path once, in the order of its first sample. */
     List<Path> paths() {
         List<Path> paths = new ArrayList<>();
+        LongMap seen = new LongMap();
         for (ProbeResult each : all) {
-            if (!paths.contains(each.path())) {
+            long ends =
+                    ((long) each.path().near().id << Integer.SIZE) | each.path().far().id;
+            if (!seen.contains(ends)) {
+                seen.put(ends, 1);
                 paths.add(each.path());
             }
         }
@@ -83,7 +97,7 @@ record Observations(List<ProbeResult> all) {
         ProbeFailure most = ProbeFailure.SILENT;
         int highest = 0;
         for (ProbeFailure symptom : ProbeFailure.values()) {
-            int count = select(each -> each.symptom() == symptom).size();
+            int count = count(symptom);
             if (count > highest) {
                 most = symptom;
                 highest = count;

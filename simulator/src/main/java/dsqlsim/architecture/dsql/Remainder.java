@@ -50,14 +50,16 @@ final class Remainder {
      * chance. Slow work and wrong clocks are never chance.
      */
     boolean isChance(Suspect suspect) {
+        if (suspect.part().isRegion()) {
+            return false;
+        }
         long noise = diagnosis.all.bad().all().stream()
                 .filter(each -> each.symptom() != ProbeFailure.SLOW && each.symptom() != ProbeFailure.CLOCK)
                 .map(ProbeResult::path)
                 .filter(path -> path.far().region == self.region && !path.touches(suspect.part()))
                 .filter(path -> explained.stream().noneMatch(path::touches))
                 .count();
-        return !suspect.part().isRegion()
-                && NOISE_CONTRAST * noise > suspect.samples().bad().size();
+        return NOISE_CONTRAST * noise > suspect.samples().bad().size();
     }
 
     /** Returns true if a node runs, and is neither suspected nor drained. */

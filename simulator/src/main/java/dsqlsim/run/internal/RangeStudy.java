@@ -115,10 +115,9 @@ public final class RangeStudy {
             varied.addAll(Variation.behind(phase, scenario));
         }
         varied.removeIf(id -> Variation.isStated(id, scenario));
-        if (RecoveryPhase.RESTORE.isIn(typical.parts())) {
-            varied.removeAll(
-                    RecoveryPhase.SUSPECT
-                            .parameters()); // No restore awaits the detector, whose probes are costly over hours.
+        if (!RecoveryPhase.SUSPECT.isIn(typical.parts())) {
+            varied.remove(
+                    "health.window"); // A long window is costly to simulate, and health.sustain delays a drain further.
         }
         boolean demotionApart = !RecoveryPhase.REBUILD.isIn(typical.parts()) && varied.remove(DEMOTION);
         if (!varied.isEmpty()) {
