@@ -124,7 +124,16 @@ public final class SweepReport {
 
     private String mean(Point point, String metric) {
         Scalar scalar = point.scalar(metric);
-        return scalar == null || scalar.mean() == null ? null : Figures.value(scalar.mean(), unit(metric));
+        return scalar == null || scalar.mean() == null
+                ? null
+                : (scalar.never() > 0 ? "at least " : "") + Figures.value(scalar.mean(), unit(metric));
+    }
+
+    /** True if a run ended before the recovery that a metric measures. */
+    private boolean isCutShort(String metric) {
+        return sweep.points().stream()
+                .map(each -> each.scalar(metric))
+                .anyMatch(each -> each != null && each.never() > 0);
     }
 
     /** The mean, or the reason why there is none. */
@@ -146,6 +155,7 @@ public final class SweepReport {
                 .mapToDouble(Scalar::mean)
                 .summaryStatistics();
         return means.getCount() > 0
+                && !isCutShort(metric)
                 && means.getMax() - means.getMin()
                         <= FLAT * Math.max(Math.abs(means.getMin()), Math.abs(means.getMax()));
     }
@@ -184,7 +194,9 @@ public final class SweepReport {
             boolean known = sweep.points().stream().anyMatch(each -> mean(each, metric) != null);
             if (known && !isFlat(metric)) {
                 blocks.add(new Picture(
-                        metric.equals("availability") ? "availability (success after retries)" : metric,
+                        metric.equals("availability")
+                                ? "availability (success after retries)"
+                                : metric + (isCutShort(metric) ? " (at least: only the runs that recovered)" : ""),
                         pictures.legend(),
                         () -> pictures.draw(metric, unit(metric))));
             }
@@ -209,6 +221,11 @@ public final class SweepReport {
         if (metrics.contains("availability")) {
             blocks.add(new ReportText(
                     Tone.SOFT, "availability is success after retries; availability-time is availability by time."));
+        }
+        if (metrics.stream().anyMatch(this::isCutShort)) {
+            blocks.add(
+                    new ReportText(
+                            "Some runs ended before the recovery, and the means leave them out. Raise 'duration' to measure them."));
         }
         int left = sweep.points().size() - POINTS_SHOWN;
         if (left > 0) {
@@ -268,7 +285,7 @@ public final class SweepReport {
         int runs = point.runs();
         String of = scalar.count() < runs ? " (" + scalar.count() + " of " + runs + ")" : "";
         Interval interval = scalar.interval();
-        return interval.low() == null
+        return interval.low() == null || scalar.never() > 0
                 ? mean + of
                 : mean + " +- " + Figures.value((interval.high() - interval.low()) / 2, unit(metric)) + of;
     }

@@ -66,6 +66,16 @@ class CorrectedVerdictsTest {
     }
 
     @Test
+    void aSweepMarksAMeanThatLacksTheLongestOutages() throws Exception {
+        String text = AURORA + "faults: [{at: 60s, crash: {role: writer}}]";
+        assertThat(CommandAnswer.of(
+                                text, "sweep", "--vary", "aurora.dns-update=2s,32s", "--repeat", "8", "--metric", "rto")
+                        .text())
+                .containsPattern("32s +at least [\\d.]+ s \\([1-7] of 8\\)")
+                .contains("ended before the recovery");
+    }
+
+    @Test
     void outagesThatStillRecurCannotPass() throws Exception {
         String fault = "for: 5m, schema-change: {lock-timeout: 6s, retry-after: 15s}";
         assertThat(status(AURORA, fault)).isEqualTo(PassStatus.UNKNOWN);
