@@ -52,6 +52,17 @@ record CauseExperiment(
         });
     }
 
+    /** Returns true if this change is the other one plus the change of another setting. */
+    boolean includes(CauseExperiment other) {
+        Set<String> own = FileEdits.values(before.system(), after.system()).keySet();
+        Set<String> others =
+                FileEdits.values(other.before.system(), other.after.system()).keySet();
+        return other.isDirect()
+                && !other.setting.equals(setting)
+                && own.size() > others.size()
+                && own.containsAll(others);
+    }
+
     boolean removesSymptom() {
         return symptom.isGoneIn(after.measured());
     }

@@ -207,7 +207,9 @@ final class CauseSearch {
                     .map(each -> each.symptom().key())
                     .toList();
             Predicate<SymptomGroup> covered =
-                    group -> group.symptoms().stream().allMatch(each -> removed.contains(each.key()));
+                    group -> group.symptoms().stream().allMatch(each -> removed.contains(each.key()))
+                            && group.experiments().stream()
+                                    .noneMatch(each -> single.get(0).includes(each));
             Optional<SymptomGroup> joined = all.stream().filter(covered).reduce(SymptomGroup::with);
             all.removeIf(covered);
             joined.ifPresent(group -> join(all, group, single));

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -158,7 +159,7 @@ class PlantedFlawsTest {
         assertThat(findings)
                 .filteredOn(each -> each.title().contains("pool is too small"))
                 .extracting(AssessmentFinding::mechanism)
-                .allMatch(each -> each.matches(".*commits take .* instead of .*needs 2 connections and has 1.*"));
+                .allSatisfy(PlantedFlawsTest::statesThePoolsDemand);
         RemedyOption option = files.result().advice().options().get(0);
         assertThat(option.summary()).hasSameSizeAs(flaws);
         assertThat(option.changed().system().name()).isEqualTo(flaws.get(0).architecture());
@@ -166,6 +167,17 @@ class PlantedFlawsTest {
         assertThat(unmet(files.scenarios().get(AssessmentFiles.REMEDIED), rows))
                 .as("the remedied system")
                 .isEmpty();
+    }
+
+    /** By Little's law, the commits of 20 requests a second give a lower bound. The pool that works gives an upper bound. */
+    private static void statesThePoolsDemand(String mechanism) {
+        Matcher stated = Pattern.compile(
+                        "commits take (\\S+) ms instead of .*needs (\\d+) connections and has 1\\..* pool to (\\d+)")
+                .matcher(mechanism);
+        assertThat(stated.find()).as(mechanism).isTrue();
+        assertThat(Double.parseDouble(stated.group(2)))
+                .isGreaterThan(1)
+                .isBetween(20 * Double.parseDouble(stated.group(1)) / 1000, Double.parseDouble(stated.group(3)));
     }
 
     private static List<String> unmet(String text, List<String> rows) {
