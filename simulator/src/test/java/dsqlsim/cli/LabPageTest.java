@@ -99,13 +99,13 @@ class LabPageTest {
         button("Run").click();
         until("document.getElementById('gist').textContent");
         assertThat(driver.findElement(By.id("gist")).getText())
-                .isEqualTo("Writes in us-east-1 (workload virginia) were unavailable for 4.21 s. No data was lost.");
+                .isEqualTo("Writes in us-east-1 (workload virginia) were unavailable for 4.24 s. No data was lost.");
         assertThat(driver.findElement(By.cssSelector("#sliders label")).getText())
                 .isEqualTo("Region failure detection time");
         driver.findElement(By.cssSelector("#sliders input")).sendKeys(Keys.HOME);
         until("!document.getElementById('compared').hidden");
         assertThat(driver.findElement(By.id("differences")).getText())
-                .contains("changed from 4.21 s to 1.41 s")
+                .contains("changed from 4.24 s to 1.54 s")
                 .contains("detection from 2.86 s to 860 ms");
         driver.navigate().back();
         until("!document.getElementById('gallery').hidden");
@@ -133,7 +133,7 @@ class LabPageTest {
         driver.executeScript("release()");
         until("document.getElementById('gist').textContent && document.getElementById('cancel').hidden");
         assertThat(driver.findElement(By.id("gist")).getText())
-                .isEqualTo("Writes in us-east-1 (workload virginia) were unavailable for 4.29 s. No data was lost.");
+                .isEqualTo("Writes in us-east-1 (workload virginia) were unavailable for 4.34 s. No data was lost.");
     }
 
     @Test

@@ -24,8 +24,8 @@ class AssessmentOutcomeTest {
     @FullOnly
     void aFailedAssertionNamesTheCauseAndTheRemedy() {
         AssessmentOutcome outcome = MACHINE.assess();
-        assertThatThrownBy(outcome::meetsObjectives).hasMessageContainingAll("last backup", "Remedy: ");
-        assertThatThrownBy(() -> outcome.survives("zone")).hasMessageContaining("last backup");
+        assertThatThrownBy(outcome::meetsObjectives).hasMessageContainingAll("no recent log is archived", "Remedy: ");
+        assertThatThrownBy(() -> outcome.survives("zone")).hasMessageContaining("no recent log is archived");
         assertThatThrownBy(() -> outcome.survives("region")).hasMessageContaining("no objective applies");
         assertThatThrownBy(() -> outcome.survives("flood")).isInstanceOf(IllegalArgumentException.class);
 

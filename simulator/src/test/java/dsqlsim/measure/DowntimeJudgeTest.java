@@ -126,6 +126,10 @@ class DowntimeJudgeTest {
                         .outage(100, 160)
                         .sharedFrom(110)
                         .isAtLeast(10, "the outage is shared with 'other', and this fault may not have prolonged it"),
+                new Row("an outage that needs no fault")
+                        .outage(130, OPEN)
+                        .alsoWithoutFault()
+                        .isAtLeast(0, "the system is overloaded, and has this outage without any fault too"),
                 new Row("failing before")
                         .normal(new Sample(100, 80))
                         .isAtLeast(
@@ -203,6 +207,14 @@ class DowntimeJudgeTest {
         Row sharedFrom(double time) {
             List<Injection> causes = List.of(injections.get(0), new Injection(1, nanos(time), NEVER, 0));
             charges.set(0, new Charge(charges.get(0).outage(), causes, nanos(time)));
+            return this;
+        }
+
+        Row alsoWithoutFault() {
+            Charge charge = charges.get(0);
+            charges.set(
+                    0,
+                    new Charge(charge.outage(), charge.causes(), charge.outage().from()));
             return this;
         }
 

@@ -31,7 +31,8 @@ import picocli.CommandLine.Parameters;
         footer = "Exit status: 0 all targets met; 1 a target missed or a command failed; 2 invalid arguments.")
 public final class SpeedTargets implements Callable<Integer> {
     private static final String DECIDE = "decide --regions us-east-1,us-east-2 --rto 60s --rpo 0s --load ";
-    private static final List<String> SCENARIOS = List.of("plain", "speed", "plain-steps", "inserts", "corrected-shop", "distant-probe", "ledger", "slow-alarm");
+    private static final List<String> SCENARIOS = List.of(
+            "plain", "speed", "plain-steps", "inserts", "corrected-shop", "distant-probe", "ledger", "slow-alarm");
 
     /** A large system took at least this many times as long as the shop in release 0.3.0. The baseline does not run it. */
     private static final double LARGE_SHOPS = 6.3;
