@@ -10,7 +10,6 @@ import dsqlsim.report.Figures;
 import dsqlsim.report.internal.ArchitectureNames;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,10 +37,6 @@ final class OptionSearch {
     private static final double COST_RATIO = 2;
 
     private static final double EXCESS_COST = 5_000;
-
-    private static final Comparator<OptionCandidate> LEAST_CHANGE = Comparator.comparing(
-                    (OptionCandidate each) -> SystemChange.effort(each.set.changes()))
-            .thenComparingInt(each -> each.set.changes().size());
 
     /**
      * Some changes with the figures by which they are ranked.
@@ -113,8 +108,9 @@ final class OptionSearch {
         add(own, false);
 
         starts.addAll(singles);
-        if (!own.remaining().isEmpty() && !confirmed.isEmpty()) {
-            starts.add(confirmed); // The greedy search can choose a cheap change that causes another miss.
+        // The greedy search can choose a cheap change that causes another miss, or one that includes several.
+        if ((!own.remaining().isEmpty() || size(own) > own.changes().size()) && !confirmed.isEmpty()) {
+            starts.add(confirmed);
         }
         if (!own.remaining().isEmpty() || symptoms.stream().anyMatch(each -> each.part() != ObjectivePart.PLACEMENT)) {
             ArchitectureMoves.of(system).forEach((name, move) -> {
@@ -304,11 +300,11 @@ final class OptionSearch {
         }
         List<OptionCandidate> tied = least(
                 lowest(cheapest(own), each -> sideEffects(each).sentences().size()));
-        return Optional.of(quickest(lowest(tied, this::workarounds)).get(0));
+        return Optional.of(quickest(lowest(tied, each -> workarounds(each.set))).get(0));
     }
 
-    private int workarounds(OptionCandidate option) {
-        return (int) RealSetting.changedBy(system, option.set.changes()).stream()
+    private int workarounds(ChangeSet set) {
+        return (int) RealSetting.changedBy(system, set.changes()).stream()
                 .filter(RealSetting::workaround)
                 .count();
     }
@@ -324,11 +320,24 @@ final class OptionSearch {
         return some.stream().filter(each -> each.cost <= limit).toList();
     }
 
-    private static List<OptionCandidate> least(List<OptionCandidate> some) {
-        OptionCandidate first = Collections.min(some, LEAST_CHANGE);
-        return some.stream()
-                .filter(each -> LEAST_CHANGE.compare(each, first) == 0)
-                .toList();
+    private List<OptionCandidate> least(List<OptionCandidate> some) {
+        ChangeEffort lightest = Collections.min(some.stream()
+                .map(each -> SystemChange.effort(each.set.changes()))
+                .toList());
+        return lowest(
+                some.stream()
+                        .filter(each -> SystemChange.effort(each.set.changes()) == lightest)
+                        .toList(),
+                each -> size(each.set));
+    }
+
+    /** Returns the number of things to change. A workaround counts with every setting that it needs. */
+    private int size(ChangeSet set) {
+        return Math.max(
+                set.changes().size(),
+                workarounds(set) == 0
+                        ? 0
+                        : RealSetting.names(system, set.changes()).size());
     }
 
     private static List<OptionCandidate> cheapest(List<OptionCandidate> some) {
