@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class ModelId {
     /** Digest of the reference runs. {@code ModelIdTest} rewrites this line when it runs with {@code -Ddsqlsim.update=true}. */
-    static final String REFERENCE_RUNS = "ad95652b0b646138";
+    static final String REFERENCE_RUNS = "2013517d28737491";
 
     private static final String CURRENT = of(REFERENCE_RUNS, parameters());
 
