@@ -110,7 +110,7 @@ final class ResultOfRun {
                 scalars,
                 of.faults.idle(),
                 builder.away(),
-                Trial.longestOutages(faults),
+                faults,
                 () -> RunResult.builder()
                         .scenario(source())
                         .run(summary())

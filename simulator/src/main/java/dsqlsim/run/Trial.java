@@ -2,6 +2,7 @@ package dsqlsim.run;
 
 import dsqlsim.measure.UsersAway;
 import dsqlsim.report.ExpectationResult;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -25,6 +26,7 @@ public final class Trial {
     private final List<Idle> idle;
     private final List<UsersAway> away;
     private final Map<String, RecoveryTime> longestOutages;
+    private final boolean openLoss;
     /** Holds on to the whole run; null once there is a result. */
     private Supplier<RunResult> assembly;
 
@@ -60,7 +62,7 @@ public final class Trial {
     }
 
     Trial(Judgements judged, long seed, Map<String, Double> scalars, List<Idle> idle, Supplier<RunResult> assembly) {
-        this(judged, seed, scalars, idle, List.of(), Map.of(), assembly);
+        this(judged, seed, scalars, idle, List.of(), List.of(), assembly);
     }
 
     Trial(
@@ -69,14 +71,17 @@ public final class Trial {
             Map<String, Double> scalars,
             List<Idle> idle,
             List<UsersAway> away,
-            Map<String, RecoveryTime> longestOutages,
+            List<FaultResult> faults,
             Supplier<RunResult> assembly) {
         this.judged = judged;
         this.seed = seed;
         this.scalars = scalars;
         this.idle = idle;
         this.away = away;
-        this.longestOutages = longestOutages;
+        this.longestOutages = longestOutages(faults);
+        this.openLoss = faults.stream()
+                .map(FaultResult::dataLoss)
+                .anyMatch(each -> each.seconds() > 0 && !each.is(ExtentKind.MEASURED));
         this.assembly = assembly;
     }
 
@@ -88,7 +93,7 @@ public final class Trial {
                 scalars,
                 List.of(),
                 List.of(),
-                longestOutages(result.faults()),
+                result.faults(),
                 () -> result);
     }
 
@@ -109,6 +114,11 @@ public final class Trial {
     /** By the id of a fault, the longest outage that it caused. */
     public Map<String, RecoveryTime> longestOutages() {
         return longestOutages;
+    }
+
+    /** Returns true if the run ended before a data loss was final. The metric {@code rpo} is then a lower bound. */
+    public boolean hasOpenLoss() {
+        return openLoss;
     }
 
     /** All that is known of it. */

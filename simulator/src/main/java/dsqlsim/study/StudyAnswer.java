@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 
 /** The result of a study, put together from the runs that its store keeps. */
@@ -46,6 +47,7 @@ public final class StudyAnswer {
     private int failed;
     private int violated;
     private int violatedPoints;
+    private int openLossPoints;
     private SweepResult result;
 
     private StudyAnswer(Study study, StudyStore store, Scenario base, List<String> shown) {
@@ -105,6 +107,9 @@ public final class StudyAnswer {
         if (violatedPoints > NAMED) {
             warnings.add("a safety check is violated at " + (violatedPoints - NAMED) + " more points");
         }
+        if (openLossPoints > NAMED) {
+            warnings.add(StudyRun.OPEN_LOSS + " at " + (openLossPoints - NAMED) + " more points");
+        }
         List<PathEffect> effects = new ArrayList<>();
         byPoint.forEach((metric, values) ->
                 effects.addAll(SobolIndices.of(metric, List.copyOf(plan.vary().keySet()), values)));
@@ -141,6 +146,11 @@ public final class StudyAnswer {
         violated += its;
         if (its > 0 && ++violatedPoints <= NAMED) {
             warnings.add("a safety check is violated at " + values);
+        }
+        boolean open =
+                IntStream.range(0, verdicts.size()).mapToObj(verdicts::found).anyMatch(StudyRun.OPEN_LOSS::equals);
+        if (open && ++openLossPoints <= NAMED) {
+            warnings.add(StudyRun.OPEN_LOSS + " at " + values + ": a run ended before its data loss was final");
         }
         List<Scalar> scalars = new ArrayList<>();
         List<PairedDifference> differences = new ArrayList<>();

@@ -26,6 +26,9 @@ public record StudyRun(int point, int replication, long seed, List<RunFinding> f
     /** The verdict on a run that a mistake of the program ended. */
     static final String FAILED = "failed";
 
+    /** The detail of the verdict on a run that ended before its data loss was final. */
+    static final String OPEN_LOSS = "rpo is a lower bound";
+
     /** The ends of the names of verdicts on one half of an objective. */
     static final String RTO = " rto";
 
@@ -50,7 +53,7 @@ public record StudyRun(int point, int replication, long seed, List<RunFinding> f
         List<RunFinding> all = new ArrayList<>();
         trial.scalars().forEach((name, value) -> all.add(new RunFinding(name, value, null, null)));
         Judgements judged = trial.judged();
-        all.add(new RunFinding(VERDICT, null, word(judged.verdict()), null));
+        all.add(new RunFinding(VERDICT, null, word(judged.verdict()), trial.hasOpenLoss() ? OPEN_LOSS : null));
         for (ExpectationResult each : judged.expectations()) {
             all.add(new RunFinding(each.text(), each.value(), word(each.verdict()), each.found()));
         }

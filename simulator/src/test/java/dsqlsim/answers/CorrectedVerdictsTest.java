@@ -76,6 +76,23 @@ class CorrectedVerdictsTest {
     }
 
     @Test
+    void aSweepWarnsOfADataLossThatStillGrows() throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: 60s
+                topology: {architecture: active-active-lww, regions: [us-east-1, us-east-2]}
+                workload:
+                  - {name: east, region: us-east-1, arrivals: 4/s, transactions: {writes: 1}}
+                  - {name: ohio, region: us-east-2, arrivals: 4/s, transactions: {writes: 1}}
+                faults: [{at: 15s, for: 60s, partition: {isolate: [us-east-2]}}]
+                """;
+        assertThat(CommandAnswer.of(text, "sweep", "--vary", "duration=60s,120s", "--metric", "rpo")
+                        .text())
+                .containsOnlyOnce("rpo is a lower bound")
+                .contains("rpo is a lower bound at {duration=60s}");
+    }
+
+    @Test
     void outagesThatStillRecurCannotPass() throws Exception {
         String fault = "for: 5m, schema-change: {lock-timeout: 6s, retry-after: 15s}";
         assertThat(status(AURORA, fault)).isEqualTo(PassStatus.UNKNOWN);
