@@ -10,13 +10,18 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 
 /**
  * Chooses the seed of each jqwik property before it runs, so that a property that hangs can print it. {@code -Ddsqlsim.property-seed=N}
- * repeats a seed. jqwik loads this hook as a service.
+ * repeats a seed. {@code -Ddsqlsim.property-factor=N} multiplies the stated tries of each property without a fixed seed. jqwik loads
+ * this hook as a service.
  */
 public final class PropertySeed implements AroundPropertyHook {
     private static final String OPTION = "dsqlsim.property-seed";
+    private static final int FACTOR = Integer.getInteger("dsqlsim.property-factor", 1);
 
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
+        if (context.attributes().seed().isEmpty()) {
+            context.attributes().tries().ifPresent(tries -> context.attributes().setTries(tries * FACTOR));
+        }
         String seed = context.attributes()
                 .seed()
                 .orElseGet(() -> System.getProperty(OPTION, Long.toString(new Random().nextLong())));

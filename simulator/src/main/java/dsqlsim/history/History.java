@@ -54,7 +54,8 @@ public record History(String name, Map<String, String> init, List<Txn> txns) {
                 .filter(txn -> txn.status() != Txn.TransactionStatus.UNKNOWN
                         || txn.ops().stream()
                                 .anyMatch(op -> op.writes()
-                                        && seen.getOrDefault(op.key(), Set.of()).contains(op.value())))
+                                        && seen.containsKey(op.key())
+                                        && seen.get(op.key()).contains(op.value())))
                 .toList();
         return new History(name, init, left);
     }

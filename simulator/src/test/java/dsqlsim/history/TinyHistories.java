@@ -15,6 +15,7 @@ final class TinyHistories {
     private final SplittableRandom random;
     private final boolean lists;
     private final boolean telling;
+    private final boolean deletes;
     private final int open; // Of ten outcomes.
     private int next = 1;
 
@@ -23,6 +24,7 @@ final class TinyHistories {
         lists = random.nextInt(3) == 0;
         telling = random.nextInt(4) > 0;
         open = random.nextInt(5);
+        deletes = random.nextInt(3) == 0;
     }
 
     static History draw(long seed) {
@@ -80,6 +82,9 @@ final class TinyHistories {
     private Op op(String key, Map<String, Object> state) {
         if (random.nextBoolean()) {
             String value = telling ? String.valueOf(next++) : String.valueOf(random.nextInt(3));
+            if (deletes && random.nextInt(3) == 0) {
+                value = null;
+            }
             return new Op(
                     lists ? Op.OperationKind.APPEND : Op.OperationKind.WRITE,
                     key,
@@ -93,6 +98,9 @@ final class TinyHistories {
                 list.remove(random.nextInt(list.size()));
             }
             return new Op(Op.OperationKind.READ, key, null, list);
+        }
+        if (deletes && random.nextInt(6) == 0) {
+            return new Op(Op.OperationKind.READ, key, null, null);
         }
         String value = wrong ? String.valueOf(random.nextInt(next + 1)) : (String) state.get(key);
         return new Op(Op.OperationKind.READ, key, value, null);
