@@ -79,8 +79,9 @@ final class SweepPicture {
                 .toList();
         double least = Math.min(0, Collections.min(all));
         double most = Collections.max(all);
-        List<Double> ticks =
-                least < 0 ? List.of(least, 0.0, most) : Scale.linear(most).ticks();
+        List<Double> ticks = least < 0
+                ? List.of(least, 0.0, most)
+                : Scale.linear(most == 0 ? 1 : most).ticks();
         double span = Math.max(ticks.get(2) - least, Double.MIN_NORMAL);
         Svg svg = new Svg();
         for (double value : ticks) {
@@ -119,6 +120,9 @@ final class SweepPicture {
                     .append(Math.round(y));
             svg.line("line " + colour, x, y(low(scalar), least, span), x, y(high(scalar), least, span));
             svg.circle("dot " + colour, x, y, 4);
+            if (points.get(i).isLowerBound(metric)) {
+                svg.text("name", "end", x - 7, y - 3, "\u2265");
+            }
         }
         svg.path("line " + colour, line.toString());
     }

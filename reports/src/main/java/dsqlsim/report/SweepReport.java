@@ -126,14 +126,12 @@ public final class SweepReport {
         Scalar scalar = point.scalar(metric);
         return scalar == null || scalar.mean() == null
                 ? null
-                : (scalar.never() > 0 ? "at least " : "") + Figures.value(scalar.mean(), unit(metric));
+                : (point.isLowerBound(metric) ? "at least " : "") + Figures.value(scalar.mean(), unit(metric));
     }
 
-    /** True if a run ended before the recovery that a metric measures. */
+    /** True if a run ended before the downtime or data loss that a metric measures was final. */
     private boolean isCutShort(String metric) {
-        return sweep.points().stream()
-                .map(each -> each.scalar(metric))
-                .anyMatch(each -> each != null && each.never() > 0);
+        return sweep.points().stream().anyMatch(each -> each.isLowerBound(metric));
     }
 
     /** The mean, or the reason why there is none. */
@@ -196,7 +194,7 @@ public final class SweepReport {
                 blocks.add(new Picture(
                         metric.equals("availability")
                                 ? "availability (success after retries)"
-                                : metric + (isCutShort(metric) ? " (at least: only the runs that recovered)" : ""),
+                                : metric + (isCutShort(metric) ? " (\u2265 marks a lower bound)" : ""),
                         pictures.legend(),
                         () -> pictures.draw(metric, unit(metric))));
             }
@@ -225,7 +223,7 @@ public final class SweepReport {
         if (metrics.stream().anyMatch(this::isCutShort)) {
             blocks.add(
                     new ReportText(
-                            "Some runs ended before the recovery, and the means leave them out. Raise 'duration' to measure them."));
+                            "Some runs ended before the recovery, so their figures are lower bounds. A mean leaves out runs without a value. Raise 'duration' to measure them."));
         }
         int left = sweep.points().size() - POINTS_SHOWN;
         if (left > 0) {
@@ -257,7 +255,10 @@ public final class SweepReport {
         return new Section("differences", title, List.of(new ReportText(title + ":"), table.table(title)));
     }
 
-    private static String difference(Point point, String metric) {
+    private String difference(Point point, String metric) {
+        if (point.isLowerBound(metric) || sweep.points().get(0).isLowerBound(metric)) {
+            return "unknown";
+        }
         return point.differences().stream()
                 .filter(each -> each.name().equals(metric))
                 .findFirst()
@@ -285,7 +286,7 @@ public final class SweepReport {
         int runs = point.runs();
         String of = scalar.count() < runs ? " (" + scalar.count() + " of " + runs + ")" : "";
         Interval interval = scalar.interval();
-        return interval.low() == null || scalar.never() > 0
+        return interval.low() == null || point.isLowerBound(metric)
                 ? mean + of
                 : mean + " +- " + Figures.value((interval.high() - interval.low()) / 2, unit(metric)) + of;
     }
@@ -326,6 +327,12 @@ public final class SweepReport {
         List<String> header = new ArrayList<>(sweep.vary().keySet());
         header.addAll(
                 List.of("metric", "count", "mean", "sd", "min", "max", "p50", "p90", "p95", "p99", "low", "high"));
+        boolean bounds = sweep.points().stream()
+                .anyMatch(point ->
+                        point.openLosses() > 0 || point.scalars().stream().anyMatch(each -> each.never() > 0));
+        if (bounds) {
+            header.add("kind");
+        }
         row(text, header);
         for (Point point : sweep.points()) {
             for (Scalar each : point.scalars()) {
@@ -346,6 +353,9 @@ public final class SweepReport {
                     each.interval().high()
                 }) {
                     cells.add(value == null ? "" : ResultJson.number(value));
+                }
+                if (bounds) {
+                    cells.add(point.isLowerBound(each.name()) ? "at-least" : "measured");
                 }
                 row(text, cells);
             }

@@ -9,6 +9,7 @@ import dsqlsim.report.RunResult.ScenarioSource;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * A parameter study: the content of the file that {@code sweep} writes, format 1.
@@ -107,6 +108,7 @@ public record SweepResult(
      * @param failed replications that a mistake of the program ended; left out when there is none
      * @param scalars the distribution of each metric over the replications
      * @param differences to the first point, of the metrics that are shown; left out at that point, and of a design
+     * @param openLosses replications that ended before their data loss was final; left out when there is none
      */
     public record Point(
             @JsonProperty(required = true) Map<String, String> values,
@@ -115,7 +117,24 @@ public record SweepResult(
             @JsonProperty(required = true) int violated,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) int failed,
             @JsonProperty(required = true) List<Scalar> scalars,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PairedDifference> differences) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PairedDifference> differences,
+
+            @JsonProperty("open-losses") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+            int openLosses) {
+        private static final Pattern LOSS_METRIC = Pattern.compile("(rpo|overwritten)( during .*)?");
+
+        /** A point at which every data loss is final. */
+        public Point(
+                Map<String, String> values,
+                int met,
+                int missed,
+                int violated,
+                int failed,
+                List<Scalar> scalars,
+                List<PairedDifference> differences) {
+            this(values, met, missed, violated, failed, scalars, differences, 0);
+        }
+
         public Point {
             values = Frozen.map(values);
             scalars = Frozen.list(scalars);
@@ -125,6 +144,14 @@ public record SweepResult(
         /** How many replications there are. */
         int runs() {
             return met + missed + violated + failed;
+        }
+
+        /** Returns true if a run ended before the downtime or data loss that a metric measures was final. */
+        boolean isLowerBound(String metric) {
+            Scalar scalar = scalar(metric);
+            return scalar != null
+                    && (scalar.never() > 0
+                            || (openLosses > 0 && LOSS_METRIC.matcher(metric).matches()));
         }
 
         /** The scalar of a name, or null. */

@@ -77,11 +77,32 @@ class SweepReportTest {
         assertThat(page(sweep("detection"), Map.of(), List.of("lost"))).doesNotContain("<svg");
     }
 
+    @Test
+    void everyOutputMarksADataLossThatIsNotFinal() {
+        Scalar rpo =
+                new Scalar("rpo", 1, 4.0, null, 4.0, 4.0, 4.0, 4.0, 4.0, 4.0, new Interval(null, null), List.of(4.0));
+        SweepResult sweep = sweep(
+                "open",
+                List.of(
+                        new SweepResult.Point(
+                                Map.of("membership.detect", "1500ms"), 1, 0, 0, 0, List.of(rpo), List.of(), 1),
+                        new SweepResult.Point(Map.of("membership.detect", "3s"), 1, 0, 0, 0, List.of(rpo), List.of())));
+
+        assertThat(page(sweep, Map.of("rpo", "s"), List.of("rpo")))
+                .contains("rpo goes from at least 4 s to 4 s", ">\u2265</text>");
+        assertThat(SweepReport.csv(sweep).lines().map(line -> line.substring(line.lastIndexOf(',') + 1)))
+                .containsExactly("kind", "at-least", "measured");
+    }
+
     private static String page(SweepResult sweep, Map<String, String> units, List<String> metrics) {
         return ReportPage.render(SweepReport.of(sweep, units, metrics), sweep.version());
     }
 
     private static SweepResult sweep(String name) {
+        return sweep(name, List.of(point("1500ms", 1.5), point("3s", 3.0)));
+    }
+
+    private static SweepResult sweep(String name, List<SweepResult.Point> points) {
         return new SweepResult(
                 SweepResult.FORMAT,
                 new ScenarioSource(name, name, "0", name),
@@ -93,7 +114,7 @@ class SweepReportTest {
                 2,
                 Map.of(),
                 List.of(),
-                List.of(point("1500ms", 1.5), point("3s", 3.0)),
+                points,
                 List.of(),
                 "dsqlsim sweep " + name);
     }

@@ -147,9 +147,11 @@ public final class StudyAnswer {
         if (its > 0 && ++violatedPoints <= NAMED) {
             warnings.add("a safety check is violated at " + values);
         }
-        boolean open =
-                IntStream.range(0, verdicts.size()).mapToObj(verdicts::found).anyMatch(StudyRun.OPEN_LOSS::equals);
-        if (open && ++openLossPoints <= NAMED) {
+        int open = (int) IntStream.range(0, verdicts.size())
+                .mapToObj(verdicts::found)
+                .filter(StudyRun.OPEN_LOSS::equals)
+                .count();
+        if (open > 0 && ++openLossPoints <= NAMED) {
             warnings.add(StudyRun.OPEN_LOSS + " at " + values + ": a run ended before its data loss was final");
         }
         List<Scalar> scalars = new ArrayList<>();
@@ -174,7 +176,8 @@ public final class StudyAnswer {
                 its,
                 verdicts.count(StudyRun.FAILED),
                 scalars,
-                differences);
+                differences,
+                open);
     }
 
     private boolean isSobol() {
