@@ -38,7 +38,7 @@ class LogBoundsRtoTest implements AnswerProperty {
                 faults.stream().mapToDouble(each -> LoggedRun.rto(each.rto())).sum();
 
         for (int series = 0; series < 2 * run.result.workloads().size(); series++) {
-            List<Double> stops = stops(run.requests(series / 2, series % 2 == 0), run.duration);
+            List<Double> stops = stops(run, series);
             // Clients that run in step through slow but steady service wait together, again and again. Only the longest
             // wait must count.
             boolean steady = List.of("slow", "impair", "disk").contains(system.choices.get("fault"));
@@ -72,14 +72,16 @@ class LogBoundsRtoTest implements AnswerProperty {
     static double longestStop(LoggedRun run) {
         return IntStream.range(0, 2 * run.result.workloads().size())
                 .boxed()
-                .flatMap(series -> stops(run.requests(series / 2, series % 2 == 0), run.duration).stream())
+                .flatMap(series -> stops(run, series).stream())
                 .mapToDouble(each -> each - MARGIN)
                 .reduce(0, Math::max);
     }
 
     /** Returns the lengths of the times after the fault in which requests waited or failed, and none succeeded. A lost conflict is an answer. */
-    private static List<Double> stops(List<LoggedRequest> requests, double runEnd) {
-        List<Double> successes = new ArrayList<>(List.of(runEnd));
+    private static List<Double> stops(LoggedRun run, int series) {
+        List<LoggedRequest> requests = run.requests(series / 2, series % 2 == 0);
+        List<LoggedRequest> others = run.requests(series / 2, series % 2 != 0);
+        List<Double> successes = new ArrayList<>(List.of(run.duration));
         requests.stream()
                 .filter(each -> each.succeeded() && each.end() > FAULT_AT)
                 .forEach(each -> successes.add(each.end()));
@@ -95,12 +97,33 @@ class LogBoundsRtoTest implements AnswerProperty {
                     to = Math.max(to, Math.min(next, each.end()));
                 }
             }
-            if (to - from > 2 * MARGIN) {
+            if (to - from > 2 * MARGIN && !isUsualQueue(requests, others, from, to)) {
                 stops.add(Math.round(10 * (to - from)) / 10.0);
             }
             previous = next;
         }
         return stops;
+    }
+
+    /**
+     * Returns true if requests only waited behind the workload's other operation. That operation succeeded in every second, and each
+     * waiting request succeeded within the latency margin of the slowest one before the fault.
+     */
+    private static boolean isUsualQueue(
+            List<LoggedRequest> requests, List<LoggedRequest> others, double from, double to) {
+        double usual = requests.stream()
+                .filter(each -> each.succeeded() && each.end() < FAULT_AT)
+                .mapToDouble(each -> each.end() - each.start())
+                .reduce(0, Math::max);
+        double movedUntil = others.stream()
+                .filter(each -> each.succeeded() && each.end() > from)
+                .mapToDouble(LoggedRequest::end)
+                .sorted()
+                .reduce(from, (last, next) -> next - last <= 1 ? next : last);
+        return to - movedUntil <= 1
+                && requests.stream()
+                        .filter(each -> each.start() < to && each.end() > from)
+                        .allMatch(each -> each.succeeded() && each.end() - each.start() <= usual + 1);
     }
 
     /** Returns the time by which each workload has shown that it serves every read and write again. */
