@@ -45,6 +45,7 @@ final class PatroniCluster {
 
     static void requirePrograms() {
         ExternalTool.PATRONI.require(ExternalTool.find("patroni").isPresent()
+                && ExternalTool.find("tini").isPresent()
                 && ExternalTool.find("etcd").isPresent()
                 && (ExternalTool.find("haproxy").isPresent() || new File("/usr/sbin/haproxy").exists()));
     }
@@ -131,9 +132,15 @@ final class PatroniCluster {
         return sandbox.folder.resolve("node" + node + ".yaml");
     }
 
+    /** Patroni takes a zombie for a running server, and some containers reap zombies late. So the agent runs under its own init. */
     private void startAgent(int node) throws IOException {
-        agents[node] =
-                sandbox.start("node" + node, "patroni", configuration(node).toString());
+        agents[node] = sandbox.start(
+                "node" + node,
+                "tini",
+                "-s",
+                "--",
+                "patroni",
+                configuration(node).toString());
     }
 
     private static boolean isPrimary(int port) throws Exception {
@@ -200,7 +207,8 @@ final class PatroniCluster {
     /** The processes of the primary or the standby: its database, and with {@code wholeMachine} also its agent. */
     List<ProcessHandle> processes(boolean ofStandby, boolean wholeMachine) throws IOException {
         int node = ofStandby ? standby : primary;
-        List<ProcessHandle> all = new ArrayList<>(wholeMachine ? List.of(agents[node].toHandle()) : List.of());
+        List<ProcessHandle> all =
+                new ArrayList<>(wholeMachine ? agents[node].children().toList() : List.of());
         all.addAll(sandbox.postgresProcesses("node" + node));
         return all;
     }
