@@ -78,6 +78,7 @@ record FaultRecovery(RunOutages run, int fault, List<SeriesDowntime> clients, Re
                 .flatMap(each -> each.outages().stream())
                 .anyMatch(each -> each.ended() && each.to() > firstAt);
         boolean downAtEnd = charged.unfinished() != null
+                && !series.profile().grid().endsServed()
                 && series.profile().down(charged.unfinished()).stream()
                         .anyMatch(each -> each.to() == FaultWindows.NEVER);
         Observation seen = new Observation(

@@ -49,6 +49,8 @@ final class ServiceGrid {
     private long width = SECOND_NANOS;
     private CellCounts[] cells = new CellCounts[32];
     private int size;
+    private long lastServedStart = -1;
+    private long lastUnservedStart = -1;
 
     /** {@code clients} is 0 for an open loop. {@code usualRate} is in requests per second. */
     ServiceGrid(long origin, int clients, double usualRate) {
@@ -59,6 +61,12 @@ final class ServiceGrid {
 
     void served(long start) {
         at(start).requests++;
+        lastServedStart = Math.max(lastServedStart, start);
+    }
+
+    /** Returns true if a request that began after every unserved one was served. */
+    boolean endsServed() {
+        return lastServedStart > lastUnservedStart;
     }
 
     /** Counts an unserved request. It counts as failed and waiting until {@link #ended} reports otherwise. */
@@ -71,6 +79,7 @@ final class ServiceGrid {
         cell.last = Math.max(cell.last, start);
         cell.waits++;
         cell.waitTimes += start;
+        lastUnservedStart = Math.max(lastUnservedStart, start);
     }
 
     /** Reports the end of a request that was counted as unserved. */
@@ -104,6 +113,8 @@ final class ServiceGrid {
         ServiceGrid copy = new ServiceGrid(origin, clients, usualRate);
         copy.width = width;
         copy.size = size;
+        copy.lastServedStart = lastServedStart;
+        copy.lastUnservedStart = Math.max(lastUnservedStart, period.from());
         copy.cells = Arrays.copyOf(cells, size);
         int first = index(period.from() + width / 2);
         for (int i = first; i <= Math.max(first, index(period.to() - width / 2)); i++) {

@@ -58,6 +58,12 @@ class FoundSystemsTest {
         new HarmlessFaultTest().check(system(22008941));
     }
 
+    @Test
+    void aRunEndsJustAfterServiceHasReturned() throws Exception {
+        new LongerRunTest().check(system(23012180));
+        new LongerRunTest().check(system(23014576));
+    }
+
     private static UserSystem system(long seed) {
         return new UserSystem(seed, Map.of());
     }
