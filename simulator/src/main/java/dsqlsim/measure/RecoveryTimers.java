@@ -119,6 +119,10 @@ final class RecoveryTimers {
                 yield planned && !saw(EventTypes.FAILURE_DETECTED) ? "aurora.planned-dns-update" : "aurora.dns-update";
             }
             case REBUILD -> {
+                if (saw(EventTypes.INSTANCE_CREATED)) {
+                    boolean ordered = saw(EventTypes.INSTANCE_ORDERED) || saw(EventTypes.OPERATOR_DECIDED);
+                    yield ordered ? "aurora.instance-creation" : "aurora.recreation-time";
+                }
                 String restart = marks.injected("reboot") ? "aurora.reboot-time" : "aurora.restart-time";
                 yield saw(EventTypes.RESTARTED) || saw(EventTypes.READER_RESTARTED) ? restart : null;
             }

@@ -76,6 +76,37 @@ class CorrectedVerdictsTest {
     }
 
     @Test
+    void anEarlierOrderOfAnInstanceSavesOnlyItsLead() throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: 6m
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload: [{arrivals: 2/s, transactions: {writes: 1}, timeout: 2s, retry: none}]
+                settings: {aurora.readers: 0, aurora.instance-creation: "uniform(20s, 200s)", aurora.dns-update: 1s}
+                faults: [{at: 15s, zone-outage: us-east-1a}]
+                """;
+        for (int seed = 1; seed <= 3; seed++) {
+            List<RecoveryTime> early = new LoggedRun(
+                            text + "operations: [{at: 25s, add-instance: {to: us-east-1}}]", "seed=" + seed)
+                    .result
+                    .faults()
+                    .get(0)
+                    .rto();
+            List<RecoveryTime> late = new LoggedRun(
+                            text + "operations: [{at: 75s, add-instance: {to: us-east-1}}]", "seed=" + seed)
+                    .result
+                    .faults()
+                    .get(0)
+                    .rto();
+
+            assertThat(LoggedRun.rto(late) - LoggedRun.rto(early)).isCloseTo(50, within(10.0));
+            assertThat(early)
+                    .anyMatch(each -> each.downtime() != null
+                            && each.downtime().timers().containsValue("aurora.instance-creation"));
+        }
+    }
+
+    @Test
     void aSweepWarnsOfADataLossThatStillGrows() throws Exception {
         String text = """
                 dsqlsim: 1

@@ -399,6 +399,8 @@ final class AuroraControlPlane extends Node {
         private final Timer creation;
         /** Durable: whether one is being created. */
         private boolean underWay;
+        /** The key of the next draw. An earlier order then takes equally long, so runs with equal seeds stay comparable. */
+        private int created;
 
         InstanceCreation(AuroraControlPlane self) {
             this.self = self;
@@ -426,11 +428,13 @@ final class AuroraControlPlane extends Node {
         }
 
         private void set() {
-            creation.set(self.config().instanceCreation.sample(self.draw(3)));
+            creation.set(
+                    self.config().instanceCreation.sample(Randomness.key(Randomness.key(self.randomKey, 3), created)));
         }
 
         private void done() {
             underWay = false;
+            created++;
             self.create(null);
             self.promoteIfStranded();
         }
