@@ -56,7 +56,10 @@ final class AssessmentSections {
                 assumptions(),
                 reproduction(),
                 notTested()));
-        return new ComposedReport(head(ArchitectureNames.of(result.own().name())), sections);
+        boolean rds =
+                result.own().design().stream().anyMatch(each -> each.label().equals(ArchitectureNames.RDS_DESIGN));
+        return new ComposedReport(
+                head(rds ? "RDS Multi-AZ" : ArchitectureNames.of(result.own().name())), sections);
     }
 
     ComposedReport summary() {

@@ -318,8 +318,13 @@ final class AssessmentWords {
         List<String> phrases = new ArrayList<>(outage(effect));
         boolean hasFigure = effect.rto() != null || effect.detail().downtime() != null;
         if (hasFigure && !text(effect.downtime()).equals(downtime(effect))) {
-            boolean only = phrases.remove("no outage");
-            phrases.add(only ? 0 : phrases.size(), (only ? "downtime: " : "longest run: ") + downtime(effect));
+            String shown = "back in " + text(effect.downtime());
+            if (worst(effect).is(ExtentKind.MEASURED) && phrases.get(0).startsWith(shown)) {
+                phrases.set(0, "back in " + downtime(effect) + phrases.get(0).substring(shown.length()));
+            } else {
+                boolean only = phrases.remove("no outage");
+                phrases.add(only ? 0 : phrases.size(), (only ? "downtime: " : "longest run: ") + downtime(effect));
+            }
         }
         atRisk(effect).ifPresent(phrases::add);
         return phrases;

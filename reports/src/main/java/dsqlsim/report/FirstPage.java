@@ -139,7 +139,7 @@ final class FirstPage {
         double assumed = result.advice() == null ? 0 : result.advice().assumedCost();
         String backups = assumed < 1
                 ? ""
-                : ", of which " + Figures.value(assumed, "USD") + " is for backups" + CostEstimate.ASSUMED;
+                : ", of which " + Figures.value(assumed, "USD") + " is for backup storage" + CostEstimate.ASSUMED;
         return (cost == null
                         ? ""
                         : "The database costs about " + Figures.value(cost, "USD") + " a month" + backups + ". ")
@@ -181,6 +181,14 @@ final class FirstPage {
                         ? " The objective allows "
                                 + (limit == 0 ? "no data loss." : "the loss of " + AssessmentWords.time(limit) + ".")
                         : " Service must be back within " + AssessmentWords.time(limit) + ".";
+        Set<String> otherLimits = new LinkedHashSet<>();
+        column.stream()
+                .filter(each -> finding.failures().contains(each.failure()))
+                .forEach(row -> AssessmentWords.stated(result, row)
+                        .map(each -> loss ? each.rpo() : each.rto())
+                        .filter(each -> !each.equals(limit))
+                        .ifPresent(each -> otherLimits.add(
+                                AssessmentWords.time(each) + " in '" + FailureTitles.of(result, row.failure()) + "'")));
         boolean sometimes = cell.runsMet() > 0
                 && cell.runsMet() < cell.runs()
                 && cell.target().equals(finding.target());
@@ -199,7 +207,8 @@ final class FirstPage {
         return harm(finding.failures(), finding.objective(), longer ? cell.effect() : finding.effect())
                 + (counted && !longer ? toll(cell, loss) : "")
                 + allowed
-                + (sometimes ? " That held in only " + cell.runsMet() + " of " + cell.runs() + " runs." : "");
+                + (sometimes ? " That held in only " + cell.runsMet() + " of " + cell.runs() + " runs." : "")
+                + (otherLimits.isEmpty() ? "" : " The limit is " + Story.listed(List.copyOf(otherLimits)) + ".");
     }
 
     /** Returns the objectives that the unchanged system meets, in sentences. Failures with equal limits share one. */

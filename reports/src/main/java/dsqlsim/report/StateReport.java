@@ -166,7 +166,8 @@ final class StateReport {
     static ReportText summary(MatrixCell cell) {
         String rates = abortRates(cell);
         if (rates.equals(Figures.NONE)) {
-            return new ReportText(rates);
+            String during = AssessmentWords.abortRate(cell);
+            return new ReportText(during.equals(Figures.NONE) ? rates : during + " during the failure");
         }
         SettledState state = stateOf(cell).orElseThrow();
         StateChange change = worst(state).orElseThrow();

@@ -6,6 +6,7 @@ import dsqlsim.ledger.internal.DataSize;
 import dsqlsim.measure.Usage;
 import dsqlsim.report.CostEstimate;
 import dsqlsim.report.Figures;
+import dsqlsim.scenario.internal.RdsInstance;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -125,6 +126,7 @@ public final class Bill {
                     + settings.text("cost.acu-least-global") + " ACU";
         }
         boolean provisioned = settings.overridden(PROVISIONED_PRICE) && settings.number(PROVISIONED_PRICE) > 0;
+        boolean sized = settings.overridden("engine.capacity");
         if (provisioned) {
             add(
                     "instance hours",
@@ -132,9 +134,9 @@ public final class Bill {
                     "h",
                     prices.of(PROVISIONED_PRICE),
                     PROVISIONED_PRICE,
-                    footprint.machines() + " provisioned instances");
+                    Figures.counted(footprint.machines(), "provisioned instance"));
             // RDS Proxy bills a provisioned instance by processor, at the price of an ACU.
-            double processors = settings.number("engine.capacity");
+            double processors = sized ? settings.number("engine.capacity") : PROXY_LEAST_VCPU;
             units = Double.isFinite(processors) ? processors * footprint.machines() : 0;
         } else {
             add("ACU hours", units * month / HOUR, "ACU h", prices.of("cost.acu-price"), "cost.acu-price", from);
@@ -150,7 +152,13 @@ public final class Bill {
                     unit + " h",
                     prices.of("cost.proxy-price"),
                     "cost.proxy-price",
-                    "one proxy in each region, at " + least + " " + unit + " or more");
+                    "one proxy in each region, at " + least + " " + unit + " or more"
+                            + (provisioned && !sized ? "; engine.capacity sets the instances' size" : ""));
+        }
+        if (footprint.sentTo() == 0 && settings.overridden(RdsInstance.SETTING) && settings.on(RdsInstance.SETTING)) {
+            // Each RDS instance has its own volume, whose price includes the I/O.
+            stored("cost.aurora-storage-price", footprint.machines());
+            return;
         }
         double ios = Math.max((double) usage.writing(), usage.rowsWritten() * rowSize() / IO_BYTES) * times;
         double price = prices.of("cost.aurora-io-price") / 1e6;
@@ -181,14 +189,18 @@ public final class Bill {
     // ---- for all
 
     private void stored(String price) {
+        stored(price, footprint.copiesBilled());
+    }
+
+    private void stored(String price, int copies) {
         add(
                 "storage",
-                data.billedGigabytes() * footprint.copiesBilled(),
+                data.billedGigabytes() * copies,
                 "GB month",
                 prices.of(price),
                 price,
-                (data.isStated() ? "the stated data size" : "the rows of all tables") + ", billed "
-                        + footprint.copiesBilled() + (footprint.copiesBilled() == 1 ? " time" : " times"));
+                (data.isStated() ? "the stated data size" : "the rows of all tables") + ", billed " + copies
+                        + (copies == 1 ? " time" : " times"));
     }
 
     private void transfer() {

@@ -122,7 +122,8 @@ final class ResultOfRun {
                         .incidents(builder.incidents())
                         .hotKeys(builder.hotKeys())
                         .phases(builder.phases())
-                        .faults(builder.withSettledStates(new ServiceFigures(of).addTo(faults), this::pool))
+                        .faults(builder.withSettledStates(
+                                new ServiceFigures(of, builder::events).addTo(faults), this::pool))
                         .failoverGaps(builder.failoverGaps())
                         .events(builder.events())
                         .safety(safety)

@@ -1,6 +1,7 @@
 package dsqlsim.run;
 
 import dsqlsim.application.internal.ApplicationTier;
+import dsqlsim.event.EventTypes;
 import dsqlsim.fault.Action;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Impair;
@@ -8,6 +9,7 @@ import dsqlsim.fault.Impair.Impairment;
 import dsqlsim.fault.Partition;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.ServiceRecovery;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.ApplicationSpec;
@@ -15,6 +17,7 @@ import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.internal.RecoveryStrategy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Adds the recovery times of the service and of the database to the faults of a run. If the application was affected, a control run
@@ -23,9 +26,11 @@ import java.util.List;
 final class ServiceFigures {
     private final Experiment run;
     private final Scenario scenario;
+    private final Supplier<List<SystemEvent>> events;
     private final ApplicationTier application;
 
-    ServiceFigures(Experiment run) {
+    ServiceFigures(Experiment run, Supplier<List<SystemEvent>> events) {
+        this.events = events;
         this.run = run;
         scenario = run.scenario;
         application = run.surroundings.application;
@@ -49,6 +54,9 @@ final class ServiceFigures {
                     .findFirst()
                     .orElse(null);
             String unknown = same == null ? "no control run measured it" : same.rtoUnknown();
+            if (same != null && longest(fault) == null && needsAbsentAlarm(same)) {
+                unknown = "an alarm acted only in the control run";
+            }
             ServiceRecovery figures = new ServiceRecovery(
                             strategies,
                             fault.rtoUnknown() == null ? longest(fault) : null,
@@ -61,6 +69,14 @@ final class ServiceFigures {
                     .build());
         }
         return all;
+    }
+
+    /** Returns true if an alarm started the recovery of the control run, and none was raised in the run as written. */
+    private boolean needsAbsentAlarm(FaultResult control) {
+        return control.rto().stream()
+                        .anyMatch(each -> each.downtime() != null
+                                && each.downtime().timers().containsValue("monitoring.period"))
+                && events.get().stream().noneMatch(each -> each.type().equals(EventTypes.ALARM_RAISED));
     }
 
     private boolean isReplicated() {

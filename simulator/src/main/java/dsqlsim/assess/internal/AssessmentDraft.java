@@ -10,6 +10,7 @@ import dsqlsim.report.AssessmentAdvice.RemedyOption;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.AssessmentFinding;
+import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.ParameterMargin;
 import dsqlsim.report.AssessmentResult.PartialAssessment;
@@ -43,12 +44,15 @@ final class AssessmentDraft {
     private final List<AssessmentFinding> findings = new ArrayList<>();
     private final List<ParameterMargin> margins = new ArrayList<>();
     private final List<RemedyOption> options = new ArrayList<>();
+    private final RemedyOutcomes outcomes;
+    private final List<String> optionBills = new ArrayList<>();
     private RecommendedChanges recommendation;
     private String recommendedText;
 
     AssessmentDraft(AssessmentRequest request, Trials trials) {
         this.request = request;
         this.trials = trials;
+        outcomes = new RemedyOutcomes(trials);
     }
 
     /** Stores a scenario and returns its path. Names are reduced to characters that every file system keeps apart. */
@@ -106,6 +110,7 @@ final class AssessmentDraft {
                 remedies.add(remedy(
                         system,
                         each,
+                        outcomes.of(group, each, group.worst().part()).effect(),
                         path,
                         each.fixes()
                                 && each.system().text().equals(recommendedText)
@@ -124,14 +129,16 @@ final class AssessmentDraft {
                     group.worst().trial().target().label(),
                     group.worst().effect(),
                     remedies,
-                    group.mechanism()));
+                    group.mechanism(tried.get(i), (remedy, part) -> outcomes.of(group, remedy, part))));
         }
     }
 
-    private TestedRemedy remedy(SystemFile before, RemedyTrial trial, String path, boolean recommended) {
+    private TestedRemedy remedy(
+            SystemFile before, RemedyTrial trial, FailureEffect effect, String path, boolean recommended) {
         NormalOperation was = trials.normal(before);
-        NormalOperation is =
-                trial.fixes() ? trials.normal(trial.system()) : new NormalOperation(null, null, List.of(), 0);
+        NormalOperation is = trial.fixes()
+                ? trials.normal(trial.system())
+                : new NormalOperation(null, null, List.of(), 0, List.of());
         return new TestedRemedy(
                 trial.text(),
                 trial.verdict(),
@@ -139,7 +146,7 @@ final class AssessmentDraft {
                 recommended,
                 trial.fixes(),
                 trial.deciding().passes() ? null : trial.deciding().target().label(),
-                trial.shown().measured().effect(),
+                effect,
                 difference(is.cost(), was.cost()),
                 difference(is.commitP50(), was.commitP50()),
                 caveats(before, trial.changes(), trial.system()),
@@ -148,12 +155,20 @@ final class AssessmentDraft {
                 trial.worse());
     }
 
-    private static List<String> caveats(SystemFile before, List<SystemChange> changes, SystemFile after) {
+    private List<String> caveats(SystemFile before, List<SystemChange> changes, SystemFile after) {
         Set<String> caveats = new LinkedHashSet<>();
         changes.stream().map(SystemChange::caveat).filter(Objects::nonNull).forEach(caveats::add);
         Refit.omissions(before, after).ifPresent(caveats::add);
 
-        List<String> added = new ArrayList<>(after.regions());
+        if (!after.architecture().equals(before.architecture())) {
+            CostItems.assumedSize(trials.normal(before), trials.normal(after)).ifPresent(caveats::add);
+        }
+        if (after.architecture().selfOperated()
+                && !before.architecture().selfOperated()
+                && !after.settings().text("self-managed.log-every").equals("never")) {
+            caveats.add("The result needs continuous archiving of the write-ahead log.");
+        }
+        List<String> added = new ArrayList<>(after.billed().regions());
         if (after.witness() != null) {
             added.add(after.witness());
         }
@@ -193,6 +208,12 @@ final class AssessmentDraft {
             List<FoundMargin> found,
             boolean screened,
             List<String> worse) {
+        outcomes.add(set, column);
+        if (!set.system().architecture().equals(own.architecture())
+                || SideEffects.costsMore(trials, own, set.system())) {
+            CostItems.sentence("option " + (options.size() + 1), trials.normal(set.system()))
+                    .ifPresent(optionBills::add);
+        }
         boolean first = options.isEmpty();
         boolean fails = !Symptom.ofColumn(column).isEmpty();
         String name = first ? "remedied" : "option-" + (options.size() + 1);
@@ -264,6 +285,10 @@ final class AssessmentDraft {
                 .filter(each -> each.architecture().equals(architectures.get(0).name()))
                 .toList();
         SettlingDrill.of(own, column, margins, scenarios).ifPresent(each -> qualifications.add(0, each));
+        List<String> assumptions = new ArrayList<>(AssessmentScope.assumptions(systems));
+        CostItems.sentence("the unchanged system", trials.normal(systems.get(0)))
+                .ifPresent(assumptions::add);
+        assumptions.addAll(optionBills);
         AssessmentResult result = new AssessmentResult(
                 AssessmentResult.FORMAT,
                 new ScenarioSource(
@@ -278,7 +303,7 @@ final class AssessmentDraft {
                 findings,
                 recommendation,
                 margins,
-                AssessmentScope.assumptions(systems),
+                assumptions,
                 AssessmentScope.notTested(systems.get(0)),
                 trials.runs(),
                 request.command(stage),

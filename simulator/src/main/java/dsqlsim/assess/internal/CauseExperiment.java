@@ -94,14 +94,18 @@ record CauseExperiment(
                 + ", ";
     }
 
-    /** Returns sentences with the quantity that differs between the runs, and the limit that the change lifts. */
-    String mechanism() {
+    /**
+     * Returns sentences with the quantity that differs between the runs, and the limit that the change lifts.
+     *
+     * @param outcome the run with the changes whose downtime or data loss the sentences state
+     */
+    String mechanism(CellMeasurement outcome) {
         String condition = condition();
         String end = removesSymptom() ? "." : ", which is still too much.";
         String start = load();
-        FailureEffect is = after.measured().effect();
+        FailureEffect is = outcome.effect();
         if (symptom.losesData()) {
-            double loss = after.measured().harm(ObjectivePart.RPO);
+            double loss = outcome.harm(ObjectivePart.RPO);
             return start
                     + condition
                     + (loss == 0 ? "no data is lost" : "the data at risk falls to " + Figures.duration(loss))
@@ -215,6 +219,9 @@ record CauseExperiment(
                 .removeIf(key -> setting == null
                         || !setting.covers(key)
                         || !values.get(key).was().matches("\\d[\\w .%]*"));
+        if (values.values().stream().anyMatch(each -> each.is().matches("\\d.*"))) {
+            values.values().removeIf(each -> !each.is().matches("\\d.*")); // The change makes these keys obsolete.
+        }
         List<String> texts = new ArrayList<>();
         boolean saysNewValue = change.words().matches(".*\\d.*");
         values.forEach((key, each) -> {

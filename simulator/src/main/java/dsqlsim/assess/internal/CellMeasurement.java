@@ -3,6 +3,7 @@ package dsqlsim.assess.internal;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.TransactionType;
+import dsqlsim.report.CostEstimate;
 import dsqlsim.report.EffectDetail;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
@@ -112,8 +113,18 @@ public record CellMeasurement(
      * @param cost US dollars per month; null without an estimate
      * @param commitP50 null if no transaction writes
      * @param assumedCost the part of the cost that pays for backups at an assumed price
+     * @param bill the items of the cost
      */
-    public record NormalOperation(Double cost, Double commitP50, List<TransactionType> types, double assumedCost) {}
+    public record NormalOperation(
+            Double cost,
+            Double commitP50,
+            List<TransactionType> types,
+            double assumedCost,
+            List<CostEstimate.Item> bill) {
+        public NormalOperation {
+            bill = bill == null ? List.of() : List.copyOf(bill);
+        }
+    }
 
     /** The conditions of a pass. */
     enum ObjectivePart {

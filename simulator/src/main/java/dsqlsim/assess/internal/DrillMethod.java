@@ -58,21 +58,28 @@ record DrillMethod(String advice, List<FisStep> steps) {
         Family family = scenario.topology().design().family();
         String home = scenario.topology().places().regionName(0);
         if (family == Family.DSQL) {
-            boolean hosted = scenario.workloads().stream()
-                    .filter(WorkloadSpec::hosted)
-                    .anyMatch(load -> fault.action().targets().stream()
-                            .anyMatch(each -> load.region().equals(each.region())));
-            return hosted && fault.kind().equals("zone-outage")
+            return hitsApplication(scenario, fault) && fault.kind().equals("zone-outage")
                     ? new DrillMethod(
                             "Time a probe of the application's public address. This tests only your side, because only AWS can fail DSQL's.",
                             List.of(blocked(fault, "the application's subnets")))
                     : dsql(fault, home);
         }
         DrillMethod method = family == Family.AURORA ? aurora(fault, home, scenario) : ownMachines(fault);
+        if (fault.kind().equals("zone-outage") && hitsApplication(scenario, fault)) {
+            return method.and(
+                    "Also tag the application's subnets in that zone, and time a probe of its public address.");
+        }
         return fault.kind().equals("region-outage") && !fault.lasts()
                 ? method.and("The region returns after " + length(fault)
                         + ". Keep the drill running until the service has moved back.")
                 : method;
+    }
+
+    private static boolean hitsApplication(Scenario scenario, Fault fault) {
+        return scenario.workloads().stream()
+                .filter(WorkloadSpec::hosted)
+                .anyMatch(load -> fault.action().targets().stream()
+                        .anyMatch(each -> load.region().equals(each.region())));
     }
 
     /** Earlier imports describe an RDS instance only by a standby without reads, which Aurora does not have. */
@@ -172,7 +179,7 @@ record DrillMethod(String advice, List<FisStep> steps) {
                 switch (fault.kind()) {
                     case "crash" ->
                         fault.lasts()
-                                ? "Kill the database and its agent on the machine that the matrix names."
+                                ? "Kill the database and its agent on that machine."
                                 : "Kill the database process, and start it again after " + length(fault) + ".";
                     case "slow" -> "Throttle the machine's CPU and disk, as with the cgroup limits cpu.max and io.max.";
                     case "pause" -> "Stop the machine's processes with SIGSTOP.";

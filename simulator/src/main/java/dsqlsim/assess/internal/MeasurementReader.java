@@ -102,7 +102,8 @@ final class MeasurementReader {
                 cost,
                 result.metrics().get("latency.commit.p50"),
                 types,
-                cost == null ? 0 : result.cost().assumedAmount());
+                cost == null ? 0 : result.cost().assumedAmount(),
+                cost == null ? List.of() : result.cost().items());
         return new CellMeasurement(null, null, null, null, null, result.run().simulated(), normal, RunSample.UNJUDGED);
     }
 
@@ -411,8 +412,8 @@ final class MeasurementReader {
                 && service.degradation() != null
                 && service.after() != null
                 && service.after() > 0) {
-            return "Service was fully back after " + Figures.duration(longest.seconds())
-                    + ". Besides the outage itself, " + service.degradation().text() + ".";
+            return "Service was fully back after " + Figures.duration(longest.seconds()) + ". Within that time, "
+                    + service.degradation().text() + ".";
         }
         return missedRto
                 ? service.sentence()

@@ -13,7 +13,8 @@ final class MoveToAurora implements Remedy {
                 ChangeEffort.MIGRATION,
                 (file, system) -> Refit.leaveRds(file));
         return RdsInstance.isIn(symptom.system().scenario()) && !symptom.losesData()
-                ? List.of(change.withCaveat("The migration itself is not simulated. RDS was priced like Aurora."))
+                ? List.of(change.withCaveat(
+                        "The migration itself is not simulated. The instances were assumed to cost the same."))
                 : List.of();
     }
 }

@@ -4,6 +4,7 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.ledger.Settings;
 import dsqlsim.report.AssessmentResult.DesignPart;
 import dsqlsim.report.Figures;
+import dsqlsim.report.internal.ArchitectureNames;
 import dsqlsim.scenario.internal.RdsInstance;
 import dsqlsim.surroundings.MonitorSpec;
 import dsqlsim.workload.ApplicationSpec;
@@ -46,7 +47,7 @@ final class RecoveryDesign {
                     ? "Commits are replicated synchronously across zones. Failover within the region is automatic."
                     : "Each region accepts writes. Replication is synchronous, and failover is automatic.";
         } else if (RdsInstance.isIn(system.scenario())) {
-            label = "RDS primary, standby";
+            label = ArchitectureNames.RDS_DESIGN;
             text = "An RDS Multi-AZ instance runs in " + home
                     + ". Its standby serves no reads, and failover is automatic.";
         } else if (system.is(Family.AURORA) && region.equals(home)) {

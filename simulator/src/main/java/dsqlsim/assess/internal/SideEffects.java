@@ -65,8 +65,11 @@ record SideEffects(List<String> sentences, @Nullable Symptom broken) {
                     if (rises(was, is, part == ObjectivePart.RTO ? DOWNTIME_SECONDS : was == 0 ? 0 : LOSS_SECONDS)) {
                         ofRow.putIfAbsent(
                                 name,
-                                place + name + (Double.isInfinite(is) ? " lasts " : " is ") + extent.text()
-                                        + " instead of " + time(was));
+                                place
+                                        + name
+                                        + (Double.isInfinite(is) ? " lasts " : " is ")
+                                        + extent.text()
+                                        + (Double.isInfinite(is) && was == 0 ? "" : " instead of " + time(was)));
                     }
                     boolean endless = Double.isFinite(was) && Double.isInfinite(is);
                     if (broken == null

@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.FailureNames;
@@ -9,8 +10,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -68,8 +71,12 @@ record SymptomGroup(FindingCause cause, List<Symptom> symptoms, List<CauseExperi
                         .toList());
     }
 
-    /** Returns the mechanism of each cause, for downtime and for data loss; null without an experiment. */
-    String mechanism() {
+    /**
+     * Returns the mechanism of each cause, for downtime and for data loss; null without an experiment.
+     *
+     * @param tested the remedies of this finding. One with an experiment's changes gives the figure, so that a change has only one.
+     */
+    String mechanism(List<RemedyTrial> tested, BiFunction<RemedyTrial, ObjectivePart, CellMeasurement> outcomes) {
         Set<String> described = new TreeSet<>();
         List<String> sentences = new ArrayList<>();
         String named = worst().trial().row().name();
@@ -78,7 +85,21 @@ record SymptomGroup(FindingCause cause, List<Symptom> symptoms, List<CauseExperi
                 continue;
             }
             String row = each.symptom().trial().row().name();
-            String text = each.mechanism() + otherCases(each);
+            Optional<RemedyTrial> same = tested.stream()
+                    .filter(remedy -> remedy.texts()
+                            .equals(each.changes().stream()
+                                    .map(SystemChange::text)
+                                    .sorted()
+                                    .toList()))
+                    .findFirst();
+            String text = same.filter(remedy -> remedy.fixes()
+                                    && row.equals(worst().trial().row().name()))
+                            .map(remedy -> each.mechanism(
+                                    outcomes.apply(remedy, each.symptom().part())))
+                            .orElseGet(() -> each.mechanism(each.after().measured()) + otherCases(each))
+                    + same.map(RemedyTrial::breaks)
+                            .map(broken -> " That alone is no remedy, because another case then misses " + broken + ".")
+                            .orElse("");
             String condition = each.condition();
             if (!row.equals(named)) {
                 text = "In '" + FailureNames.of(row) + "', " + Character.toLowerCase(text.charAt(0))

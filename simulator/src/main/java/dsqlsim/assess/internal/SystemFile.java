@@ -34,6 +34,9 @@ final class SystemFile {
     /** The system of which this is a copy with the same load; null if there is none. */
     private SystemFile sameLoad;
 
+    /** The region that a remedy added only for a monitor; null if there is none. */
+    private String monitorRegion;
+
     /** The scale models of the user's file and all its copies, by text. A search makes the same copy many times. Never iterated. */
     private final Map<String, ScaleModel> models;
 
@@ -96,10 +99,26 @@ final class SystemFile {
         try {
             SystemFile changed = new SystemFile(copy, scenario.source().path(), models, only);
             changed.sameLoad = changed.load().equals(load()) ? this : null;
+            changed.monitorRegion = changed.regions().stream()
+                    .filter(region -> region.equals(monitorRegion) || !regions().contains(region))
+                    .filter(region -> changed.scenario.around().monitors().stream()
+                            .anyMatch(each -> each.region().equals(region)))
+                    .findFirst()
+                    .orElse(null);
             return Optional.of(changed);
         } catch (InvalidScenario e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the system that its owner would pay for. Only the model needs a replica in the region of a monitor. */
+    SystemFile billed() {
+        List<String> needed =
+                regions().stream().filter(each -> !each.equals(monitorRegion)).toList();
+        return monitorRegion == null
+                ? this
+                : edited(copy -> section(copy.remove("monitoring"), "topology").put("regions", needed))
+                        .orElse(this);
     }
 
     /** Returns the parts of the file on which the scale model depends, apart from settings that no remedy or margin changes. */

@@ -106,7 +106,7 @@ final class Trials {
     }
 
     NormalOperation normal(SystemFile system) {
-        return measure(CellScenario.baseline(system)).normal();
+        return measure(CellScenario.baseline(system.billed())).normal();
     }
 
     /** Runs every target of a row. Once one has missed, the row's verdict is known. The others then get one run without a watch, unless that misses. */

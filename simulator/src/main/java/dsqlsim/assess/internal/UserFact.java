@@ -18,6 +18,7 @@ import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.run.internal.MeasuredOutage;
 import dsqlsim.run.internal.Variation;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.internal.RdsInstance;
 import dsqlsim.scenario.internal.ValueOrigin;
 import dsqlsim.surroundings.MonitorSpec;
 import dsqlsim.surroundings.Order;
@@ -144,7 +145,15 @@ record UserFact(
                 MarginInput input = TimerMargins.input(trial, timer);
                 boolean stated = Variation.isStated(timer.id(), scenario);
                 String value = Figures.duration(input.assumed()) + ", " + timer.id();
-                facts.add(new UserFact("time for " + phase.label(), stated, value, input, null, null));
+                boolean creation = List.of("aurora.instance-creation", "aurora.recreation-time")
+                        .contains(timer.id());
+                facts.add(new UserFact(
+                        creation ? "time to create an instance" : "time for " + phase.label(),
+                        stated,
+                        value,
+                        input,
+                        null,
+                        null));
             }
         }
         return facts;
@@ -364,6 +373,9 @@ record UserFact(
 
     private static Optional<UserFact> readers(TargetTrial trial) {
         Settings settings = trial.system().settings();
+        if (RdsInstance.isIn(trial.system().scenario())) {
+            return Optional.empty(); // A Multi-AZ instance always has one standby.
+        }
         if (trial.row().disruption() != Disruption.REGION) {
             String value = Figures.counted(Math.round(settings.number("aurora.readers")), "reader");
             OtherSetup none =

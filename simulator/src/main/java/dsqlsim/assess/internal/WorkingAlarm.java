@@ -17,7 +17,7 @@ enum WorkingAlarm implements Remedy {
             "A short disturbance can then raise the alarm."),
     THIRD_REGION(
             "Run the monitor in a third region (monitoring.region)",
-            "The simulation and its cost include a replica in that region, which a real monitor does not need.");
+            "The changed file has a replica in that region. A real monitor needs none, so the cost leaves it out.");
 
     private static final long MINUTE = 60_000_000_000L;
 
@@ -72,14 +72,14 @@ enum WorkingAlarm implements Remedy {
         for (int i = 0; i < monitors.size(); i++) {
             MonitorSpec monitor = monitors.get(i);
             YamlMap written = SystemFile.maps(file, "monitoring").get(i);
-            if (!isWeak(monitor)) {
+            if (this == THIRD_REGION ? monitor.order() == null : !isWeak(monitor)) {
                 continue;
             }
             switch (this) {
                 case REGION, THIRD_REGION ->
                     regions.stream()
                             .filter(each -> !each.equals(monitor.watches()) && !each.equals(monitor.region()))
-                            .findFirst()
+                            .reduce((first, later) -> this == REGION ? first : later)
                             .ifPresent(other -> written.put("region", other).put("watches", monitor.watches()));
                 case METRIC -> SystemFile.section(written, "alarm").remove("dimensions");
                 case PROBE -> written.put("probe", "read");

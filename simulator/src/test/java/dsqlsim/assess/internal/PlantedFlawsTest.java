@@ -1,8 +1,10 @@
 package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.report.AssessmentAdvice.RemedyOption;
+import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.AssessmentFinding;
 import dsqlsim.report.AssessmentStage;
@@ -110,6 +112,45 @@ class PlantedFlawsTest {
         assertThat(result.findings()).hasSize(3);
         assertThat(String.join(" ", result.advice().options().get(0).summary()))
                 .contains("third region", "read from the database", "the alarm");
+    }
+
+    @Test
+    @FullOnly
+    void aMonitorMovesOnceAndCostsNoReplica() {
+        AssessmentResult result = assess(Assessments.read("""
+                dsqlsim: 1
+                topology: {architecture: aurora-global, regions: [eu-west-1, eu-west-2]}
+                workload: [{arrivals: 2/s, timeout: 2s, transactions: {writes: 1}, application: {standby: eu-west-2}}]
+                monitoring:
+                  - {region: eu-west-1, watches: eu-west-1, probe: read, every: 1m, reaction: 1m,
+                     alarm: {period: 1m, breaching: 1 of 1, missing: breaching}, action: {failover: {to: eu-west-2}}}
+                objectives: {region: {rto: 10m, rpo: 1m}}
+                """, Assessments.FEW_RUNS), List.of("partition"))
+                .result();
+
+        assertThat(result.recommendation().changes()).singleElement().asString().contains("third region");
+        assertThat(result.recommendation().system().cost())
+                .isCloseTo(result.own().cost(), within(1.0));
+        assertThat(AssessmentReport.brief(result.cells().get(0))).doesNotContain("database back");
+    }
+
+    @Test
+    void aFixOfAnRdsSystemHasOneFigure() {
+        AssessmentResult result = assess(Assessments.read("""
+                dsqlsim: 1
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload: [{arrivals: 2/s, zone: us-east-1c, timeout: 2s, transactions: {writes: 1}, application: {standby: none}}]
+                settings: {rds.multi-az-instance: on, backup.data-size: 1000GB}
+                objectives: {zone: {rto: 5m}}
+                """, Assessments.FEW_RUNS), List.of("zone"))
+                .result();
+        String back =
+                AssessmentReport.brief(result.recommendation().cells().get(0)).replaceFirst("[:;].*|\\. .*", "");
+
+        assertThat(AssessmentReport.markdown(result))
+                .contains("on RDS Multi-AZ", "service is " + back, "$200 for storage")
+                .containsPattern("fixes it[^;]*; " + back)
+                .doesNotContain("no reader");
     }
 
     private static List<AssessmentFinding> findings(String row, String text) {
