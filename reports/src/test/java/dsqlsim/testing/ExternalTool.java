@@ -18,7 +18,7 @@ public enum ExternalTool {
     PSQL("psql", "apt-get install postgresql-client"),
     PGBENCH("pgbench", "apt-get install postgresql"),
     POSTGRESQL("the PostgreSQL server", "apt-get install postgresql"),
-    PATRONI("Patroni, etcd or HAProxy", "apt-get install patroni python3-etcd etcd-server haproxy"),
+    PATRONI("Patroni, etcd, HAProxy or tini", "apt-get install patroni python3-etcd etcd-server haproxy tini"),
     PGBOUNCER("PgBouncer", "apt-get install pgbouncer"),
     NODE("node", "apt-get install nodejs npm"),
     NODE_PACKAGES("an npm package for the tests of serve", ".ci/install-node-packages"),

@@ -110,7 +110,7 @@ final class AssessmentDraft {
                 remedies.add(remedy(
                         system,
                         each,
-                        outcomes.of(group, each, group.worst().part()).effect(),
+                        outcomes.effect(group, each),
                         path,
                         each.fixes()
                                 && each.system().text().equals(recommendedText)

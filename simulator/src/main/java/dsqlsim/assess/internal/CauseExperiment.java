@@ -201,8 +201,10 @@ record CauseExperiment(
     private String share(RecoveryPhase phase) {
         FailureEffect was = before.measured().effect();
         double seconds = phase.secondsIn(was.parts());
+        boolean creation = phase == RecoveryPhase.REBUILD
+                && before.measured().evidence().timers().stream().anyMatch(UserFact.CREATION_TIMERS::contains);
         return (seconds > NEARLY_ALL * was.rto() ? "nearly all" : Figures.duration(seconds))
-                + " of the downtime goes to " + phase.label();
+                + " of the downtime goes to " + (creation ? "the creation of an instance" : phase.label());
     }
 
     private static String rest(RecoveryPhase phase, FailureEffect is) {

@@ -107,7 +107,10 @@ record ColumnRecords(Trials trials) {
     private static RunExtremes extremes(RowTrial row) {
         List<CellMeasurement> runs = new ArrayList<>();
         row.targets().forEach(target -> target.runs().forEach(each -> runs.add(each.measured())));
-        FailureEffect shown = row.effect();
+        return extremes(row.effect(), runs);
+    }
+
+    static RunExtremes extremes(FailureEffect shown, List<CellMeasurement> runs) {
         FailureEffect worst = shown;
         Double rpo = shown.rpo();
         int missed = 0;

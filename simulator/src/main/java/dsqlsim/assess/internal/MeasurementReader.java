@@ -302,14 +302,27 @@ final class MeasurementReader {
     }
 
     /** Returns a degradation in a few words: {@code 61 % of redeem transactions fail}. */
-    private static String brief(Degradation degradation, boolean permanent) {
+    private String brief(Degradation degradation, boolean permanent) {
         long percent = Math.max(1, Math.round(100 * degradation.shares().unserved()));
         boolean fails =
                 2 * degradation.shares().failed() >= degradation.shares().unserved();
         boolean named = degradation.transaction() != null;
-        String requests = named ? degradation.transaction() + " transactions" : degradation.operation() + "s";
+        String operations = hitsBothOperations(degradation) ? "reads and writes" : degradation.operation() + "s";
+        String requests = named ? degradation.transaction() + " transactions" : operations;
         return percent + " % of " + requests + (fails ? " fail" : " stall")
                 + (degradation.ended() && !permanent ? " for " + Figures.duration(degradation.seconds()) : "");
+    }
+
+    /** Returns true if a workload's other operation lost the same share of its requests, within a quarter. */
+    private boolean hitsBothOperations(Degradation degradation) {
+        double share = degradation.shares().unserved();
+        return fault.workloadRto().stream()
+                .filter(each -> each.downtime() != null && each.downtime().service() != null)
+                .map(each -> each.downtime().service().degradation())
+                .filter(each -> each != null && each.transaction() == null && each.workload() != null)
+                .anyMatch(each -> each.workload().equals(degradation.workload())
+                        && !each.operation().equals(degradation.operation())
+                        && Math.abs(each.shares().unserved() - share) < share / 4);
     }
 
     private RunEvidence evidence(LongestOutage cause, boolean endedByRepair) {

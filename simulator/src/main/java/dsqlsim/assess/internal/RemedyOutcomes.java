@@ -2,11 +2,12 @@ package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
+import dsqlsim.report.AssessmentResult.FailureEffect;
+import dsqlsim.report.EffectDetail;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Chooses the run that stands for a remedy, so that a finding, its remedy and the option state the same figure. */
 final class RemedyOutcomes {
@@ -26,45 +27,70 @@ final class RemedyOutcomes {
         testedOptions.add(new TestedOption(set, column));
     }
 
-    /** Returns the worst known run of a finding's rows after a fix. An option has more runs than the test of a remedy. */
+    /** Returns the worst known run of a finding's rows after a fix. */
     CellMeasurement of(SymptomGroup finding, RemedyTrial remedy, ObjectivePart part) {
-        if (!remedy.fixes() || part == ObjectivePart.PLACEMENT) {
-            return remedy.shown().measured();
+        return worst(runs(finding, remedy, part), part).orElse(remedy.shown().measured());
+    }
+
+    /** Returns the effect of that run, with the longest downtime and the largest data loss of all these runs. */
+    FailureEffect effect(SymptomGroup finding, RemedyTrial remedy) {
+        ObjectivePart part = finding.worst().part();
+        List<CellMeasurement> runs = runs(finding, remedy, part);
+        FailureEffect shown = of(finding, remedy, part).effect();
+        if (runs.isEmpty()) {
+            return shown;
         }
-        CellMeasurement alone =
-                screened(finding, remedy.system(), part).orElse(remedy.shown().measured());
-        // An option stands for the remedy if its other changes make no difference in a paired run.
-        return testedOptions.stream()
-                .filter(option -> option.set().changes().stream()
-                        .map(SystemChange::text)
-                        .toList()
-                        .containsAll(remedy.texts()))
-                .filter(option -> screened(finding, option.set().system(), part)
-                        .filter(each -> Math.abs(each.harm(part) - alone.harm(part)) <= SAME_HARM * alone.harm(part))
-                        .isPresent())
-                .findFirst()
-                .flatMap(option -> worst(
-                        option.column().stream()
-                                .filter(row -> finding.failures()
-                                        .contains(row.worst().row().name()))
-                                .flatMap(row -> row.targets().stream())
-                                .flatMap(target -> target.runs().stream())
-                                .map(run -> run.measured()),
-                        part))
-                .orElse(alone);
+        EffectDetail detail = shown.detail();
+        return shown.with(
+                shown.rpo(),
+                shown.unknown(),
+                detail.ofCell(
+                        detail.application(),
+                        detail.transactions(),
+                        detail.abortRate(),
+                        ColumnRecords.extremes(shown, runs)));
     }
 
-    private Optional<CellMeasurement> screened(SymptomGroup finding, SystemFile system, ObjectivePart part) {
+    /** An option has more runs than a remedy. It stands for the remedy if its other changes make no difference in a paired run. */
+    private List<CellMeasurement> runs(SymptomGroup finding, RemedyTrial remedy, ObjectivePart part) {
+        if (!remedy.fixes() || part == ObjectivePart.PLACEMENT) {
+            return List.of();
+        }
+        List<CellMeasurement> alone = screened(finding, remedy.system(), part);
+        double harm = harm(alone, part);
+        for (TestedOption option : testedOptions) {
+            List<String> changes =
+                    option.set.changes().stream().map(SystemChange::text).toList();
+            if (changes.containsAll(remedy.texts())
+                    && Math.abs(harm(screened(finding, option.set.system(), part), part) - harm) <= SAME_HARM * harm) {
+                return option.column.stream()
+                        .filter(row ->
+                                finding.failures().contains(row.worst().row().name()))
+                        .flatMap(row -> row.targets().stream())
+                        .filter(target -> target.measured().passes(part))
+                        .flatMap(target -> target.runs().stream())
+                        .map(run -> run.measured())
+                        .filter(each -> each.effect() != null)
+                        .toList();
+            }
+        }
+        return alone;
+    }
+
+    private List<CellMeasurement> screened(SymptomGroup finding, SystemFile system, ObjectivePart part) {
         Retest retest = new Retest(trials.screening(finding.symptoms()), system);
-        return worst(
-                finding.symptoms().stream()
-                        .flatMap(each -> retest.of(each).stream())
-                        .map(TargetTrial::measured),
-                part);
+        return finding.symptoms().stream()
+                .flatMap(each -> retest.of(each).stream())
+                .map(TargetTrial::measured)
+                .filter(each -> each.effect() != null && each.passes(part))
+                .toList();
     }
 
-    private static Optional<CellMeasurement> worst(Stream<CellMeasurement> runs, ObjectivePart part) {
-        return runs.filter(each -> each.effect() != null && each.passes(part))
-                .max(Comparator.comparingDouble(each -> each.harm(part)));
+    private static double harm(List<CellMeasurement> runs, ObjectivePart part) {
+        return worst(runs, part).map(each -> each.harm(part)).orElse(0.0);
+    }
+
+    private static Optional<CellMeasurement> worst(List<CellMeasurement> runs, ObjectivePart part) {
+        return runs.stream().max(Comparator.comparingDouble(each -> each.harm(part)));
     }
 }

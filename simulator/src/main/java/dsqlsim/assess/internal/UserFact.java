@@ -55,6 +55,8 @@ record UserFact(
         DoubleFunction<String> quantity,
         OtherSetup otherwise) {
     private static final double GIGABYTE = 1e9;
+    static final List<String> CREATION_TIMERS = List.of("aurora.instance-creation", "aurora.recreation-time");
+
     static final String REACTION = "monitoring.reaction";
     private static final String TAKE_OUT = "take-out";
 
@@ -145,8 +147,7 @@ record UserFact(
                 MarginInput input = TimerMargins.input(trial, timer);
                 boolean stated = Variation.isStated(timer.id(), scenario);
                 String value = Figures.duration(input.assumed()) + ", " + timer.id();
-                boolean creation = List.of("aurora.instance-creation", "aurora.recreation-time")
-                        .contains(timer.id());
+                boolean creation = CREATION_TIMERS.contains(timer.id());
                 facts.add(new UserFact(
                         creation ? "time to create an instance" : "time for " + phase.label(),
                         stated,
