@@ -140,7 +140,10 @@ public record ShortRun(
         Experiment experiment = main.repeated(scenario, options.observing(watch));
         SettleDetector detector =
                 new SettleDetector(experiment, watch, new ScenarioDeadlines(scenario), shortening, quietNanos);
-        experiment.play(detector);
+        // A run settles only after a fault. An open-ended control run with operations alone ends with the main run.
+        long faultlessEnd = shortening == Shortening.UNTIL_RECOVERED ? main.simulation.now() : Long.MAX_VALUE;
+        experiment.play((now, waiting) ->
+                detector.isReached(now, waiting) || (now >= faultlessEnd && watch.lastFaultChangeNanos() < 0));
         Recorder recorder = experiment.listeners.recorder;
         return quietNanos == QUIET_NANOS && detector.settled() && !recorder.measuredEveryRecovery() ? null : recorder;
     }

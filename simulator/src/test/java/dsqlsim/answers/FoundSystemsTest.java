@@ -64,6 +64,11 @@ class FoundSystemsTest {
         new LongerRunTest().check(system(23014576));
     }
 
+    @Test
+    void aControlRunHasOnlyAnOperation() throws Exception {
+        new CommandsAgreeTest().check(system(23002342));
+    }
+
     private static UserSystem system(long seed) {
         return new UserSystem(seed, Map.of());
     }
