@@ -273,7 +273,7 @@ final class FindingSections {
                         "Change that was tested",
                         each -> new ReportText(each.change()).then(Tone.SOFT, String.join(". ", each.settings())))
                 .name("This finding", each -> outcome(result, each))
-                .figure("Database cost", each -> AssessmentWords.costChange(each.costChange(), cost))
+                .figure("Monthly database cost", each -> AssessmentWords.costChange(each.costChange(), cost))
                 .figure("Commit latency", each -> AssessmentWords.latencyChange(each.latencyChange()))
                 .table("Tested remedies")
                 .asRecords();

@@ -153,11 +153,13 @@ public final class Bill {
                     prices.of("cost.proxy-price"),
                     "cost.proxy-price",
                     "one proxy in each region, at " + least + " " + unit + " or more"
-                            + (provisioned && !sized ? "; engine.capacity sets the instances' size" : ""));
+                            + (provisioned && !sized
+                                    ? ", assuming the smallest instances because engine.capacity is not set"
+                                    : ""));
         }
         if (footprint.sentTo() == 0 && settings.overridden(RdsInstance.SETTING) && settings.on(RdsInstance.SETTING)) {
             // Each RDS instance has its own volume, whose price includes the I/O.
-            stored("cost.aurora-storage-price", footprint.machines());
+            stored("cost.aurora-storage-price", footprint.machines(), ", assuming Aurora's price");
             return;
         }
         double ios = Math.max((double) usage.writing(), usage.rowsWritten() * rowSize() / IO_BYTES) * times;
@@ -189,10 +191,10 @@ public final class Bill {
     // ---- for all
 
     private void stored(String price) {
-        stored(price, footprint.copiesBilled());
+        stored(price, footprint.copiesBilled(), "");
     }
 
-    private void stored(String price, int copies) {
+    private void stored(String price, int copies, String remark) {
         add(
                 "storage",
                 data.billedGigabytes() * copies,
@@ -200,7 +202,7 @@ public final class Bill {
                 prices.of(price),
                 price,
                 (data.isStated() ? "the stated data size" : "the rows of all tables") + ", billed " + copies
-                        + (copies == 1 ? " time" : " times"));
+                        + (copies == 1 ? " time" : " times") + remark);
     }
 
     private void transfer() {

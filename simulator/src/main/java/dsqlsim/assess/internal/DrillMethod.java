@@ -179,7 +179,7 @@ record DrillMethod(String advice, List<FisStep> steps) {
                 switch (fault.kind()) {
                     case "crash" ->
                         fault.lasts()
-                                ? "Kill the database and its agent on that machine."
+                                ? "Kill the database and its agent on the machine whose loss you test."
                                 : "Kill the database process, and start it again after " + length(fault) + ".";
                     case "slow" -> "Throttle the machine's CPU and disk, as with the cgroup limits cpu.max and io.max.";
                     case "pause" -> "Stop the machine's processes with SIGSTOP.";

@@ -148,7 +148,7 @@ class PlantedFlawsTest {
                 AssessmentReport.brief(result.recommendation().cells().get(0)).replaceFirst("[:;].*|\\. .*", "");
 
         assertThat(AssessmentReport.markdown(result))
-                .contains("on RDS Multi-AZ", "service is " + back, "$200 for storage")
+                .contains("on RDS Multi-AZ", "service is " + back, "$200 for storage", "assuming Aurora's price")
                 .containsPattern("fixes it[^;]*; " + back)
                 .doesNotContain("no reader");
     }
