@@ -40,12 +40,12 @@ final class FindingSections {
                     .orElse(null);
             if (each.objective().equals("rpo")) {
                 blocks.add(new Picture(
-                        "Commits at risk: " + each.target(),
+                        "Commits at risk in the worst case",
                         List.of(),
                         () -> AssessmentPictures.losses(each.effect(), after)));
             } else if (!isUnplaced(each)) {
                 blocks.add(new Picture(
-                        "Requests served: " + each.target(),
+                        "Requests served in the worst case",
                         List.of(),
                         () -> AssessmentPictures.curves(each.effect(), after)));
             }
