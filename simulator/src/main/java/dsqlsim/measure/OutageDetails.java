@@ -23,6 +23,7 @@ import dsqlsim.txn.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 
@@ -91,10 +92,27 @@ final class OutageDetails {
                         phases.subjects(),
                         remedies(series, longest, phases.parts(), marks),
                         without,
-                        outage.ended() ? null : phases.longest()),
+                        outage.ended() ? null : openCause(series, found.worst(), phases)),
                 outage.ended() && found.worst().size() > 1 ? (Double) (outage.nanos() / 1e9) : null);
         Double seconds = outage.ended() ? (Double) (found.nanos() / 1e9) : null;
         return time(series, outage.from() / 1e9, seconds, parts, workload, downtime);
+    }
+
+    /** The longest phase of an open outage. Outages that recur count together, because it is chance in which of them the run ends. */
+    private String openCause(MeasuredSeries series, List<Charge> charges, RecoveryParts last) {
+        LongSummaryStatistics lengths = charges.stream()
+                .mapToLong(each -> each.outage().nanosUntil(run.runEnd()))
+                .summaryStatistics();
+        if (2 * lengths.getMax() >= lengths.getSum()) {
+            return last.longest();
+        }
+        Map<String, Double> sum = new LinkedHashMap<>();
+        for (Charge each : charges) {
+            parts(series, each.outage(), marks(series, each.outage().period(), each.causes()))
+                    .parts()
+                    .forEach((phase, seconds) -> sum.merge(phase, seconds, Double::sum));
+        }
+        return RecoveryParts.longest(sum);
     }
 
     /** The recovery time of a series whose outage began just before the run ended. */

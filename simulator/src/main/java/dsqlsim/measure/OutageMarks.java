@@ -72,6 +72,20 @@ final class OutageMarks {
                 : plan.faults().get(lasting.get(lasting.size() - 1)).kind();
     }
 
+    /** The period around a time in which no fault began or ended. */
+    Period unchangedAround(long time) {
+        long from = 0;
+        long to = FaultWindows.NEVER;
+        for (Mark mark : all) {
+            if (mark.fault() >= 0 && mark.at() <= time) {
+                from = Math.max(from, mark.at());
+            } else if (mark.fault() >= 0) {
+                to = Math.min(to, mark.at());
+            }
+        }
+        return new Period(from, to);
+    }
+
     /** True if a fault of a kind was injected during the outage, or just before it. */
     boolean injected(String kind) {
         return all.stream()

@@ -117,6 +117,10 @@ final class RecoveryParts {
 
     /** The longest phase. */
     String longest() {
+        return longest(parts);
+    }
+
+    static String longest(Map<String, Double> parts) {
         String longest = UNEXPLAINED.id();
         for (Map.Entry<String, Double> each : parts.entrySet()) {
             if (each.getValue() > parts.getOrDefault(longest, 0.0)) {
@@ -429,7 +433,7 @@ final class RecoveryParts {
                 }
                 if (!recovered) {
                     RecoveryPhase impaired = impaired(slice.from());
-                    boolean answered = slice.state() == WaitState.SLOW && slice.moving();
+                    boolean answered = slice.state() == WaitState.SLOW && (slice.moving() || isBetweenAnswers(slice));
                     yield answered && impaired == FAULT ? RecoveryPhase.SLOW : impaired;
                 }
                 boolean connecting = slice.state() == WaitState.POOL && !slice.moving();
@@ -442,6 +446,13 @@ final class RecoveryParts {
                 yield waiting || sinceNanos < RULES.lastingNanos() ? CATCH_UP : UNEXPLAINED;
             }
         };
+    }
+
+    /** At a low load, most slices have no answer. Late answers before and after a slice show that its requests did not wait for a repair. */
+    private boolean isBetweenAnswers(WaitSlice slice) {
+        Period same = all.unchangedAround(slice.from());
+        return waits.hasSuccess(same.from() + SOON_NANOS, slice.from())
+                && waits.hasSuccess(slice.to(), Math.min(same.to() - SOON_NANOS, slice.to() + RULES.lastingNanos()));
     }
 
     /** The name of a time at which the database did not serve, and no step was under way. */

@@ -31,6 +31,11 @@ final class WaitEvidence {
         return log.hotRow();
     }
 
+    /** True if a late request succeeded in an interval. */
+    boolean hasSuccess(long from, long to) {
+        return from < to && log.successes().between(new long[] {from, to})[0] > 0;
+    }
+
     /** Divides an interval into at most {@code most} equal slices of at least {@code leastNanos}. */
     List<WaitSlice> slices(long from, long to, int most, long leastNanos) {
         int count = (int) Math.max(1, Math.min(most, (to - from) / leastNanos));

@@ -1,5 +1,9 @@
 package dsqlsim.answers;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.assess.internal.CellMeasurement;
+import dsqlsim.report.Verdict;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,6 +71,18 @@ class FoundSystemsTest {
     @Test
     void aControlRunHasOnlyAnOperation() throws Exception {
         new CommandsAgreeTest().check(system(23002342));
+    }
+
+    @Test
+    void aSlowWriterCausesManyShortOutages() {
+        new ObjectiveOnlyJudgesRowTest().check(system(23004758));
+
+        // The first run is longer than this limit, but its outages add up to less.
+        CellMeasurement row = ObjectiveOnlyJudgesRowTest.row(system(23004758), "rto: 1m");
+        assertThat(row.rtoVerdict()).isEqualTo(Verdict.MISSED);
+        assertThat(row.evidence().cause()).isEqualTo("slow");
+        assertThat(row.evidence().outage()).startsWith("Outages recur until the repair.");
+        assertThat(row.effect().degradation()).endsWith("stall at times");
     }
 
     private static UserSystem system(long seed) {

@@ -42,12 +42,20 @@ class ObjectiveOnlyJudgesRowTest implements AnswerProperty {
                     .as("%s, a miss of %s", limits, downtime)
                     .isEqualTo(ExtentKind.MEASURED);
         }
+        if (lax.rtoVerdict() == Verdict.MISSED) {
+            assertThat(strict.rtoVerdict()).as("%s, a stricter limit", limits).isEqualTo(Verdict.MISSED);
+        }
+        if (downtime.is(ExtentKind.UNTIL_REPAIR)) {
+            assertThat(strict.effect().downtime().kind())
+                    .as("%s, a followed miss", limits)
+                    .isEqualTo(ExtentKind.UNTIL_REPAIR);
+        }
         assertThat(strict.evidence().cause())
                 .as("%s, cause of %s", limits, downtime)
                 .isEqualTo(lax.evidence().cause());
     }
 
-    private static CellMeasurement row(UserSystem system, String limits) {
+    static CellMeasurement row(UserSystem system, String limits) {
         return Assessments.firstSeedOfRow(system.withFault() + UserSystem.objectives(limits), "first");
     }
 }

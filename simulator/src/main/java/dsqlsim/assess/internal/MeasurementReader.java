@@ -135,6 +135,8 @@ final class MeasurementReader {
         if (permanent && back != null && degradation == null) {
             degradation =
                     longest != null && longest.operation().equals("connect") ? "new connections fail" : "outages recur";
+        } else if (permanent && degradation != null && cause.recurs()) {
+            degradation += " at times";
         }
         Map<String, Double> parts = longest == null ? Map.of() : longest.parts();
         ObjectiveResult objective = fault.objective();
@@ -336,9 +338,7 @@ final class MeasurementReader {
                 result.contention() == null ? List.of() : result.contention().tables();
         String outage = endedByRepair
                 ? "Service did not return while the region was lost."
-                : outcome.shortfall() == null
-                        ? outage(service, cause.longest())
-                        : "The run had " + outcome.shortfall() + ".";
+                : outcome.shortfall() == null ? outage(service, cause) : "The run had " + outcome.shortfall() + ".";
         return new RunEvidence(
                 cause.phase(),
                 cause.subject(),
@@ -410,8 +410,15 @@ final class MeasurementReader {
         return 2 * conflicts > all;
     }
 
-    private String outage(ServiceReturn service, RecoveryTime longest) {
+    private String outage(ServiceReturn service, LongestOutage cause) {
+        RecoveryTime longest = cause.longest();
         boolean missedRto = fault.objective() != null && fault.objective().rtoVerdict() == Verdict.MISSED;
+        if (missedRto && cause.recurs() && fault.downtime().is(ExtentKind.UNTIL_REPAIR)) {
+            return "Outages recur until the repair."
+                    + (service.degradation() == null
+                            ? ""
+                            : " In one of them, " + service.degradation().text() + ".");
+        }
         if (missedRto && !fault.downtime().is(ExtentKind.MEASURED)) {
             return service.sentence(fault.downtime());
         }

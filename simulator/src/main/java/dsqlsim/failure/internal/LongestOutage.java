@@ -5,11 +5,14 @@ import dsqlsim.report.Degradation;
 import dsqlsim.report.Downtime;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.ServiceReturn;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +22,14 @@ import org.jspecify.annotations.Nullable;
  * @param phase the recovery phase that explains most of it; null if there is none
  * @param subject the contended row or saturated resource of that phase; null if there is none
  * @param unserved the share of the worst requests that were not served
+ * @param recurs true if the downtime consists of many short outages; the phase then describes their sum
  */
 public record LongestOutage(
         @Nullable RecoveryTime longest,
         @Nullable String phase,
         @Nullable String subject,
-        double unserved) {
+        double unserved,
+        boolean recurs) {
     /** Conflicts that add this much to the usual unserved share do not pause for long enough to end an outage. */
     private static final double PERSISTENT_SHARE = 0.15;
 
@@ -42,11 +47,19 @@ public record LongestOutage(
         boolean degraded = degradation != null
                 && service.after() != null
                 && (!degradation.ended() || degradation.seconds() > service.after());
-        String cause = degraded ? degradation.cause().kind() : longestPhase(longest);
-        String subject = degraded ? degradation.cause().subject() : null;
-        if (!degraded && downtime != null && downtime.evidence() != null) {
-            cause = cause == null ? downtime.evidence().cause() : cause;
-            subject = cause == null ? null : downtime.evidence().subjects().get(cause);
+        Optional<RecoveryTime> recurring = recurring(result, fault, degradation == null ? 0 : degradation.seconds());
+        RecoveryTime explained = recurring.orElse(longest);
+        String cause = longestPhase(explained);
+        String subject = null;
+        if (degraded && recurring.isEmpty()) {
+            cause = degradation.cause().kind();
+            subject = degradation.cause().subject();
+        } else if (explained != null
+                && explained.downtime() != null
+                && explained.downtime().evidence() != null) {
+            OutageEvidence evidence = explained.downtime().evidence();
+            cause = cause == null ? evidence.cause() : cause;
+            subject = cause == null ? null : evidence.subjects().get(cause);
         }
 
         // Until an outage ends, its phases cannot tell a dead connection from a dead database.
@@ -58,7 +71,21 @@ public record LongestOutage(
         double unserved = downtime == null ? 0 : downtime.unserved();
 
         return new LongestOutage(
-                longest, cause, subject, degraded ? degradation.shares().unserved() : unserved);
+                longest, cause, subject, degraded ? degradation.shares().unserved() : unserved, recurring.isPresent());
+    }
+
+    /** Returns the series with the most downtime if a lasting fault caused several outages, of which none makes up half. */
+    private static Optional<RecoveryTime> recurring(RunResult result, FaultResult fault, double degradedSeconds) {
+        return fault.rto().stream()
+                .filter(each -> fault.healed() == null && each.downtime() != null)
+                .max(Comparator.comparingDouble(each -> each.downtime().total()))
+                .filter(each -> {
+                    Downtime downtime = each.downtime();
+                    double single = each.seconds() == null
+                            ? result.run().simulated() - each.from()
+                            : Objects.requireNonNullElse(downtime.longest(), each.seconds());
+                    return downtime.count() > 2 && 2 * Math.max(single, degradedSeconds) < downtime.total();
+                });
     }
 
     private static String longestPhase(RecoveryTime time) {

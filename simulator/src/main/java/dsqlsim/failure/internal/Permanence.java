@@ -10,6 +10,7 @@ import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.ServiceReturn;
 import dsqlsim.report.Timeline.Series;
+import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
@@ -34,9 +35,22 @@ record Permanence(Scenario scenario, Try tried, long watchedNanos) {
 
     /** Returns true if an outage of a fault had not ended, or kept recurring. A lack of requests does not count. */
     static boolean continues(FaultResult fault) {
+        // A run that ends early in a further outage reports only the earlier ones, and an unknown RTO.
+        boolean proven = fault.downtime().seconds() > 0 && !isUndecided(fault);
         return fault.noEffect() == null
                 && fault.downtime().is(ExtentKind.AT_LEAST)
-                && (fault.rtoUnknown() == null || hasNoEnd(fault));
+                && (fault.rtoUnknown() == null || hasNoEnd(fault) || proven);
+    }
+
+    /** Returns true if a run does not show whether a fault meets its RTO objective. */
+    static boolean isUndecided(FaultResult fault) {
+        return fault.objective() != null && fault.objective().rtoVerdict() == Verdict.UNKNOWN;
+    }
+
+    /** Returns true if a series had at least three outages. */
+    static boolean recurs(FaultResult fault) {
+        return fault.rto().stream()
+                .anyMatch(each -> each.downtime() != null && each.downtime().count() > 2);
     }
 
     /** Returns true if a fault was still costing new commits when the run ended. */
@@ -91,10 +105,7 @@ record Permanence(Scenario scenario, Try tried, long watchedNanos) {
 
     /** One or two outages that have ended show no lasting state. */
     private static boolean mayBeOver(FaultResult fault) {
-        return !hasNoEnd(fault)
-                && fault.rto().stream()
-                        .allMatch(each ->
-                                each.downtime() == null || each.downtime().count() <= 2);
+        return !hasNoEnd(fault) && !recurs(fault);
     }
 
     /** Returns true if a fault has lasted for some time, no timer is pending, and the last recovery step has reached the clients. */

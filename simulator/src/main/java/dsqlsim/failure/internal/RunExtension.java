@@ -160,8 +160,8 @@ final class RunExtension {
         double seconds = tried.seconds;
         for (FaultResult fault : tried.result.faults()) {
             ObjectiveResult objective = fault.objective();
-            boolean undecided = objective != null && objective.rtoVerdict() == Verdict.UNKNOWN;
-            boolean down = !undecided && Permanence.continues(fault) && permanence.outageLasts(fault);
+            boolean down =
+                    !Permanence.isUndecided(fault) && Permanence.continues(fault) && permanence.outageLasts(fault);
             boolean grows = Permanence.lossGrows(fault) && permanence.lossLasts(fault);
             if (grows && objective != null && objective.rpoVerdict() == Verdict.UNKNOWN) {
                 seconds = Math.max(seconds, fault.at() + objective.rpo() + CONFIRMATION_NANOS / 1e9);
@@ -194,10 +194,11 @@ final class RunExtension {
             ShortRun run = tried.run;
             long lastChange = lastChangeNanos();
             long watched = tried.endNanos() - lastChange;
-            long objectiveEnd = objectiveEndNanos(tried);
+            boolean early = tried.endNanos() < objectiveEndNanos(tried) - SECOND;
+            long objectiveEnd = early ? objectiveEndNanos(tried) : recurringEndNanos(tried);
             boolean undecided = tried.endNanos() < objectiveEnd - SECOND;
             long grown = Math.min(MAX_NANOS, lastChange + GROWTH * Math.max(limit - lastChange, CONFIRMATION_NANOS));
-            double affordable = affordableNanos(run, undecided ? JUDGING_TRANSACTIONS : MEASURING_TRANSACTIONS);
+            double affordable = affordableNanos(run, early ? JUDGING_TRANSACTIONS : MEASURING_TRANSACTIONS);
             long recovered =
                     !watching && run.down() && scenario.around().monitors().isEmpty() ? MAX_NANOS : grown;
             boolean reachedLimit = tried.endNanos() >= limit - SECOND && limit < MAX_NANOS;
@@ -277,10 +278,7 @@ final class RunExtension {
     private long objectiveEndNanos(Try tried) {
         long end = 0;
         for (FaultResult fault : tried.result.faults()) {
-            if (judging
-                    && isOpen(fault)
-                    && fault.objective() != null
-                    && fault.objective().rtoVerdict() == Verdict.UNKNOWN) {
+            if (judging && isOpen(fault) && Permanence.isUndecided(fault)) {
                 // An outage can begin long after its fault.
                 double began = fault.rto().stream()
                         .filter(each -> each.seconds() == null && each.from() != null)
@@ -292,6 +290,19 @@ final class RunExtension {
             }
         }
         return end;
+    }
+
+    /** Returns the time by which recurring outages add up to twice their objective, at their rate so far; 0 if no such verdict is missing. */
+    private long recurringEndNanos(Try tried) {
+        double end = 0;
+        for (FaultResult fault : tried.result.faults()) {
+            double share = fault.downtime().seconds() / (tried.seconds - fault.at());
+            boolean recurs = fault.healed() == null && share > 0 && Permanence.recurs(fault);
+            if (judging && recurs && Permanence.isUndecided(fault)) {
+                end = Math.max(end, Math.ceil(fault.at() + 2 * fault.objective().rto() / share));
+            }
+        }
+        return (long) Math.min(end * 1e9, (double) MAX_NANOS);
     }
 
     /** Returns the whole second by which every outage of a try had ended. */
