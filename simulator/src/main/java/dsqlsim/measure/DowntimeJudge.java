@@ -26,6 +26,7 @@ final class DowntimeJudge {
      * @param normal the requests before the first fault
      * @param anyRecovered true if an outage of any client region ended after the first injection
      * @param downAtEnd true if the last outage left no service, and not a degraded one, when the run ended
+     * @param endedByChance true if the last outage of a lasting degradation ended without a recovery step
      */
     record Observation(
             List<Exposure> exposures,
@@ -33,7 +34,8 @@ final class DowntimeJudge {
             long runEnd,
             Sample normal,
             boolean anyRecovered,
-            boolean downAtEnd) {}
+            boolean downAtEnd,
+            boolean endedByChance) {}
 
     /**
      * The judged downtime of a series.
@@ -244,7 +246,10 @@ final class DowntimeJudge {
         return aboutSilence();
     }
 
-    /** Returns a doubt if the outages of a lasting fault may only have paused. A long one can pause for a tenth of its length. */
+    /**
+     * Returns a doubt if the outages of a lasting fault may only have paused. A long one can pause for a tenth of its length. Without a
+     * recovery step, service must hold for as long as it took to return.
+     */
     private Optional<Doubt> aboutRelapse(SeriesCharges counted) {
         if (counted.charges().isEmpty() || !series.carriesTransactions()) {
             return Optional.empty();
@@ -254,9 +259,10 @@ final class DowntimeJudge {
         }
         Charge last = counted.charges().get(counted.charges().size() - 1);
         long servedNanos = seen.runEnd - last.outage().to();
-        boolean brief =
-                servedNanos < Math.min(RULES.lastingNanos(), last.outage().nanos() / 10);
-        return brief && last.causes().get(0).healed() == NEVER
+        long requiredNanos = seen.endedByChance
+                ? last.outage().to() - last.causes().get(0).at()
+                : Math.min(RULES.lastingNanos(), last.outage().nanos() / 10);
+        return servedNanos < requiredNanos && last.causes().get(0).healed() == NEVER
                 ? Optional.of(doubt(DoubtKind.ENDED_AFTER_OUTAGE, servedNanos))
                 : Optional.empty();
     }

@@ -7,10 +7,13 @@ import dsqlsim.measure.DowntimeJudge.Observation;
 import dsqlsim.measure.DowntimeJudge.SeriesDowntime;
 import dsqlsim.measure.FaultWindows.Injection;
 import dsqlsim.measure.MeasurePlan.FaultEntry;
+import dsqlsim.measure.internal.ChanceQueueNote;
 import dsqlsim.report.MeasuredRange;
+import dsqlsim.report.OutageEvidence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -81,8 +84,9 @@ record FaultRecovery(RunOutages run, int fault, List<SeriesDowntime> clients, Re
                 && !series.profile().grid().endsServed()
                 && series.profile().down(charged.unfinished()).stream()
                         .anyMatch(each -> each.to() == FaultWindows.NEVER);
+        boolean byChance = new OutageDetails(run, fault, Set.of()).endedByChance(charged);
         Observation seen = new Observation(
-                exposures, pauses, run.runEnd(), series.profile().normal(), anyRecovered, downAtEnd);
+                exposures, pauses, run.runEnd(), series.profile().normal(), anyRecovered, downAtEnd, byChance);
         return DowntimeJudge.judge(charged, seen, entry);
     }
 
@@ -147,6 +151,23 @@ record FaultRecovery(RunOutages run, int fault, List<SeriesDowntime> clients, Re
                         each.series().transaction() != null && each.counted().nanos() <= entry().rtoNanos())
                 .map(SeriesDowntime::series)
                 .toList();
+    }
+
+    /** A warning if a pool queue began long after the fault ended, and passed without any recovery step. */
+    Optional<String> chanceQueue() {
+        OutageDetails details = new OutageDetails(run, fault, Set.of());
+        for (SeriesDowntime series : clients) {
+            for (Charge each : series.counted().worst()) {
+                long delayNanos = each.outage().from() - each.causes().get(0).healed();
+                if (each.outage().ended() && delayNanos > OutageRules.RULES.lastingNanos()) {
+                    RecoveryParts parts = details.parts(run.series(series.series()), each);
+                    if (!parts.isExplained() && parts.subjects().containsValue(OutageEvidence.POOL)) {
+                        return Optional.of(ChanceQueueNote.of(entry().id(), delayNanos / 1e9));
+                    }
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** The counted outages of all series of clients. */

@@ -102,6 +102,11 @@ public record MeasurePlan(
             return kind.equals("bad-write") || kind.equals("drop-table");
         }
 
+        /** True if the fault delays or drops requests at random. */
+        boolean degrades() {
+            return kind.equals("impair") || kind.equals("slow") || kind.equals("disk");
+        }
+
         /** True if both define outages in the same way. */
         boolean servesAlike(FaultEntry other) {
             return withinNanos == other.withinNanos

@@ -108,9 +108,7 @@ final class OutageDetails {
         }
         Map<String, Double> sum = new LinkedHashMap<>();
         for (Charge each : charges) {
-            parts(series, each.outage(), marks(series, each.outage().period(), each.causes()))
-                    .parts()
-                    .forEach((phase, seconds) -> sum.merge(phase, seconds, Double::sum));
+            parts(series, each).parts().forEach((phase, seconds) -> sum.merge(phase, seconds, Double::sum));
         }
         return RecoveryParts.longest(sum);
     }
@@ -171,6 +169,20 @@ final class OutageDetails {
                 evidence.traits().rowNames(),
                 outage.period().until(run.runEnd()),
                 outage.ended());
+    }
+
+    /** True if the last outage of a lasting degradation has ended, although no recovery step explains that. */
+    boolean endedByChance(SeriesCharges found) {
+        if (!entry.degrades() || found.charges().isEmpty() || found.unfinished() != null) {
+            return false;
+        }
+        Charge last = found.charges().get(found.charges().size() - 1);
+        return last.causes().get(0).healed() == FaultWindows.NEVER
+                && !parts(run.series(found.series()), last).isExplained();
+    }
+
+    RecoveryParts parts(MeasuredSeries series, Charge charge) {
+        return parts(series, charge.outage(), marks(series, charge.outage().period(), charge.causes()));
     }
 
     // ---- the two figures

@@ -339,24 +339,36 @@ final class OutageMarks {
     /** The time at which users stopped going to failed instances. The last of them can move after the end of the outage. */
     long trafficSwitched() {
         boolean moving = false;
+        boolean moved = false;
         for (Mark mark : all) {
             if (mark.at() <= outage.to()) {
                 moving = isOfOwnWorkload(mark, EventTypes.TRAFFIC_SWITCH_STARTED)
                         || (moving && !isOfOwnWorkload(mark, EventTypes.TRAFFIC_SWITCHED));
+                moved |= moving;
             }
         }
+        // The zones of a standby matter only after users have moved to it.
+        String usedZones = moved ? "" : plan.regions().get(region);
         return moving
                 ? outage.to()
-                : Math.max(applicationStep(EventTypes.TRAFFIC_SWITCHED), applicationStep(EventTypes.ZONE_REMOVED));
+                : Math.max(
+                        applicationStep(EventTypes.TRAFFIC_SWITCHED),
+                        applicationStep(
+                                EventTypes.ZONE_REMOVED, mark -> mark.detail().startsWith(usedZones)));
     }
 
     /** The last step of a type in the region's application. It can follow the last failed request, with which a partial outage ends. */
     long applicationStep(String type) {
+        return applicationStep(type, mark -> true);
+    }
+
+    private long applicationStep(String type, Predicate<Mark> relevant) {
         long at = NONE;
         for (Mark mark : all) {
             if (mark.at() >= outage.from()
                     && mark.at() - outage.to() <= OutageRules.RULES.lastingNanos()
-                    && isOfOwnWorkload(mark, type)) {
+                    && isOfOwnWorkload(mark, type)
+                    && relevant.test(mark)) {
                 at = at(mark);
             }
         }

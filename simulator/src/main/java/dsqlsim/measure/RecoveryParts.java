@@ -115,6 +115,11 @@ final class RecoveryParts {
         return subjects;
     }
 
+    /** True if a step or the end of a fault explains the return of service. */
+    boolean isExplained() {
+        return explained;
+    }
+
     /** The longest phase. */
     String longest() {
         return longest(parts);

@@ -173,6 +173,9 @@ public final class ResultBuilder {
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(TransactionTypeWarnings.of(recorder.recoveries));
         warnings.addAll(JointOutages.warnings(recorder.recoveries));
+        for (int fault = 0; fault < plan.faults().size(); fault++) {
+            recorder.recoveries.of(fault).chanceQueue().ifPresent(warnings::add);
+        }
         long dropped = recorder.marks.dropped();
         if (dropped > 0) {
             warnings.add("The event list is truncated: " + dropped + " later events are not listed.");

@@ -85,6 +85,26 @@ class FoundSystemsTest {
         assertThat(row.effect().degradation()).endsWith("stall at times");
     }
 
+    @Test
+    void theOutageOfALastingDegradationPausesByChance() {
+        new ObjectiveOnlyJudgesRowTest().check(system(25000578));
+        new ObjectiveOnlyJudgesRowTest().check(system(48001145));
+    }
+
+    @Test
+    void anIdleStandbyRemovesAZone() {
+        new ObjectiveOnlyJudgesRowTest().check(system(25004543));
+    }
+
+    /** A known limitation: a shorter run does not have this outage, so these systems violate the property of rows. */
+    @Test
+    void aQueueLongAfterTheFaultHasAWarning() {
+        for (long seed : new long[] {25001423, 44004155}) {
+            CellMeasurement row = ObjectiveOnlyJudgesRowTest.row(system(seed), "rto: 10m");
+            assertThat(row.evidence().outage()).contains("A busy pool also queues without a fault.");
+        }
+    }
+
     private static UserSystem system(long seed) {
         return new UserSystem(seed, Map.of());
     }

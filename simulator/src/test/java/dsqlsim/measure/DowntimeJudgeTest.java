@@ -286,7 +286,7 @@ class DowntimeJudgeTest {
                     .toList();
             return DowntimeJudge.judge(
                     new SeriesCharges(new SeriesId(0, SeriesSource.SUBSET, 0, "write", 0, transaction, 0), charges),
-                    new Observation(exposures, List.of(), nanos(end), normal, anyRecovered, down),
+                    new Observation(exposures, List.of(), nanos(end), normal, anyRecovered, down, false),
                     new FaultEntry("first", "crash", "a crash", "zone", nanos(1), true, 0.99, nanos(rto), null));
         }
 

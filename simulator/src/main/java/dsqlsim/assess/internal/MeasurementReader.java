@@ -14,6 +14,7 @@ import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.RandomFaults;
+import dsqlsim.measure.internal.ChanceQueueNote;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.TransactionType;
 import dsqlsim.report.Contention;
@@ -342,7 +343,9 @@ final class MeasurementReader {
         return new RunEvidence(
                 cause.phase(),
                 cause.subject(),
-                outage,
+                ChanceQueueNote.in(result)
+                        .map(note -> (outage + " " + note).strip())
+                        .orElse(outage),
                 loss(fault),
                 cause.unserved(),
                 downtime == null ? List.of() : List.copyOf(downtime.timers().values()),

@@ -47,8 +47,15 @@ record Permanence(Scenario scenario, Try tried, long watchedNanos) {
         return fault.objective() != null && fault.objective().rtoVerdict() == Verdict.UNKNOWN;
     }
 
+    /** Returns true if the run ended before it showed that the outages of a lasting fault are over. */
+    static boolean mayRecur(FaultResult fault) {
+        return fault.healed() == null
+                && fault.rtoUnknown() != null
+                && (recurs(fault) || fault.rtoUnknown().startsWith("the run ended"));
+    }
+
     /** Returns true if a series had at least three outages. */
-    static boolean recurs(FaultResult fault) {
+    private static boolean recurs(FaultResult fault) {
         return fault.rto().stream()
                 .anyMatch(each -> each.downtime() != null && each.downtime().count() > 2);
     }

@@ -222,7 +222,8 @@ final class RunExtension {
             } else if (undecided
                     && (objectiveEnd <= affordable
                             || watched < Permanence.MIN_WATCH_NANOS
-                            || (grown <= affordable && permanence(tried).awaitsClients()))
+                            || (grown <= affordable
+                                    && (!early || permanence(tried).awaitsClients())))
                     && !(shortening == waiting && limit >= objectiveEnd)) {
                 limit = shortening == Shortening.UNTIL_RECOVERED ? objectiveEnd : Math.min(objectiveEnd, grown);
                 shortening = waiting;
@@ -297,8 +298,7 @@ final class RunExtension {
         double end = 0;
         for (FaultResult fault : tried.result.faults()) {
             double share = fault.downtime().seconds() / (tried.seconds - fault.at());
-            boolean recurs = fault.healed() == null && share > 0 && Permanence.recurs(fault);
-            if (judging && recurs && Permanence.isUndecided(fault)) {
+            if (judging && share > 0 && Permanence.mayRecur(fault) && Permanence.isUndecided(fault)) {
                 end = Math.max(end, Math.ceil(fault.at() + 2 * fault.objective().rto() / share));
             }
         }
