@@ -267,6 +267,17 @@ public abstract class Instance extends Node implements LockingDatabase {
         }
     }
 
+    /** Ends every connection of a server whose log has stopped. This also frees the rows of unfinished commits whose clients have left. */
+    protected final void abandonTransactions() {
+        dropAll();
+        locks.clear();
+    }
+
+    /** True if any row is locked. */
+    protected final boolean hasRowLocks() {
+        return !locks.isEmpty();
+    }
+
     /** Ends a share of the connections that were made to some endpoints, chosen by their ids. */
     public final void drop(double share, long key, boolean[] endpoints) {
         for (int i = sessions.size() - 1; i >= 0; i--) {

@@ -65,6 +65,10 @@ public final class RowLocks {
         }
     }
 
+    boolean isEmpty() {
+        return locks.size() == 0;
+    }
+
     /** Everything is forgotten, as in a crash; who held or waited is gone, too. */
     public void clear() {
         locks.clear();

@@ -3,6 +3,7 @@ package dsqlsim.answers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.explore.SourcePatch;
+import dsqlsim.kernel.Simulation.SimulationFailure;
 import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.net.URLClassLoader;
@@ -74,6 +75,11 @@ public class WrongAnswerTest {
             return false;
         } catch (AssertionError expected) {
             return true;
+        } catch (SimulationFailure e) {
+            if (e.getCause() instanceof AssertionError) {
+                return true; // The mutant broke an invariant.
+            }
+            throw e;
         }
     }
 

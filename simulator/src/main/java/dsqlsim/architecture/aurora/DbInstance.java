@@ -9,6 +9,7 @@ import dsqlsim.engine.Redo;
 import dsqlsim.engine.SqlMessages.SqlReply;
 import dsqlsim.engine.SqlSession;
 import dsqlsim.event.EventTypes;
+import dsqlsim.kernel.Invariant;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.TimerLane;
 import dsqlsim.txn.Attempt;
@@ -179,6 +180,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         ordered = true;
         epoch = under;
         dropAll();
+        Invariant.check(!hasRowLocks(), "a promoted instance must hold no row lock");
         boot.set(aurora.promotionTime.sample(draw(20, under)));
     }
 
@@ -263,7 +265,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
 
     private void stopWriting() {
         log.stop();
-        dropAll();
+        abandonTransactions();
         state = InstanceState.READER;
         ordered = false;
         graceEndsAtNanos = Long.MAX_VALUE;

@@ -167,18 +167,17 @@ final class Machine extends Instance {
 
     /** Another has taken over: what is here counts no more. */
     void retire() {
-        dropAll();
         forget();
     }
 
     /** The disk and all that was on it are gone. */
     void loseDisk() {
-        dropAll();
         forget();
         running = false;
     }
 
     private void forget() {
+        abandonTransactions();
         state = MachineUse.SPARE;
         fenced = false;
         ready.cancel();
