@@ -109,8 +109,7 @@ final class DowntimeJudge {
     /** Maps the outages that a fault is charged with, and its objective, to a range of the downtime and the doubts about it. */
     static SeriesDowntime judge(SeriesCharges charged, Observation seen, FaultEntry objective) {
         SeriesDowntime judged = new DowntimeJudge(charged.series(), seen, objective).judge(charged);
-        Invariant.check(
-                judged.provenNanos <= judged.counted.nanos(), "the proven downtime must not exceed the outages");
+        Invariant.check(judged.provenNanos <= charged.nanos(), "the proven downtime must not exceed the outages");
         return judged;
     }
 
@@ -118,14 +117,18 @@ final class DowntimeJudge {
         ServiceOutage open = charged.unfinished();
         boolean likeEarlier = open != null && isLikeEarlier(charged);
         boolean cutShort = open != null && !likeEarlier && observedNanos(open) < shortestWatchNanos();
-        SeriesCharges counted = likeEarlier || cutShort ? charged.withoutLast() : charged;
+        SeriesCharges proving = likeEarlier || cutShort ? charged.withoutLast() : charged;
+        // A brief last outage can prove a miss. Under any objective, the result describes the earlier outages.
+        boolean briefRelapse =
+                open != null && charged.charges().size() > 1 && observedNanos(open) < RULES.lastingNanos();
+        SeriesCharges counted = briefRelapse ? charged.withoutLast() : proving;
 
         List<Doubt> doubts = new ArrayList<>();
         long provenNanos = 0;
-        for (List<Charge> occurrence : counted.occurrences()) {
+        for (List<Charge> occurrence : proving.occurrences()) {
             provenNanos = Math.max(provenNanos, prove(occurrence, doubts));
         }
-        if (open != null && !likeEarlier && (cutShort || allows(observedNanos(open)))) {
+        if (open != null && !likeEarlier && (cutShort || briefRelapse || allows(observedNanos(open)))) {
             doubts.add(aboutEnd(open));
         } else if (open == null && series.carriesTransactions()) {
             aboutAbsence(counted).ifPresent(doubts::add);

@@ -96,6 +96,22 @@ class FoundSystemsTest {
         new ObjectiveOnlyJudgesRowTest().check(system(25004543));
     }
 
+    @Test
+    void aDemotedWriterHasCommitsWithoutClients() {
+        new ObjectiveOnlyJudgesRowTest().check(system(31000424));
+    }
+
+    @Test
+    void aRunEndsEarlyInASecondOutage() throws Exception {
+        new ObjectiveOnlyJudgesTest().check(system(31007510));
+        new ObjectiveOnlyJudgesTest().check(system(31008125));
+    }
+
+    @Test
+    void theShownRunOfARowIsOpenAndAnotherIsLonger() throws Exception {
+        new DocumentAgreesTest().check(system(31001022));
+    }
+
     /** A known limitation: a shorter run does not have this outage, so these systems violate the property of rows. */
     @Test
     void aQueueLongAfterTheFaultHasAWarning() {

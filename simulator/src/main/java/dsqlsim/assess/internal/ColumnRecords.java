@@ -127,8 +127,8 @@ record ColumnRecords(Trials trials) {
             rpo = rpo == null || own == null ? null : (Double) Math.max(rpo, own);
             missed += run.verdict() == Verdict.MISSED ? 1 : 0;
         }
-        double rto = downtime(worst);
         // The shown run may outlast a longer one that was measured.
+        double rto = Math.max(downtime(worst), downtime(shown));
         Extent longest = worst.downtime().is(ExtentKind.MEASURED)
                 ? Extent.of(worst.downtime().seconds(), shown.downtime().is(ExtentKind.MEASURED))
                 : worst.downtime();
