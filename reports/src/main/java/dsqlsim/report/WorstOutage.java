@@ -154,8 +154,13 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
                 + (names.isEmpty() ? "" : " (" + String.join(", ", names) + ")");
     }
 
+    /** The run as written can have another share than a control run, so {@link #shared} states that one. */
     private String share() {
-        return isPartial() ? Figures.coarseShare(downtime().unserved()) + " of " : "";
+        return isPartial() && !isOfControlRun() ? Figures.coarseShare(downtime().unserved()) + " of " : "";
+    }
+
+    private boolean isOfControlRun() {
+        return downtime().evidence() != null && !downtime().evidence().without().isEmpty();
     }
 
     private boolean isPartial() {
@@ -266,9 +271,12 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
         if (downtime() == null) {
             return "";
         }
-        if (downtime().evidence() != null && !downtime().evidence().without().isEmpty()) {
+        if (isOfControlRun()) {
+            String share = isPartial() && degraded().isEmpty()
+                    ? ", in which " + Figures.coarseShare(downtime().unserved()) + " of these requests were not served"
+                    : "";
             return " This was measured in a control run without "
-                    + Story.listed(downtime().evidence().without()) + ".";
+                    + Story.listed(downtime().evidence().without()) + share + ".";
         }
         if (downtime().sharedWith().isEmpty()) {
             return "";

@@ -117,13 +117,15 @@ final class FaultTimeline {
 
     /**
      * Marks a fault that did nothing. Rejected maintenance gets an unknown RTO, and any other such fault gets the reason why it had no
-     * effect. A fault with downtime or loss in its window stays as measured.
+     * effect. A fault with downtime or loss in its window stays as measured, unless an unrelated outage would let it pass.
      */
     FaultResult markIfIdle(FaultResult result) {
         int index = indexOf(result.id());
-        boolean harmless = result.rto().stream().allMatch(each -> each.seconds() != null && each.seconds() == 0)
-                && result.rpo().lost() == 0
-                && (result.objective() == null || result.objective().verdict() != Verdict.MISSED);
+        boolean passes = result.objective() != null && result.objective().rtoVerdict() == Verdict.MET;
+        boolean harmless =
+                (passes || result.rto().stream().allMatch(each -> each.seconds() != null && each.seconds() == 0))
+                        && result.rpo().lost() == 0
+                        && (result.objective() == null || result.objective().verdict() != Verdict.MISSED);
         if (index < 0 || !harmless) {
             return result;
         }

@@ -112,6 +112,16 @@ class FoundSystemsTest {
         new DocumentAgreesTest().check(system(31001022));
     }
 
+    @Test
+    void aPoolQueuesDuringAFaultWithoutEffect() throws Exception {
+        new HarmlessFaultTest().check(system(32007289));
+    }
+
+    @Test
+    void anOutageIsPartialOnlyInAControlRun() throws Exception {
+        new HeadlineAgreesTest().check(system(32010261));
+    }
+
     /** A known limitation: a shorter run does not have this outage, so these systems violate the property of rows. */
     @Test
     void aQueueLongAfterTheFaultHasAWarning() {
