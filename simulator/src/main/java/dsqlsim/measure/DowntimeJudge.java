@@ -26,7 +26,7 @@ final class DowntimeJudge {
      * @param normal the requests before the first fault
      * @param anyRecovered true if an outage of any client region ended after the first injection
      * @param downAtEnd true if the last outage left no service, and not a degraded one, when the run ended
-     * @param endedByChance true if the last outage of a lasting degradation ended without a recovery step
+     * @param endedByChance true if the last outage of a lasting fault ended without a recovery step
      */
     record Observation(
             List<Exposure> exposures,
@@ -194,9 +194,10 @@ final class DowntimeJudge {
         return certainNanos;
     }
 
-    /** The length that an outage is known to have. A long silence before its end proves nothing. An open, partial outage may already be over. */
+    /** The length that an outage is known to have. A long silence before its end proves nothing. An open outage may already be over if it is partial, or its fault has healed. */
     private long observedNanos(ServiceOutage outage) {
-        boolean uncertainEnd = outage.endsInSilence(seen.runEnd) || (!outage.ended() && !seen.downAtEnd);
+        boolean healed = seen.exposures.get(seen.exposures.size() - 1).injection.healed() < seen.runEnd;
+        boolean uncertainEnd = outage.endsInSilence(seen.runEnd) || (!outage.ended() && (healed || !seen.downAtEnd));
         return outage.nanosUntil(uncertainEnd ? Math.min(outage.lastEvidence(), seen.runEnd) : seen.runEnd);
     }
 

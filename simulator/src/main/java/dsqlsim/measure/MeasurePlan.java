@@ -102,9 +102,9 @@ public record MeasurePlan(
             return kind.equals("bad-write") || kind.equals("drop-table");
         }
 
-        /** True if the fault delays or drops requests at random. */
+        /** True if the fault makes requests late or fail at random. */
         boolean degrades() {
-            return kind.equals("impair") || kind.equals("slow") || kind.equals("disk");
+            return List.of("impair", "slow", "disk", "load").contains(kind);
         }
 
         /** True if both define outages in the same way. */

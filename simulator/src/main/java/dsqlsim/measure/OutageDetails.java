@@ -171,9 +171,9 @@ final class OutageDetails {
                 outage.ended());
     }
 
-    /** True if the last outage of a lasting degradation has ended, although no recovery step explains that. */
+    /** True if no recovery step explains the end of a lasting fault's last outage. A clean failure must have caused at least three. */
     boolean endedByChance(SeriesCharges found) {
-        if (!entry.degrades() || found.charges().isEmpty() || found.unfinished() != null) {
+        if (found.charges().size() < (entry.degrades() ? 1 : 3) || found.unfinished() != null) {
             return false;
         }
         Charge last = found.charges().get(found.charges().size() - 1);

@@ -66,6 +66,7 @@ class FoundSystemsTest {
     void aRunEndsJustAfterServiceHasReturned() throws Exception {
         new LongerRunTest().check(system(23012180));
         new LongerRunTest().check(system(23014576));
+        new LongerRunTest().check(system(33014658));
     }
 
     @Test
@@ -89,6 +90,7 @@ class FoundSystemsTest {
     void theOutageOfALastingDegradationPausesByChance() {
         new ObjectiveOnlyJudgesRowTest().check(system(25000578));
         new ObjectiveOnlyJudgesRowTest().check(system(48001145));
+        new ObjectiveOnlyJudgesRowTest().check(system(32004681));
     }
 
     @Test

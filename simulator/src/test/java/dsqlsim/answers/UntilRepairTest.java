@@ -31,7 +31,12 @@ class UntilRepairTest implements AnswerProperty {
         String text = system.withFault() + UserSystem.objectives("rto: 20m, rpo: 48h");
         String timer =
                 system.choices.any("application.keep-alive", "engine.keepalive", "network.connection-timeout") + "=11m";
-        FaultResult claimed = followed(text, timer);
+        List<FaultResult> faults = followed(text, timer);
+        if (faults.isEmpty()) { // Random faults may draw no injection.
+            assertThat(new LoggedRun(text, timer).result.faults()).isEmpty();
+            return;
+        }
+        FaultResult claimed = faults.get(0);
         boolean down = claimed.downtime().is(ExtentKind.UNTIL_REPAIR);
         boolean loses = claimed.dataLoss().is(ExtentKind.UNTIL_REPAIR);
         if ((!down && !loses) || claimed.mistake() != null) {
@@ -69,18 +74,17 @@ class UntilRepairTest implements AnswerProperty {
                 faults: [{at: 20s, %s}]
                 """.formatted(architecture, architecture.equals("aurora-multi-az") ? "" : ", us-east-2", client, fault)
                         + UserSystem.objectives("rto: " + rto + ", within: 5s");
-        FaultResult whole = followed(text);
+        FaultResult whole = followed(text).get(0);
 
         assertThat(whole.downtime().kind()).isEqualTo(ExtentKind.MEASURED);
         assertThat(whole.downtime().seconds()).isBetween(450.0, 1_200.0);
     }
 
-    private static FaultResult followed(String text, String... overrides) throws Exception {
+    private static List<FaultResult> followed(String text, String... overrides) throws Exception {
         Scenario scenario = ScenarioReader.read("generated.yaml", text, List.of(overrides));
         return new FailureRun(scenario, scenario.seed(), Options.STANDARD.withoutChecks())
                 .simulate()
                 .result()
-                .faults()
-                .get(0);
+                .faults();
     }
 }
