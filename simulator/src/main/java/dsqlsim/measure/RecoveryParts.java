@@ -432,7 +432,11 @@ final class RecoveryParts {
                     yield CONTENTION;
                 }
                 boolean waiting = slice.state() == WaitState.POOL || slice.state() == WaitState.SLOW;
-                if (queue != null) {
+                // A pool whose new connections are refused is not too small.
+                boolean starved = !recovered
+                        && OutageEvidence.POOL.equals(queue)
+                        && "connection-failure".equals(all.lastingKind(slice.from()));
+                if (queue != null && !starved) {
                     boolean drains = recovered && waiting && !queue.equals(OutageEvidence.CONNECTION_LIMIT);
                     yield drains ? CATCH_UP : SATURATION;
                 }

@@ -124,6 +124,11 @@ class FoundSystemsTest {
         new HeadlineAgreesTest().check(system(32010261));
     }
 
+    @Test
+    void aPoolShrinksWhileConnectionsAreRefused() {
+        new ObjectiveOnlyJudgesRowTest().check(system(33004213));
+    }
+
     /** A known limitation: a shorter run does not have this outage, so these systems violate the property of rows. */
     @Test
     void aQueueLongAfterTheFaultHasAWarning() {
