@@ -1,4 +1,4 @@
-package dsqlsim.measure.internal;
+package dsqlsim.report.internal;
 
 import dsqlsim.report.Figures;
 import dsqlsim.report.RunResult;
