@@ -47,9 +47,11 @@ record Permanence(Scenario scenario, Try tried, long watchedNanos) {
         return fault.objective() != null && fault.objective().rtoVerdict() == Verdict.UNKNOWN;
     }
 
-    /** Returns true if the run ended before it showed that the outages of a lasting fault are over. */
-    static boolean mayRecur(FaultResult fault) {
+    /** Returns true if the run ended before it showed that the outages of a lasting fault are over. A few bursts of conflicts give no rate to extrapolate. */
+    boolean mayRecur(FaultResult fault) {
         return fault.healed() == null
+                && !RecoveryPhase.CONTENTION.is(
+                        LongestOutage.of(tried.result(), fault, false).phase())
                 && fault.rtoUnknown() != null
                 && (recurs(fault) || fault.rtoUnknown().startsWith("the run ended"));
     }

@@ -298,7 +298,7 @@ final class RunExtension {
         double end = 0;
         for (FaultResult fault : tried.result.faults()) {
             double share = fault.downtime().seconds() / (tried.seconds - fault.at());
-            if (judging && share > 0 && Permanence.mayRecur(fault) && Permanence.isUndecided(fault)) {
+            if (judging && share > 0 && permanence(tried).mayRecur(fault) && Permanence.isUndecided(fault)) {
                 end = Math.max(end, Math.ceil(fault.at() + 2 * fault.objective().rto() / share));
             }
         }
