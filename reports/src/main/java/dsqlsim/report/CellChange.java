@@ -77,6 +77,8 @@ final class CellChange {
                 && before.effect().observed() < downtime(after)) {
             clauses.removeIf(each -> each.startsWith(DOWNTIME));
         }
+        // A smaller lower bound may only come from a shorter run.
+        clauses.removeIf(each -> each.startsWith(DOWNTIME) ? isDowntimeBound(after) : isLossBound(after));
         return clauses;
     }
 
@@ -96,7 +98,7 @@ final class CellChange {
         // the downtime, and varies with it.
         double least = atRisk(low) == 0 ? 0 : Math.max(LOSS_SECONDS, Math.min(spread, 2 * atRisk(low)));
         if (exceeds(atRisk(high), atRisk(low), least)) {
-            clauses.add(lossText(after) + " at risk instead of " + text(atRisk(before), "all"));
+            clauses.add(lossText(after) + " at risk instead of " + text(atRisk(before), isLossBound(before), "all"));
         }
         return clauses;
     }
@@ -110,6 +112,7 @@ final class CellChange {
         FailureEffect effect = cell.effect();
         return text(
                 downtime(cell),
+                isDowntimeBound(cell),
                 effect == null
                         ? ""
                         : AssessmentWords.length(effect).replace("when the run ended", "beyond the end of the run"));
@@ -119,7 +122,7 @@ final class CellChange {
         double seconds = atRisk(cell);
         return seconds == 0
                 ? "no data"
-                : Double.isFinite(seconds) ? AssessmentWords.time(seconds) + " of data" : "all data";
+                : Double.isFinite(seconds) ? text(seconds, isLossBound(cell), "") + " of data" : "all data";
     }
 
     private static boolean exceeds(double larger, double smaller, double least) {
@@ -145,7 +148,23 @@ final class CellChange {
                         : cell.effect().rpo();
     }
 
-    private static String text(double seconds, String unbounded) {
+    /** Returns true if the downtime has a figure, which is only a lower bound. */
+    private static boolean isDowntimeBound(MatrixCell cell) {
+        return cell.effect() != null
+                && Double.isFinite(downtime(cell))
+                && cell.effect().downtime().is(ExtentKind.AT_LEAST);
+    }
+
+    private static boolean isLossBound(MatrixCell cell) {
+        return cell.effect() != null
+                && Double.isFinite(atRisk(cell))
+                && cell.effect().dataLoss().is(ExtentKind.AT_LEAST);
+    }
+
+    private static String text(double seconds, boolean lowerBound, String unbounded) {
+        if (lowerBound) {
+            return AssessmentWords.text(Extent.of(seconds, false));
+        }
         return seconds == 0 ? "none" : Double.isFinite(seconds) ? AssessmentWords.time(seconds) : unbounded;
     }
 }

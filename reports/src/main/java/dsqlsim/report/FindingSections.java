@@ -162,7 +162,8 @@ final class FindingSections {
         if (objective.equals("rpo")) {
             String span = AssessmentWords.time(effect.rpo());
             if (effect.detail().afterMistake()) {
-                return "The restore discards the writes of up to " + span + " after the mistake.";
+                String bound = effect.dataLoss().is(ExtentKind.AT_LEAST) ? "at least " : "up to ";
+                return "The restore discards the writes of " + bound + span + " after the mistake.";
             }
             if (effect.rpo() != null && !effect.dataLoss().is(ExtentKind.MEASURED)) {
                 return effect.dataLoss().is(ExtentKind.UNTIL_REPAIR)
@@ -220,7 +221,8 @@ final class FindingSections {
         boolean loss = objective.equals("rpo");
         Double was = loss ? before.rpo() : before.rto();
         Double is = after == null ? null : loss ? after.rpo() : after.rto();
-        return is != null && (was == null || is < HELPS * was)
+        boolean measured = is != null && (loss ? after.dataLoss() : after.downtime()).is(ExtentKind.MEASURED);
+        return (measured && (was == null || is < HELPS * was))
                 || (!loss && after != null && before.back() == null && after.back() != null);
     }
 

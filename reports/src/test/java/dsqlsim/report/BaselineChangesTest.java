@@ -70,6 +70,19 @@ class BaselineChangesTest {
                 .containsExactly("downtime total instead of partial");
     }
 
+    @Test
+    void aLowerBoundIsNoImprovement() {
+        Extent bound = Extent.of(100, false);
+        EffectDetail detail = new EffectDetail(false, null, null, null, null, null, false, null, bound, bound, null);
+        MatrixCell open = cell("zone", null, down(100, 100.0).with(100.0, null, detail), 1);
+
+        assertThat(CellChange.better(cell("zone", null, down(900, 900.0), 1), open, true))
+                .isEmpty();
+        assertThat(CellChange.worse(cell("zone", null, down(20, 0.0), 1), open))
+                .containsExactly(
+                        "downtime at least 100 s instead of 20 s", "at least 100 s of data at risk instead of none");
+    }
+
     private static FailureEffect down(double seconds, Double atRisk) {
         return new FailureEffect(seconds, seconds, null, 2 * seconds, atRisk, Map.of(), null, null);
     }

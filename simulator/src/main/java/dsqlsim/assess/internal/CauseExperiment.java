@@ -2,6 +2,7 @@ package dsqlsim.assess.internal;
 
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.report.AssessmentResult.FailureEffect;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.Figures;
 import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.SettledState.StateFigures;
@@ -104,6 +105,9 @@ record CauseExperiment(
         String end = removesSymptom() ? "." : ", which is still too much.";
         String start = load();
         FailureEffect is = outcome.effect();
+        if (symptom.losesData() && is != null && !is.dataLoss().is(ExtentKind.MEASURED)) {
+            return start + condition + "the run does not show the whole data loss.";
+        }
         if (symptom.losesData()) {
             double loss = outcome.harm(ObjectivePart.RPO);
             return start
@@ -111,8 +115,11 @@ record CauseExperiment(
                     + (loss == 0 ? "no data is lost" : "the data at risk falls to " + Figures.duration(loss))
                     + end;
         }
-        if (is == null || is.rto() == null) {
-            return start + condition + (is == null ? "there is no downtime" : "more requests are served") + end;
+        if (is == null) {
+            return start + condition + "there is no downtime" + end;
+        }
+        if (is.rto() == null || is.downtime().is(ExtentKind.AT_LEAST)) {
+            return start + condition + "more requests are served" + (removesSymptom() ? "." : ", but still too few.");
         }
         String back = is.rto() == 0 ? "there is no downtime" : "service is back in " + Figures.duration(is.rto());
         if (changes.size() > 1) {

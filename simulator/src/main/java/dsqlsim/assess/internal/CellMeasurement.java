@@ -201,9 +201,31 @@ public record CellMeasurement(
         if (part == ObjectivePart.RPO) {
             return effect.rpo() == null || effect.dataLoss().is(ExtentKind.UNTIL_REPAIR) ? UNBOUNDED : effect.rpo();
         }
-        if (effect.rto() != null) {
-            return effect.rto();
+        return effect.rto() != null ? effect.rto() : openHarm();
+    }
+
+    /** Returns the harm that the run does not rule out. Only this can prove an improvement, because a lower bound depends on the run's length. */
+    double possibleHarm(ObjectivePart part) {
+        if (effect == null) {
+            return 0;
         }
+        if (part == ObjectivePart.RPO) {
+            return effect.dataLoss().is(ExtentKind.AT_LEAST) ? UNBOUNDED : harm(part);
+        }
+        return effect.downtime().is(ExtentKind.AT_LEAST) ? openHarm() : harm(part);
+    }
+
+    /** Returns true if service returned, but was not fully back for good when the run ended. */
+    boolean staysDegraded() {
+        return effect != null && effect.back() != null && !effect.downtime().is(ExtentKind.MEASURED);
+    }
+
+    /** Returns the unserved share over the whole time since the failure, which includes the pauses between outages. */
+    double meanUnserved() {
+        return evidence.unserved() * effect.downtime().seconds() / effect.observed();
+    }
+
+    private double openHarm() {
         return UNBOUNDED * (effect.back() == null ? 4 : 0.1 + evidence.unserved());
     }
 

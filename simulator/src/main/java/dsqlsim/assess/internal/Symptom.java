@@ -92,7 +92,10 @@ record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) {
 
     /** Returns true if the same target now has at most half of the downtime or data loss. */
     boolean isHalvedIn(CellMeasurement after) {
-        return 2 * after.harm(part) < harm();
+        CellMeasurement before = trial.measured();
+        boolean bothDegraded = !losesData() && before.staysDegraded() && after.staysDegraded();
+        return 2 * after.possibleHarm(part) < harm()
+                && (!bothDegraded || 2 * after.meanUnserved() < before.meanUnserved());
     }
 
     boolean followsMistake() {

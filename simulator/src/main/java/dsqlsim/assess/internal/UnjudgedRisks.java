@@ -68,7 +68,7 @@ final class UnjudgedRisks {
             Optional<TargetTrial> after = experiment
                     .map(CauseExperiment::after)
                     .filter(each -> each.measured().effect() != null
-                            && each.measured().harm(worst.part()) < Math.min(worst.harm() / 2, limit));
+                            && each.measured().possibleHarm(worst.part()) < Math.min(worst.harm() / 2, limit));
             // The remedies for a mistake change only backups and restores, so no other row needs a run.
             if (after.isPresent()
                     && (worst.followsMistake()

@@ -11,8 +11,11 @@ import dsqlsim.report.AssessmentResult.AssessmentFinding;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.TestedRemedy;
 import dsqlsim.report.AssessmentStage;
+import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.report.Figures;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.Tasks;
+import dsqlsim.scenario.Scenario;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -20,7 +23,7 @@ import java.util.regex.Pattern;
 public final class AdviceChecks {
     private AdviceChecks() {}
 
-    public static void check(String text, List<String> rows) {
+    public static AssessmentResult check(String text, List<String> rows) {
         AssessmentFiles files = assess(text, rows, AssessmentStage.END);
         AssessmentResult result = files.result();
         List<String> unmet = result.cells().stream()
@@ -61,6 +64,7 @@ public final class AdviceChecks {
         result.advice().considered().stream()
                 .filter(each -> each.contains("--architectures"))
                 .forEach(each -> checkArguments(text, each));
+        return result;
     }
 
     private static void checkRemedies(AssessmentResult result, AssessmentFinding finding) {
@@ -78,6 +82,12 @@ public final class AdviceChecks {
                 && cell.effect().rpo() != null
                 && cell.effect().rpo() <= limit;
         for (TestedRemedy each : finding.remedies()) {
+            if (each.effect() != null && each.effect().downtime().is(ExtentKind.AT_LEAST)) {
+                assertThat(String.valueOf(finding.mechanism()))
+                        .as("a lower bound is no recovery")
+                        .doesNotContain("back in "
+                                + Figures.duration(each.effect().downtime().seconds()) + ",");
+            }
             assertThat(each.recommended() && (!each.fixes() || result.recommendation() == null))
                     .isFalse();
             if (each.fixes()) {
@@ -107,8 +117,8 @@ public final class AdviceChecks {
     }
 
     private static AssessmentFiles assess(String text, List<String> rows, AssessmentStage stage) {
-        AssessmentRequest request =
-                new AssessmentRequest(Assessments.read(text, Assessments.FEW_RUNS), 1, List.of(), -1, -1, stage, rows);
+        Scenario scenario = Assessments.read(text, Assessments.FEW_RUNS);
+        AssessmentRequest request = new AssessmentRequest(scenario, scenario.seed(), List.of(), -1, -1, stage, rows);
         return new Assessor(request, CellRun::simulate, Tasks.IN_TURN, new AssessmentListener() {}).run();
     }
 }

@@ -1,0 +1,41 @@
+package dsqlsim.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.assess.internal.AdviceChecks;
+import dsqlsim.report.AssessmentReport;
+import dsqlsim.report.AssessmentResult;
+import dsqlsim.testing.Campaign;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The advice holds for a file's own fault. Unlike a standard failure, that can cause recurring outages. */
+@Tag("slow")
+class OwnFaultAdviceTest implements AnswerProperty {
+    @Test
+    @Tag("campaign")
+    void holds() throws Exception {
+        checkAll(UserSystem.sequence(Campaign.size(1, 10, 100)));
+    }
+
+    @Test
+    void recurringOutagesGiveNoFalseImprovement() {
+        // A remedy's run ends between two outages. In the second system, a remedy only spreads the failures over time.
+        for (long seed : new long[] {48001145, 23004758}) {
+            assertThat(AssessmentReport.html(checked(new UserSystem(seed, Map.of()))))
+                    .contains("No experiment confirmed a cause.")
+                    .doesNotContain("not enough; down for at least");
+        }
+    }
+
+    @Override
+    public void check(UserSystem system) {
+        checked(system);
+    }
+
+    private static AssessmentResult checked(UserSystem system) {
+        return AdviceChecks.check(system.withFault() + UserSystem.objectives("rto: 10s"), List.of("first"));
+    }
+}
