@@ -104,7 +104,7 @@ public record MeasurePlan(
 
         /** True if the fault makes requests late or fail at random. */
         boolean degrades() {
-            return List.of("impair", "slow", "disk", "load").contains(kind);
+            return List.of("impair", "slow", "disk", "load", "conflict").contains(kind);
         }
 
         /** True if both define outages in the same way. */

@@ -91,6 +91,7 @@ class FoundSystemsTest {
         new ObjectiveOnlyJudgesRowTest().check(system(25000578));
         new ObjectiveOnlyJudgesRowTest().check(system(48001145));
         new ObjectiveOnlyJudgesRowTest().check(system(32004681));
+        new ObjectiveOnlyJudgesRowTest().check(system(71001445));
     }
 
     @Test
