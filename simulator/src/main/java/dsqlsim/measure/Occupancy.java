@@ -9,6 +9,8 @@ import java.util.Arrays;
 final class Occupancy {
     private static final int CELLS_MAX = 4096;
     private static final long MILLISECOND_NANOS = 1_000_000L;
+    /** From this width on, the intervals within a cell share it. Otherwise, a long run would leave a short outage without evidence. */
+    private static final long COARSE_MILLIS = 1_000;
 
     /** The numbers of the stored cells, in ascending order. The other two arrays have the same positions. */
     private long[] cells = new long[0];
@@ -34,6 +36,20 @@ final class Occupancy {
 
     /** The request-seconds between each two neighbours of ascending times, to the width of a cell. */
     double[] between(long[] boundsNanos) {
+        long widthNanos = widthMillis * MILLISECOND_NANOS;
+        if (widthMillis < COARSE_MILLIS || boundsNanos[1] - boundsNanos[0] >= widthNanos) {
+            return ofWholeCells(boundsNanos);
+        }
+        double[] seconds = new double[boundsNanos.length - 1];
+        for (int i = 0; i < seconds.length; i++) {
+            long lengthNanos = boundsNanos[i + 1] - boundsNanos[i];
+            long middle = boundsNanos[i] + lengthNanos / 2;
+            seconds[i] = ofWholeCells(new long[] {middle, middle})[0] * lengthNanos / widthNanos;
+        }
+        return seconds;
+    }
+
+    private double[] ofWholeCells(long[] boundsNanos) {
         long[] totals = new long[boundsNanos.length];
         long[] slopes = new long[boundsNanos.length];
         long slope = 0;
