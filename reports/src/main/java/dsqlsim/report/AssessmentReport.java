@@ -31,7 +31,7 @@ public final class AssessmentReport {
 
     /** Returns the document in Markdown, without its pictures. */
     public static String markdown(AssessmentResult result) {
-        return MarkdownReport.render(new AssessmentSections(result).document());
+        return MarkdownReport.render(new AssessmentSections(result).document(), true);
     }
 
     /** Returns JUnit XML with a test case for each cell. Only the file's own architecture can fail; other misses are skipped cases. */

@@ -8,6 +8,7 @@ import dsqlsim.report.AssessmentResult.ParameterMargin;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
 import dsqlsim.report.AssessmentResult.TransactionType;
 import dsqlsim.report.ComposedReport.CommandToRepeat;
+import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.Picture;
 import dsqlsim.report.ComposedReport.Points;
 import dsqlsim.report.ComposedReport.ReportBlock;
@@ -24,11 +25,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Composes the sections of an assessment, in the order of reading. */
 final class AssessmentSections {
 
-    private static final String RECOMMENDED = "with option 1";
+    private static final String RECOMMENDED = "with the fix";
 
     private final AssessmentResult result;
     private final RecommendedChanges recommendation;
@@ -39,61 +41,54 @@ final class AssessmentSections {
     }
 
     ComposedReport document() {
-        List<Section> sections = new ArrayList<>(new FirstPage(result).sections());
+        FirstPage first = new FirstPage(result);
         OptionSections options = new OptionSections(result);
-        sections.addAll(List.of(
-                MatrixSections.own(result),
-                system(),
-                FindingSections.all(result),
-                options.details(),
-                options.considered(),
-                MatrixSections.alternatives(result),
-                facts(true),
-                margins(),
-                alternatives(),
-                DrillSections.planned(result),
-                assumptions(),
-                reproduction(),
-                notTested()));
+        List<Section> sections = new ArrayList<>(List.of(
+                first.titleBlock(),
+                first.changes(),
+                DrillSections.measured(result),
+                first.problems(),
+                options.fix(),
+                MatrixSections.nowAndFixed(result, options.cells()),
+                first.picture(),
+                first.assumed(),
+                alternatives()));
+        Stream.of(
+                        MatrixSections.details(result),
+                        system(),
+                        FindingSections.all(result),
+                        options.details(),
+                        options.considered(),
+                        MatrixSections.alternatives(result),
+                        facts(),
+                        margins(),
+                        DrillSections.planned(result),
+                        assumptions(),
+                        reproduction(),
+                        notTested())
+                .forEach(each -> sections.add(each.collapsed()));
         return new ComposedReport(head(DatabaseName.inFull(result)), sections);
     }
 
     ComposedReport summary() {
-        List<Section> sections = new ArrayList<>(FindingSections.brief(result));
-        sections.addAll(new OptionSections(result).brief());
-        sections.add(0, new FirstPage(result).changes());
-        List<ReportBlock> margins = new ArrayList<>();
-        for (ParameterMargin each : result.margins()) {
-            margins.add(
-                    new ReportText(DatabaseName.of(result, each.architecture()) + ": " + AssessmentWords.margin(each)));
-        }
-        if (recommendation != null) {
-            recommendation
-                    .margins()
-                    .forEach(each -> margins.add(new ReportText(RECOMMENDED + ": " + AssessmentWords.margin(each))));
-            recommendation.cells().stream()
-                    .filter(each -> !each.assumed().isEmpty())
-                    .forEach(each -> margins.add(new ReportText(
-                            RECOMMENDED + ": " + each.failure() + " passes. " + AssessmentWords.assumed(each))));
-        }
-        sections.add(DrillSections.measured(result));
-        sections.add(new Section("margins", "Margins", "", margins));
-        sections.add(facts(false));
-        sections.add(new Section("cost", "", List.of(new ReportText(FirstPage.normal(result)))));
-        FirstPage.normalFailures(result).ifPresent(each -> sections.add(new Section("normal", "", List.of(each))));
-        sections.add(new Section("rule", "", List.of(new ReportText(Tone.SOFT, FirstPage.rule(result)))));
-        if (result.architectures().stream().anyMatch(each -> each.annualDowntime() != null)) {
-            sections.add(new Section(
-                    "risk",
-                    "Annual downtime",
-                    "",
-                    result.architectures().stream()
-                            .map(each -> new ReportText(DatabaseName.of(result, each.name()) + ": " + downtime(each)))
-                            .toList()));
-        }
-        sections.add(notTested());
-        sections.add(new Section("again", "", List.of(new CommandToRepeat(result.reproduce()))));
-        return new ComposedReport(head(DatabaseName.of(result, result.own().name())), sections);
+        FirstPage first = new FirstPage(result);
+        OptionSections options = new OptionSections(result);
+        List<ReportBlock> end = new ArrayList<>(first.picture().blocks());
+        end.addAll(first.assumed().blocks());
+        result.architectures().stream()
+                .filter(each -> each.annualDowntime() != null)
+                .forEach(each ->
+                        end.add(new ReportText("Annual downtime on " + DatabaseName.of(each) + ": " + downtime(each))));
+        end.add(new CommandToRepeat(result.reproduce()));
+        return new ComposedReport(
+                head(DatabaseName.of(result.own())),
+                List.of(
+                        first.changes(),
+                        DrillSections.measured(result),
+                        MatrixSections.misses(result, options.cells()),
+                        first.problems(),
+                        options.fix(),
+                        new Section("again", "", end)));
     }
 
     private ReportHead head(String architecture) {
@@ -102,7 +97,10 @@ final class AssessmentSections {
                 DrillSections.verdict(result).orElseGet(() -> AssessmentWords.verdict(result)),
                 status.tone(),
                 status.label(),
-                (result.partial() == null ? "Assessment of " : "Partial assessment of ")
+                (result.stage() != AssessmentStage.MATRIX
+                                        && AssessmentWords.omitted(result).isEmpty()
+                                ? "Assessment of "
+                                : "Partial assessment of ")
                         + result.scenario().name() + " on " + architecture + " (simulated)",
                 "",
                 (AssessmentWords.missing(result) + " " + DrillSections.contradictions(result)).strip());
@@ -110,7 +108,7 @@ final class AssessmentSections {
 
     private record FactOfSystem(String system, DecidingFact fact) {}
 
-    private Section facts(boolean withFailures) {
+    private Section facts() {
         List<FactOfSystem> all = new ArrayList<>();
         result.architectures()
                 .forEach(system -> system.facts().forEach(each -> all.add(new FactOfSystem(system.name(), each))));
@@ -123,10 +121,8 @@ final class AssessmentSections {
                         "Source",
                         each -> each.fact.imported() ? "imported" : each.fact.stated() ? "stated" : "assumed",
                         each -> each.fact.stated() ? Tone.PLAIN : Tone.UNSURE)
-                .prose("Value", each -> AssessmentWords.units(each.fact.value()));
-        if (withFailures) {
-            table.prose("Failures", each -> FailureTitles.listed(result, each.fact.failures()));
-        }
+                .prose("Value", each -> AssessmentWords.units(each.fact.value()))
+                .prose("Failures", each -> FailureTitles.listed(result, each.fact.failures()));
         return new Section(
                 "facts",
                 "Stated or assumed",
@@ -224,7 +220,7 @@ final class AssessmentSections {
         if (all.isEmpty()) {
             String text = result.stage() == AssessmentStage.END
                     ? "No pass rests on a timer that the provider has not published."
-                    : "Margins have not been computed yet.";
+                    : "--until end adds the margins.";
             return new Section("margins", "Margins", List.of(new ReportText(text)));
         }
         ReportTable table = new TableOf<>(all)
@@ -268,11 +264,20 @@ final class AssessmentSections {
     }
 
     private Section assumptions() {
-        return new Section("assumptions", "Assumptions and method", List.of(points(result.assumptions())));
+        return new Section(
+                "assumptions",
+                "Assumptions and method",
+                List.of(new ReportText(FirstPage.rule(result)), points(result.assumptions())));
     }
 
     private Section notTested() {
-        return new Section("not-tested", "Not tested", "", List.of(points(result.notTested())));
+        return new Section(
+                "not-tested",
+                "Not tested",
+                "",
+                List.of(points(result.notTested().stream()
+                        .filter(each -> !FirstPage.isWarning(each))
+                        .toList())));
     }
 
     static Points points(List<String> sentences) {
@@ -281,6 +286,23 @@ final class AssessmentSections {
                         .map(each -> new ReportText(AssessmentWords.units(each)))
                         .toList(),
                 Integer.MAX_VALUE);
+    }
+
+    /** Returns {@code most} lines for a terminal, and twice as many for a page. One more line counts the others. */
+    static List<ReportText> firstOf(List<ReportText> lines, int most, String noun) {
+        List<ReportText> shown = new ArrayList<>();
+        for (Importance room : List.of(Importance.BRIEF, Importance.DETAIL)) {
+            int count = Math.min(lines.size(), room == Importance.BRIEF ? most : 2 * most);
+            lines.subList(0, count).forEach(each -> shown.add(each.only(room)));
+            if (count < lines.size()) {
+                shown.add(new ReportText(
+                                Tone.SOFT,
+                                (room == Importance.BRIEF ? "The document (--html) has " : "The sections below have ")
+                                        + Figures.counted(lines.size() - count, "more " + noun) + ".")
+                        .only(room));
+            }
+        }
+        return shown;
     }
 
     private Section reproduction() {

@@ -12,7 +12,9 @@ import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,7 +25,7 @@ final class AssessmentWords {
     static final String SCREENED = "screened";
 
     /** A change of cost or latency below these is within the variation between runs. */
-    private static final double SAME_COST_SHARE = 0.01;
+    private static final double SAME_COST_SHARE = 0.02;
 
     private static final double SAME_LATENCY_SECONDS = 0.0005;
 
@@ -128,11 +130,13 @@ final class AssessmentWords {
                         + ". The verdict and any options cover only the assessed failures. ";
         String stages = switch (result.stage()) {
             case MATRIX ->
-                (result.findings().isEmpty() ? "Remedies" : "Causes are only suspected. Remedies")
-                        + ", ranges and margins are still missing.";
+                result.findings().isEmpty()
+                        ? "Ranges and margins are still missing."
+                        : "Causes, remedies, ranges and margins are still missing.";
             case ADVICE ->
-                (recommendation(result) == null ? "Ranges" : "The verdict on option 1, the ranges")
-                        + " and margins are still missing.";
+                "--until end adds "
+                        + (recommendation(result) == null ? "" : "the full test of the fix, further options, ")
+                        + "ranges and margins.";
             case END -> "";
         };
         return (rows + stages).strip();
@@ -147,11 +151,15 @@ final class AssessmentWords {
 
     /** Returns the objective of a cell: {@code RTO 60 s, RPO 0 s}. */
     static Optional<String> objective(List<StatedObjective> objectives, MatrixCell cell) {
-        Optional<StatedObjective> stated = StatedObjective.covering(objectives, cell.disruption(), cell.failure());
-        List<String> limits = new ArrayList<>();
-        stated.map(StatedObjective::rto).ifPresent(each -> limits.add("RTO " + time(each)));
-        stated.map(StatedObjective::rpo).ifPresent(each -> limits.add("RPO " + time(each)));
-        return limits.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", limits));
+        return StatedObjective.covering(objectives, cell.disruption(), cell.failure())
+                .map(each -> limits(each.rto(), each.rpo()))
+                .filter(each -> !each.isEmpty());
+    }
+
+    static String limits(Double rto, Double rpo) {
+        return (rto == null ? "" : "RTO " + time(rto))
+                + (rto == null || rpo == null ? "" : ", ")
+                + (rpo == null ? "" : "RPO " + time(rpo));
     }
 
     /** Returns true if a row met its objective in a screening, which has too few runs for a verdict. */
@@ -326,6 +334,7 @@ final class AssessmentWords {
                 phrases.add(only ? 0 : phrases.size(), (only ? "downtime: " : "longest run: ") + downtime(effect));
             }
         }
+        workloadsDown(effect).ifPresent(each -> phrases.set(0, phrases.get(0) + " (" + each + ")"));
         atRisk(effect).ifPresent(phrases::add);
         return phrases;
     }
@@ -411,7 +420,7 @@ final class AssessmentWords {
         if (change == null || before == null) {
             return Figures.NONE;
         }
-        boolean same = Math.abs(change) < Math.max(0.5, SAME_COST_SHARE * before);
+        boolean same = Math.abs(change) < Math.max(1, SAME_COST_SHARE * before);
         return same
                 ? "same"
                 : (change > 0 ? "+" : "") + Figures.value(Math.rint(before + change) - Math.rint(before), "USD");
@@ -428,14 +437,21 @@ final class AssessmentWords {
         return time(margin.limit()) + (margin.estimated() ? " (estimate)" : "");
     }
 
-    static String margin(ParameterMargin margin) {
-        String assumed = "; the model assumes " + time(margin.assumed());
-        String limit = limit(margin);
-        if (!margin.reversed()) {
-            return margin.failure() + " still passes with " + margin.parameter() + " at " + limit + assumed + ".";
-        }
-        return margin.failure() + " passes with " + margin.parameter() + " up to " + limit + assumed + "."
-                + (margin.insidePlausibleRange() ? " That limit is inside the plausible range." : "");
+    /** Names the workloads that have a downtime, if the others have less than half of it. */
+    static Optional<String> workloadsDown(FailureEffect effect) {
+        Map<String, Extent> all =
+                effect.detail().workloads() == null ? Map.of() : effect.detail().workloads();
+        Extent longest = all.values().stream().reduce(Extent.of(0, true), Extent::worse);
+        Predicate<Extent> spared = each -> each.is(ExtentKind.MEASURED)
+                && (longest.is(ExtentKind.UNTIL_REPAIR) || 2 * each.seconds() < longest.seconds());
+        List<String> names = all.keySet().stream()
+                .filter(name -> !spared.test(all.get(name)))
+                .map(name -> "'" + name + "'")
+                .toList();
+        return all.values().stream()
+                .filter(spared)
+                .reduce(Extent::worse)
+                .map(rest -> Story.listed(names) + " only; other workloads: " + text(rest));
     }
 
     /** Returns true if service had not fully returned when the run ended. */

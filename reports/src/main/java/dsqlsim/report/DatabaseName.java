@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.internal.ArchitectureNames;
 import dsqlsim.report.internal.RdsDeployment;
 import java.util.stream.Stream;
@@ -30,13 +31,16 @@ final class DatabaseName {
     }
 
     static String of(AssessmentResult result, String architecture) {
+        return architecture.equals(result.own().name()) ? of(result.own()) : architecture;
+    }
+
+    static String of(AssessedArchitecture system) {
         return Stream.of(RdsDeployment.values())
-                .filter(kind -> architecture.equals(result.own().name())
-                        && result.own().design().stream()
-                                .anyMatch(each -> each.label().equals(kind.designLabel)))
+                .filter(kind ->
+                        system.design().stream().anyMatch(each -> each.label().equals(kind.designLabel)))
                 .findFirst()
                 .orElse(RdsDeployment.NONE)
-                .titleOr(architecture);
+                .titleOr(system.name());
     }
 
     /** Returns the product's name for every architecture. */

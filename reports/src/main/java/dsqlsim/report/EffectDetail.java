@@ -3,6 +3,7 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.util.Map;
 
 /**
  * Further figures of a failure's effect. Each is left out of the file if it does not apply.
@@ -18,7 +19,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  * @param extremes only in a cell of which some run has more downtime or data at risk than the effect
  * @param downtime the downtime with its kind; null in older results
  * @param dataLoss the data at risk with its kind; null in older results
- * @param settled the state before and after the failure. In a cell, its abort rates cover the worst target's runs.
+ * @param settled the state before and after the failure. In a cell, its abort rates pool the runs of one target.
+ * @param workloads the downtime of each workload, if there are several. A cell has the longest of all its runs.
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EffectDetail(
@@ -35,12 +37,45 @@ public record EffectDetail(
         RunExtremes extremes,
         Extent downtime,
         @JsonProperty("data-loss") Extent dataLoss,
-        SettledState settled) {
+        SettledState settled,
+        Map<String, Extent> workloads) {
     /** The reason why the loss of a workload's own region is unknown although the database passes. */
     public static final String UNPLACED = "the file does not say where the application runs";
 
     /** The detail of an older result. */
     public static final EffectDetail NONE = new EffectDetail(false, null, null, null, null);
+
+    public EffectDetail {
+        workloads = workloads == null ? null : Frozen.map(workloads);
+    }
+
+    /** Creates a detail without the downtime of each workload. */
+    public EffectDetail(
+            boolean permanent,
+            ServiceRecovery application,
+            Double failback,
+            TransactionToll transactions,
+            Long scale,
+            Double abortRate,
+            boolean afterMistake,
+            RunExtremes extremes,
+            Extent downtime,
+            Extent dataLoss,
+            SettledState settled) {
+        this(
+                permanent,
+                application,
+                failback,
+                transactions,
+                scale,
+                abortRate,
+                afterMistake,
+                extremes,
+                downtime,
+                dataLoss,
+                settled,
+                null);
+    }
 
     /** Creates a detail without an abort rate and extremes. */
     public EffectDetail(
@@ -85,7 +120,8 @@ public record EffectDetail(
                 extremes,
                 downtime,
                 other,
-                settled);
+                settled,
+                workloads);
     }
 
     /** Returns this detail with the figures that only a cell has. */
@@ -96,7 +132,18 @@ public record EffectDetail(
     /** Returns the same, with the figures over several runs. */
     public EffectDetail ofCell(ServiceRecovery both, TransactionToll toll, Double meanAbortRate, RunExtremes all) {
         return new EffectDetail(
-                permanent, both, failback, toll, scale, meanAbortRate, afterMistake, all, downtime, dataLoss, settled);
+                permanent,
+                both,
+                failback,
+                toll,
+                scale,
+                meanAbortRate,
+                afterMistake,
+                all,
+                downtime,
+                dataLoss,
+                settled,
+                workloads);
     }
 
     /** Returns the same with another state before and after the failure. */
@@ -112,7 +159,8 @@ public record EffectDetail(
                 extremes,
                 downtime,
                 dataLoss,
-                state);
+                state,
+                workloads);
     }
 
     /**

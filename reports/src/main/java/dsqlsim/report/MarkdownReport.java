@@ -20,11 +20,20 @@ import java.util.stream.Collectors;
 public final class MarkdownReport {
     private final StringBuilder text = new StringBuilder();
 
-    private MarkdownReport() {}
+    private final boolean folds;
+
+    private MarkdownReport(boolean folds) {
+        this.folds = folds;
+    }
 
     /** The text, in GitHub's dialect. */
     public static String render(ComposedReport report) {
-        MarkdownReport markdown = new MarkdownReport();
+        return render(report, false);
+    }
+
+    /** With {@code folds}, a folded section shows only its title until the reader opens it. */
+    static String render(ComposedReport report, boolean folds) {
+        MarkdownReport markdown = new MarkdownReport(folds);
         markdown.head(report.head());
         report.showing(Set.of(Importance.FIRST, Importance.DETAIL))
                 .sections()
@@ -51,7 +60,10 @@ public final class MarkdownReport {
         if (!section.lead().isEmpty()) {
             paragraph(escaped(section.lead()));
         }
+        boolean folded = folds && section.folded();
+        text.append(folded ? "\n<details><summary>Show</summary>\n" : "");
         section.blocks().forEach(each -> block(each, level));
+        text.append(folded ? "\n</details>\n" : "");
     }
 
     private void block(ReportBlock block, String level) {

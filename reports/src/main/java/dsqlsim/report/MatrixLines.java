@@ -4,6 +4,8 @@ import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** The matrix of an assessment in a terminal. Rows are printed as they arrive, so the columns have fixed widths. */
 final class MatrixLines {
@@ -35,7 +37,8 @@ final class MatrixLines {
                         StateReport.abortRates(cell),
                         AssessmentWords.objective(objectives, cell).orElse(Figures.NONE)),
                 "");
-        notes(cell).forEach(each -> screen.wrap(Ink.safe(each), " ".repeat(2 + COLUMNS.get(0))));
+        Stream.concat(notes(cell).stream(), StateReport.note(cell).stream())
+                .forEach(each -> screen.wrap(Ink.safe(each), " ".repeat(2 + COLUMNS.get(0))));
         return screen.text().stripTrailing();
     }
 
@@ -44,13 +47,22 @@ final class MatrixLines {
         return figure.replaceFirst("^(at least \\S+ \\S+) .*", "$1");
     }
 
-    private static List<String> notes(MatrixCell cell) {
+    /** Returns the clauses that qualify the downtime or the verdict of a row. */
+    static List<String> notes(MatrixCell cell) {
         List<String> notes = new ArrayList<>();
         FailureEffect effect = cell.effect();
-        if (effect != null && effect.degradation() != null) {
-            notes.add(AssessmentWords.units(effect.degradation()));
+        if (effect == null) {
+            return notes;
         }
-        if (effect != null && effect.unknown() != null && !RunShare.MARGINAL.equals(effect.unknown())) {
+        AssessmentWords.workloadsDown(effect).ifPresent(notes::add);
+        // Another target can have a shorter outage that hits every request.
+        if (effect.degradation() != null
+                && (effect.rto() == null
+                        || (Objects.equals(effect.back(), 0.0) && cell.targets().size() == 1))) {
+            notes.add(AssessmentWords.units(
+                    effect.degradation().replaceFirst(" (fail|stall) for [^,]*$", " $1 meanwhile")));
+        }
+        if (effect.unknown() != null && !RunShare.MARGINAL.equals(effect.unknown())) {
             notes.add(AssessmentWords.units(effect.unknown()));
         }
         if (!AssessmentWords.misses(cell).isEmpty()) {
@@ -58,10 +70,6 @@ final class MatrixLines {
         } else if (cell.verdict() != null && cell.runsMet() > 0 && cell.runsMet() < cell.runs()) {
             notes.add(AssessmentWords.runs(cell));
         }
-        if (!cell.assumed().isEmpty()) {
-            notes.add(AssessmentWords.assumed(cell));
-        }
-        StateReport.note(cell).ifPresent(notes::add);
         return notes;
     }
 

@@ -2,7 +2,6 @@ package dsqlsim.report;
 
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.ComposedReport.Importance;
-import dsqlsim.report.ComposedReport.Phrase;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
@@ -14,23 +13,83 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 
 /** The tables of an assessment that have one row for each failure. */
 final class MatrixSections {
+    private static final String NOW = "Downtime and data loss now";
+
+    private static final ReportText ABSENT = new ReportText(Tone.SOFT, "does not apply");
+
     private MatrixSections() {}
 
-    /** Returns the file's own architecture, with the transactions that each failure costs. */
-    static Section own(AssessmentResult result) {
-        List<MatrixCell> cells = result.column(result.own().name());
+    /** Returns each failure now, and with the fix if {@code fixed} has its rows. */
+    static Section nowAndFixed(AssessmentResult result, List<MatrixCell> fixed) {
+        Map<String, List<MatrixCell>> columns = new LinkedHashMap<>();
+        columns.put(NOW, result.column(result.own().name()));
+        if (!fixed.isEmpty()) {
+            columns.put(titleOf(fixed), fixed);
+        }
+        String note =
+                "Each figure is the longest that was simulated. A clear miss, a first test and a row without an objective have few runs, so they can take longer.";
+        return new Section(
+                "matrix",
+                "Each failure by itself",
+                List.of(sideBySide(result, columns), new ReportText(Tone.SOFT, note)));
+    }
+
+    /** Returns the same for a terminal, which has already shown every row. It repeats those that miss, now or with the fix. */
+    static Section misses(AssessmentResult result, List<MatrixCell> fixed) {
+        List<MatrixCell> rows = result.column(result.own().name()).stream()
+                .filter(each -> result.stage() != AssessmentStage.MATRIX
+                        && (AssessmentWords.isUnmet(each)
+                                || CellChange.same(each, fixed)
+                                        .filter(AssessmentWords::isUnmet)
+                                        .isPresent()))
+                .toList();
+        TableOf<MatrixCell> table = new TableOf<>(rows)
+                .name("Failure", each -> FailureTitles.of(result, each.failure()))
+                .column(CellKind.NAME, NOW, MatrixSections::figures);
+        if (!fixed.isEmpty()) {
+            table.column(
+                    CellKind.NAME,
+                    titleOf(fixed),
+                    row -> CellChange.same(row, fixed)
+                            .map(MatrixSections::figures)
+                            .orElse(ABSENT));
+        }
+        ReportTable body = table.table("Misses");
+        // A terminal prints no heads above columns of text.
+        List<List<ReportText>> lines = new ArrayList<>(body.rows());
+        lines.add(
+                0,
+                body.columns().stream()
+                        .map(each -> new ReportText(Tone.SOFT, each.title()))
+                        .toList());
+        return new Section(
+                "matrix",
+                "",
+                rows.isEmpty()
+                        ? List.of()
+                        : List.of(new ReportTable(
+                                Importance.FIRST, body.title(), body.columns(), lines, body.most(), false, true)));
+    }
+
+    /** Returns the runs, ranges, abort rates and transactions behind each row. */
+    static Section details(AssessmentResult result) {
+        List<MatrixCell> cells = result.column(result.own().name()).stream()
+                .filter(each -> each.effect() != null)
+                .toList();
         TableOf<MatrixCell> table = new TableOf<>(cells)
-                .column(CellKind.NAME, "Failure", each -> title(result, each))
-                .column(CellKind.NAME, "Result", each -> cell(result, each, true));
-        String note = (cells.stream().anyMatch(each -> each.range() != null)
-                        ? "A range covers the random variation and the plausible values of unpublished timers. "
-                        : "")
-                + "RTO is the limit on downtime, and RPO the limit on data loss.";
+                .column(
+                        CellKind.NAME,
+                        "Failure",
+                        each -> new ReportText(FailureTitles.of(result, each.failure()))
+                                .then(Tone.SOFT, each.failure()))
+                .name("Result", AssessmentWords::cell);
+        String note = cells.stream().anyMatch(each -> each.range() != null)
+                ? "A range covers the random variation and the plausible values of unpublished timers."
+                : "";
         if (cells.stream().anyMatch(each -> !StateReport.abortRates(each).equals(Figures.NONE))) {
             table.column(CellKind.NAME, "Abort rate before and after", StateReport::summary);
             note = "The states before and after are those of the worst workload. Their abort rates pool the runs. "
@@ -74,8 +133,8 @@ final class MatrixSections {
                             + note;
         }
         return new Section(
-                "matrix",
-                "Each failure by itself",
+                "ranges",
+                "Ranges, abort rates and transactions",
                 List.of(table.table("Matrix").asRecords(), new ReportText(Tone.SOFT, note)));
     }
 
@@ -101,7 +160,7 @@ final class MatrixSections {
     }
 
     /** Returns some columns by their titles. A column that lacks a failure cannot have it. */
-    static ReportTable sideBySide(AssessmentResult result, Map<String, List<MatrixCell>> columns) {
+    private static ReportTable sideBySide(AssessmentResult result, Map<String, List<MatrixCell>> columns) {
         Map<String, MatrixCell> rows = new LinkedHashMap<>();
         columns.values().forEach(column -> column.forEach(each -> rows.putIfAbsent(each.failure(), each)));
         TableOf<MatrixCell> table =
@@ -110,8 +169,10 @@ final class MatrixSections {
                 CellKind.NAME,
                 name,
                 row -> CellChange.same(row, column)
-                        .map(each -> cell(result, each, false))
-                        .orElse(new ReportText(Tone.SOFT, "does not apply"))));
+                        .map(each -> isWithinPass(each, row)
+                                ? new ReportText(Tone.STRONG, "met:").then(Tone.PLAIN, "no worse")
+                                : cell(result, each))
+                        .orElse(ABSENT)));
         return table.table("Failures side by side").sideBySide();
     }
 
@@ -119,31 +180,48 @@ final class MatrixSections {
         return new ReportText(Tone.STRONG, FailureTitles.of(result, cell.failure()))
                 .then(
                         Tone.SOFT,
-                        cell.failure() + ": "
-                                + AssessmentWords.objective(result.objectives(), cell)
-                                        .orElse("no objective"));
+                        AssessmentWords.objective(result.objectives(), cell).orElse("no objective"));
     }
 
-    private static ReportText cell(AssessmentResult result, MatrixCell cell, boolean detailed) {
+    /** One run is usually shorter than the longest of a pass, so its figure would claim an improvement. */
+    private static boolean isWithinPass(MatrixCell fixed, MatrixCell now) {
+        return now.verdict() == Verdict.MET
+                && now.effect() != null
+                && AssessmentWords.isScreened(fixed)
+                && AssessmentWords.worst(fixed.effect()).seconds()
+                        <= AssessmentWords.worst(now.effect()).seconds()
+                && now.effect()
+                        .dataLoss()
+                        .worse(fixed.effect().dataLoss())
+                        .equals(now.effect().dataLoss());
+    }
+
+    private static String titleOf(List<MatrixCell> fixed) {
+        return "With the fix" + (fixed.stream().anyMatch(AssessmentWords::isScreened) ? " (first test)" : "");
+    }
+
+    private static ReportText figures(MatrixCell cell) {
         if (cell.effect() == null) {
             return new ReportText(Tone.SOFT, "no effect");
         }
-        List<Phrase> phrases = new ArrayList<>();
-        if (cell.verdict() != null) {
-            phrases.add(new Phrase(AssessmentWords.status(cell), AssessmentWords.tone(cell), ""));
-        }
-        phrases.add(new Phrase(AssessmentWords.effect(cell.effect()), Tone.PLAIN, ""));
-        ReportText text = new ReportText(Importance.FIRST, phrases);
-        String details = detailed
-                ? AssessmentWords.details(cell, true)
-                : cell.effect().detail().scale() == null ? "" : "scale model";
-        if (!details.isEmpty()) {
-            text = text.then(Tone.SOFT, "(" + details + ")");
-        }
-        Optional<String> measured = DrillSections.figures(result, cell);
-        if (measured.isPresent()) {
-            text = text.then(Tone.STRONG, measured.get());
-        }
-        return cell.assumed().isEmpty() ? text : text.then(Tone.SOFT, AssessmentWords.assumed(cell));
+        String text = AssessmentWords.downtime(cell.effect())
+                + AssessmentWords.atRisk(cell.effect())
+                        .map(each -> "; "
+                                + each.replaceFirst("(.*) of data at risk", "loss $1")
+                                        .replaceFirst(
+                                                "(.*) of writes after the mistake at risk", "$1 of later writes lost"))
+                        .orElse("");
+        return cell.verdict() == null
+                ? new ReportText(text)
+                : new ReportText(
+                                AssessmentWords.tone(cell),
+                                AssessmentWords.isScreened(cell) ? "met:" : AssessmentWords.status(cell))
+                        .then(Tone.PLAIN, text);
+    }
+
+    private static ReportText cell(AssessmentResult result, MatrixCell cell) {
+        List<String> notes = MatrixLines.notes(cell);
+        DrillSections.figures(result, cell).ifPresent(notes::add);
+        return notes.isEmpty() ? figures(cell) : figures(cell).then(Tone.SOFT, "(" + String.join("; ", notes) + ")");
     }
 }

@@ -1,26 +1,29 @@
 package dsqlsim.report;
 
+import dsqlsim.report.AssessmentAdvice.AttainableObjective;
 import dsqlsim.report.AssessmentAdvice.RemedyOption;
-import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
-import dsqlsim.report.ComposedReport.Points;
+import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
-import dsqlsim.report.ReportTable.CellKind;
-import dsqlsim.report.ReportTable.TableOf;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** The sections of an assessment on its options. */
+/** The sections of an assessment on its first option, which is the fix. */
 final class OptionSections {
+    /** A terminal has room for this many edits, and a page for twice as many. */
+    private static final int EDITS_SHOWN = 4;
+
+    /** The size of another database is assumed, so a saving below this share is not claimed. */
+    private static final double UNCERTAIN_SAVING = 0.1;
+
     private final AssessmentResult result;
     private final List<RemedyOption> options;
 
@@ -45,53 +48,76 @@ final class OptionSections {
                         : ": " + (merits.isEmpty() ? "keeps the database" : String.join(", ", merits)));
     }
 
-    /** Returns the options side by side, for the first page. */
-    Section overview() {
-        if (options.isEmpty()) {
-            return new Section("options", "", List.of());
+    /** Returns the rows of the system with the fix; none without one. */
+    List<MatrixCell> cells() {
+        return options.isEmpty() ? List.of() : options.get(0).changed().cells();
+    }
+
+    Section fix() {
+        List<ReportBlock> blocks = new ArrayList<>();
+        if (!options.isEmpty()) {
+            RemedyOption option = options.get(0);
+            boolean whole = AssessmentWords.recommendation(result) != null;
+            String reason = whole
+                            && changesDatabase(option)
+                            && !option.caveats().isEmpty()
+                            && option.summary().get(0).startsWith("Migrate")
+                    ? " " + result.advice().reason()
+                    : "";
+            blocks.add(new ReportText(Tone.STRONG, whole ? "Fix:" : "Incomplete fix:")
+                    .then(Tone.PLAIN, String.join(". ", option.summary()) + "." + reason));
+            blocks.addAll(AssessmentSections.firstOf(
+                    option.edits().stream().map(OptionSections::edit).toList(), EDITS_SHOWN, "edit"));
+            if (!option.settings().isEmpty()) {
+                blocks.add(labelled("Where:", String.join(". ", option.settings()) + ".")
+                        .only(Importance.DETAIL));
+            }
+            List<String> worse = worse(option).stream()
+                    .filter(each -> !each.startsWith("The database costs "))
+                    .toList();
+            String first = sentences(worse.subList(0, Math.min(2, worse.size())))
+                    + (worse.size() > 2 ? " 'The options in detail' lists " + (worse.size() - 2) + " more." : "");
+            blocks.add(labelled("Database cost:", cost(option) + ".")
+                    .then(Tone.STRONG, worse.size() < worse(option).size() ? "Also worse:" : "Gets worse:")
+                    .then(Tone.PLAIN, first));
+            if (!option.caveats().isEmpty()) {
+                blocks.add(new ReportText(String.join(" ", option.caveats())));
+            }
         }
-        TableOf<String> table = new TableOf<>(List.copyOf(facts(options.get(0)).keySet()))
-                .column(CellKind.NAME, "", each -> new ReportText(Tone.STRONG, each));
-        options.forEach(option ->
-                table.column(CellKind.NAME, title(option), row -> facts(option).get(row)));
-        String reason = rank().isEmpty() || result.advice() == null
-                ? ""
-                : result.advice().reason();
-        String choice =
-                rank().isEmpty() ? "No option meets every objective." : Story.capitalized(rank()) + ": option 1.";
-        choice = (drillFirst() + " " + choice).strip();
-        ReportText advice = new ReportText(Tone.STRONG, choice).then(Tone.PLAIN, reason);
-        return new Section(
-                "options", "What to change", List.of(table.table("Options").sideBySide(), advice));
-    }
-
-    /** Returns the advice to measure before any change, if the simulated misses may not be real; otherwise empty. */
-    private String drillFirst() {
-        List<String> failures = AssessmentWords.assumedMisses(result).stream()
-                .map(MatrixCell::failure)
-                .toList();
-        return failures.isEmpty()
-                ? ""
-                : "Measure first: " + FailureTitles.quoted(result, failures) + " may need no change.";
-    }
-
-    /** Returns the standing of the first option; empty if it still fails. */
-    private String rank() {
-        return AssessmentWords.recommendation(result) == null
-                ? ""
-                : options.get(0).screened() ? "best so far" : "recommended";
-    }
-
-    /** Returns a sentence on the options that meet the objectives of some rows; empty without options. */
-    String meeting(List<String> failures) {
-        List<String> names = options.stream()
-                .filter(each -> unmet(each.changed().cells()).stream().noneMatch(failures::contains))
-                .map(each -> "option " + (options.indexOf(each) + 1) + (each.screened() ? " (in a first test)" : ""))
-                .toList();
-        if (names.isEmpty()) {
-            return options.isEmpty() ? "" : "No option meets the objectives of all affected failures.";
+        if (!hasSmallFix()) {
+            blocks.addAll(attainable());
         }
-        return Story.capitalized(Story.listed(names)) + (names.size() == 1 ? " fixes it." : " fix it.");
+        return new Section("options", "What to change", blocks);
+    }
+
+    private static ReportText labelled(String label, String text) {
+        return new ReportText(Tone.STRONG, label).then(Tone.PLAIN, text);
+    }
+
+    private static ReportText edit(String line) {
+        return ReportText.drawn("  " + line, "<code>" + Svg.escaped(line) + "</code>");
+    }
+
+    private boolean changesDatabase(RemedyOption option) {
+        return !DatabaseName.of(option.changed().system()).equals(DatabaseName.of(result.own()));
+    }
+
+    private boolean hasSmallFix() {
+        return AssessmentWords.recommendation(result) != null && !changesDatabase(options.get(0));
+    }
+
+    /** Returns a sentence with the looser objectives that the unchanged system meets, if there are any. */
+    private List<ReportText> attainable() {
+        List<String> limits = (result.advice() == null
+                        ? Stream.<AttainableObjective>empty()
+                        : result.advice().attainable().stream())
+                .filter(each -> each.impossible().isEmpty())
+                .map(each -> AssessmentWords.limits(each.rto(), each.rpo()) + " in "
+                        + FailureTitles.ofObjective(each.disruption()))
+                .toList();
+        return limits.isEmpty()
+                ? List.of()
+                : List.of(new ReportText("The unchanged system meets " + String.join("; ", limits) + "."));
     }
 
     private static List<String> unmet(List<MatrixCell> cells) {
@@ -101,7 +127,7 @@ final class OptionSections {
                 .toList();
     }
 
-    /** Returns an option's column of the overview, by the titles of the rows. */
+    /** Returns the facts of an option by their titles. */
     Map<String, ReportText> facts(RemedyOption option) {
         Map<String, ReportText> rows = new LinkedHashMap<>();
         rows.put("Changes", new ReportText(String.join(". ", option.summary()) + "."));
@@ -113,7 +139,7 @@ final class OptionSections {
         }
         rows.put("Objectives", verdict(option));
         rows.put("Database cost", new ReportText(cost(option)));
-        rows.put("Gets worse", new ReportText(Story.capitalized(worse(option))));
+        rows.put("Gets worse", new ReportText(Story.capitalized(sentences(worse(option)))));
         if (options.stream().anyMatch(each -> !each.caveats().isEmpty())) {
             rows.put(
                     "Also consider",
@@ -134,39 +160,10 @@ final class OptionSections {
         List<String> fixed = new ArrayList<>(unmet(result.column(result.own().name())));
         fixed.removeAll(left);
         String text = left.isEmpty()
-                ? figures(option)
+                ? "It meets every objective."
                 : (fixed.isEmpty() ? "" : "It fixes " + FailureTitles.quoted(result, fixed) + ". ")
                         + "It does not meet the objective for " + FailureTitles.quoted(result, left) + ".";
         return new ReportText(verdict.tone(), verdict.label()).then(Tone.PLAIN, text);
-    }
-
-    private String figures(RemedyOption option) {
-        List<MatrixCell> judged = option.changed().cells().stream()
-                .filter(each -> each.verdict() != null && each.effect() != null)
-                .toList();
-        String downtime = worst(judged, AssessmentWords::longest)
-                .map(each ->
-                        each == 0 ? "there is no downtime" : "the longest downtime is " + AssessmentWords.time(each))
-                .orElse("one outage did not end");
-        String loss = worst(judged, AssessmentWords::mostAtRisk)
-                .map(each -> (each == 0 ? "no" : AssessmentWords.time(each) + " of") + " data is at risk")
-                .orElse("all data can be unavailable");
-        return ("In the failures that have an objective, " + downtime + ", and " + loss + ". "
-                        + FirstPage.misses(result, judged))
-                .strip();
-    }
-
-    /** Returns the largest figure of some cells; empty if one has no bound. */
-    private static Optional<Double> worst(List<MatrixCell> cells, Function<FailureEffect, Double> figure) {
-        double worst = 0;
-        for (MatrixCell cell : cells) {
-            Double each = figure.apply(cell.effect());
-            if (each == null) {
-                return Optional.empty();
-            }
-            worst = Math.max(worst, each);
-        }
-        return Optional.of(worst);
     }
 
     private String cost(RemedyOption option) {
@@ -175,13 +172,14 @@ final class OptionSections {
         if (now == null || then == null) {
             return "not estimated";
         }
-        return AssessmentWords.costChange(then - now, now).equals("same")
-                ? Figures.value(now, "USD") + " a month, as now"
-                : Figures.value(then, "USD") + " a month; now " + Figures.value(now, "USD");
+        String change = AssessmentWords.costChange(then - now, now);
+        boolean same =
+                change.equals("same") || (changesDatabase(option) && then < now && now - then < UNCERTAIN_SAVING * now);
+        return same ? "about the same" : Figures.value(then, "USD") + " a month (" + change + ")";
     }
 
     /** An older result has no paired runs, so its cells are compared. */
-    private String worse(RemedyOption option) {
+    private List<String> worse(RemedyOption option) {
         List<String> clauses = new ArrayList<>();
         if (option.worse() != null) {
             clauses.addAll(option.worse());
@@ -193,41 +191,34 @@ final class OptionSections {
             }
             clauses.add("Latency and aborts were not compared");
         }
+        return clauses;
+    }
+
+    private static String sentences(List<String> clauses) {
         return AssessmentWords.units(clauses.isEmpty() ? "nothing that was measured" : String.join(". ", clauses))
                 + ".";
     }
 
-    /** Returns a sentence with the real settings of a change; empty without any. */
-    static String settings(List<String> names) {
-        return names.isEmpty() ? "" : "Where to change it: " + String.join(". ", names) + ".";
-    }
-
-    /** Returns every row and every edit of each option. */
+    /** Returns what the first page has no room for. Further options are only in the result's files. */
     Section details() {
         List<ReportBlock> blocks = new ArrayList<>();
         if (!options.isEmpty()) {
-            Map<String, List<MatrixCell>> columns = new LinkedHashMap<>();
-            columns.put("As it is", result.column(result.own().name()));
-            options.forEach(each -> columns.put(title(each), each.changed().cells()));
-            blocks.add(MatrixSections.sideBySide(result, columns));
-            if (options.stream().anyMatch(RemedyOption::screened)) {
-                blocks.add(new ReportText(Tone.SOFT, "'Screened' means that a first test met the objective."));
+            RemedyOption option = options.get(0);
+            blocks.add(new ReportText("With --out, " + option.changed().scenario() + " has the fix."
+                    + (options.size() > 1
+                            ? " Further options are in the folder 'remedies', and in the JSON file under advice.options."
+                            : "")));
+            option.edits().stream().skip(2L * EDITS_SHOWN).forEach(each -> blocks.add(edit(each)));
+            if (!worse(option).isEmpty()) {
+                blocks.add(labelled("All that gets worse:", sentences(worse(option))));
             }
+            cells().stream()
+                    .filter(each -> each.range() != null || !each.assumed().isEmpty())
+                    .forEach(each -> blocks.add(labelled(
+                            FailureTitles.of(result, each.failure()) + ", with the fix:", AssessmentWords.cell(each))));
         }
-        for (RemedyOption option : options) {
-            List<ReportBlock> parts = new ArrayList<>();
-            parts.add(new ReportText(
-                    String.join(". ", option.changed().changes()) + ". " + String.join(" ", option.caveats())));
-            parts.add(new Points(
-                    option.edits().stream()
-                            .map(each -> new ReportText(Tone.SOFT, each))
-                            .toList(),
-                    Integer.MAX_VALUE));
-            blocks.add(new Section(
-                    "option",
-                    title(option),
-                    "With --out, the changed scenario is " + option.changed().scenario() + ".",
-                    parts));
+        if (hasSmallFix()) {
+            blocks.addAll(attainable());
         }
         return new Section("option-details", "The options in detail", blocks);
     }
@@ -236,42 +227,9 @@ final class OptionSections {
     Section considered() {
         List<String> sentences =
                 result.advice() == null ? List.of() : result.advice().considered();
+        if (!sentences.isEmpty() && AssessmentWords.recommendation(result) != null) {
+            sentences = List.of("To assess other databases too, add --architectures.");
+        }
         return new Section("considered", "Other architectures", "", List.of(AssessmentSections.points(sentences)));
-    }
-
-    /** Returns the options for a terminal. */
-    List<Section> brief() {
-        List<Section> sections = new ArrayList<>();
-        if (!options.isEmpty() && !drillFirst().isEmpty()) {
-            sections.add(new Section("drill-first", "", List.of(new ReportText(Tone.STRONG, drillFirst()))));
-        }
-        for (RemedyOption option : options) {
-            boolean first = options.indexOf(option) == 0;
-            List<ReportText> lines = new ArrayList<>(option.changed().changes().stream()
-                    .map(each -> new ReportText(each + "."))
-                    .toList());
-            if (!option.settings().isEmpty()) {
-                lines.add(new ReportText(settings(option.settings())));
-            }
-            List<ReportBlock> blocks = new ArrayList<>(List.of(
-                    new Points(lines, Integer.MAX_VALUE),
-                    verdict(option),
-                    new ReportText("Database cost: " + cost(option) + ". Gets worse: " + worse(option))));
-            if (!option.caveats().isEmpty()) {
-                blocks.add(new ReportText(Tone.SOFT, String.join(" ", option.caveats())));
-            }
-            if (first && !rank().isEmpty() && result.advice() != null) {
-                blocks.add(new ReportText(result.advice().reason()));
-            }
-            sections.add(new Section("option", title(option), first ? rank() : "", blocks));
-        }
-        sections.add(considered());
-        if (result.advice() != null) {
-            sections.add(new Section(
-                    "attainable",
-                    "",
-                    FirstPage.attainable(result).stream().map(ReportText::new).toList()));
-        }
-        return sections;
     }
 }

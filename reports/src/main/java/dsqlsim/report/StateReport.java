@@ -274,13 +274,41 @@ final class StateReport {
         }
         SettledState state = stateOf(cell).orElseThrow();
         StateChange change = worst(state).orElseThrow();
-        String rest = error(change) + "; " + label(state) + ": commit p50 "
+        String rest = (hasAborts(change) ? error(change) + "; " : "") + label(state) + ": commit p50 "
                 + Figures.duration(change.before().commitP50()) + " -> "
                 + Figures.duration(change.after().commitP50()) + ", needs "
                 + connections(new StateRow("", "", change.after(), change.pool())) + " connections";
         return ReportText.drawn(
                 rates + " (" + rest + ")",
                 (rates + "<span class=\"about\">" + rest + "</span>").replace(" -> ", " \u2192 "));
+    }
+
+    /** Returns a sentence with the commit latency and the abort rate after a failure; empty if no write commits then. */
+    static Optional<String> sentence(MatrixCell cell, String title) {
+        return stateOf(cell)
+                .flatMap(state -> rated(state)
+                        .filter(each -> each.before().commitP50() != null
+                                && each.after().commitP50() != null
+                                && (state.status().isSteady() || isPartlyServed(state)))
+                        .map(each -> "After '" + title
+                                + (state.status() == SettledStatus.SETTLED ? "', " : "' (" + label(state) + "), ")
+                                + database(cell) + "a commit"
+                                + (state.workloads().size() > 1 ? " of '" + each.workload() + "'" : "")
+                                + " takes " + Figures.duration(each.after().commitP50()) + " (before: "
+                                + Figures.duration(each.before().commitP50()) + "). The abort rate is "
+                                + abortRate(each.after()) + " (before: " + abortRate(each.before())
+                                + (hasAborts(each) && each.abortTrend() == 0 ? "; " + NO_CHANGE : "") + ")."));
+    }
+
+    /** Returns a clause with the database's own downtime, if the application makes that of the service much longer. */
+    private static String database(MatrixCell cell) {
+        ServiceRecovery both = cell.effect().detail().application();
+        return both == null
+                        || both.database() == null
+                        || both.database() == 0
+                        || (both.service() != null && 2 * both.database() > both.service())
+                ? ""
+                : "the database alone is back in " + AssessmentWords.time(both.database()) + ", and ";
     }
 
     private static Optional<SettledState> stateOf(MatrixCell cell) {

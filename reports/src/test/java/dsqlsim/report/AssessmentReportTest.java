@@ -39,7 +39,7 @@ class AssessmentReportTest {
 
         assertThat(allFormats())
                 .allSatisfy(each -> assertThat(each)
-                        .contains("only suspected", "still missing")
+                        .contains("Causes, remedies", "still missing")
                         .doesNotContain(
                                 "No tested change", "ingle change", "catalogue", "No pass rests", "ecommended"));
     }
@@ -52,9 +52,9 @@ class AssessmentReportTest {
 
         assertThat(allFormats())
                 .allSatisfy(each -> assertThat(each)
-                        .contains("first test", "The verdict on option 1")
-                        .doesNotContain("PASS", "UNKNOWN"));
-        assertThat(documents()).allSatisfy(each -> assertThat(each).contains("fixes it in a first test"));
+                        .contains("first test", "the full test of the fix")
+                        .doesNotContain("PASS", "UNKNOWN", "Partial", "is partial", "missing"));
+        assertThat(documents()).allSatisfy(each -> assertThat(each).contains("With the fix (first test)"));
         assertThat(AssessmentReport.status(options.get(0))).isEqualTo("screened");
         assertThat(options.get(0).changed().cells())
                 .extracting(each -> AssessmentReport.status(each))
@@ -67,28 +67,25 @@ class AssessmentReportTest {
 
         assertThat(allFormats()).allSatisfy(each -> assertThat(each).doesNotContain("ecommended", "fixes it"));
         assertThat(documents())
-                .allSatisfy(each -> assertThat(each)
-                        .contains("It fixes 'Server slow'. It does not meet the objective for 'Zone lost'."));
+                .allSatisfy(each -> assertThat(each).contains("Incomplete fix", "No tested change meets", "70 s"));
     }
 
     @Test
-    void namesUselessAndHarmfulChangesAndEstimates() {
+    void namesHarmfulChangesAndEstimates() {
         kind = "unconfirmed";
         remedies = List.of(
                 remedy("Go async", false, 89, "the data loss objective"), remedy("Retry more", false, 90, null));
         margins = List.of(
                 new ParameterMargin(OWN, "zone", "timer", List.of(), "A timer", 3, 40, true, 10, "m.yaml", true));
-
-        assertThat(documents())
+        assertThat(documents().subList(0, 2))
                 .allSatisfy(each -> assertThat(each)
                         .contains(
                                 "but misses the data loss objective",
-                                "did not help alone: Retry more",
                                 "No experiment confirmed",
                                 "40 s (estimate)",
                                 "DSQL was not searched",
                                 "$50 a month")
-                        .doesNotContain("fixes it"));
+                        .doesNotContain("fixes it", "Retry more"));
     }
 
     @Test
@@ -100,8 +97,8 @@ class AssessmentReportTest {
                 new MatrixCell("zone", OWN, "zone", Verdict.MET, "c.yaml", "target", List.of(), effect, 30, 29)));
 
         assertThat(documents())
-                .allSatisfy(each -> assertThat(each)
-                        .contains("that have an objective, the longest downtime is 110 s", "1 of all 30 runs missed"));
+                .allSatisfy(each -> assertThat(each).contains("110 s").doesNotContain("59 s"));
+        assertThat(documents().get(0)).contains("1 of all 30 runs missed");
     }
 
     @Test
@@ -116,9 +113,9 @@ class AssessmentReportTest {
         assertThat(page).contains("110\u00a0s");
         String html = page.replace("\u00a0", " ");
 
-        assertThat(html.substring(html.indexOf("<body>"), html.indexOf("<section id=\"matrix\""))
+        assertThat(html.substring(html.indexOf("<body>"), html.indexOf("<details"))
                         .replaceAll("<[^>]*>", " "))
-                .contains("down for 110 s")
+                .contains("110 s")
                 .doesNotContain("90 s", "screen", "cell", " form");
     }
 
@@ -160,7 +157,7 @@ class AssessmentReportTest {
         AssessmentResult earlier = result();
         objectives = List.of(new StatedObjective("zone", 33.0, 0.0, "zone"), objectives.get(0));
 
-        assertThat(documents().get(0)).contains("zone: RTO 33 s, RPO 0 s", "slow: RTO 60 s", "back within 33 s");
+        assertThat(documents().get(0)).contains("Zone lost** RTO 33 s, RPO 0 s", "Server slow** RTO 60 s");
         assertThat(AssessmentReport.header() + "\n" + AssessmentReport.line(cells.get(0), objectives, false))
                 .isEqualTo(
                         "  Failure      Verdict     Downtime          Data loss         Aborts         Objective\n"
@@ -195,7 +192,7 @@ class AssessmentReportTest {
 
                 assertThat(text.replaceAll("\u001b\\[[0-9;]*m", "").lines())
                         .allMatch(each -> each.length() <= 100 && !each.contains("\u001b"));
-                assertThat(row.replaceAll("[^q]", "")).hasSize(2 * length);
+                assertThat(row.replaceAll("[^q]", "")).hasSize(length);
             }
         }
     }

@@ -58,7 +58,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  dsqlsim assess shop --html shop.html",
+            "  dsqlsim assess shop --until advice --html shop.html",
             "  dsqlsim assess mine.yaml --until matrix --junit junit.xml",
             "  dsqlsim assess mine.yaml --rto 60s --rpo 0s --out assessment",
             "  dsqlsim assess mine.yaml --architectures global --risk --out assessment",
@@ -101,7 +101,7 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
             names = "--until",
             paramLabel = "STAGE",
             description =
-                    "Stop after the 'matrix' or after the screened 'advice'. The exit status is the same. Default: end.")
+                    "Stop after the 'matrix' of verdicts, or after the 'advice' with causes and a fix. The exit status is the same. Default: end.")
     private String until = AssessmentStage.END.label();
 
     @Option(

@@ -38,7 +38,12 @@ final class LastingShares {
     /** Returns the periods after the first fault, in order. The objective may tolerate their share. */
     List<ServiceOutage> find() {
         List<ServiceOutage> found = new ArrayList<>();
-        ShareSearch search = new ShareSearch(grid, windows, profile.limit(), cell -> excluded[cell]);
+        ShareSearch search = new ShareSearch(
+                grid,
+                windows,
+                profile.limit(),
+                cell -> excluded[cell],
+                profile.normal().share() > RULES.reportedShare());
         for (Cells each : search.within(grid.index(windows.next(0)), grid.size() - 1)) {
             Sample sample = grid.sample(each.first(), each.last());
             boolean significant = profile.compare(sample) == ServiceProfile.ShareAnswer.WORSE;

@@ -222,7 +222,7 @@ final class RecoverySeries {
                 || found.stream()
                         .filter(each -> each.unserved() > 1 - rules.servedShare()
                                 && each.sample().unserved() >= RULES.fewestUnserved()
-                                && !each.sample().differsFrom(own))
+                                && !each.sample().differsFrom(own.withUsualVariation()))
                         .anyMatch(each -> own.unserved() > 0
                                 || evidence.slices(each.from(), Math.min(each.to(), end), 1, 1)
                                                 .get(0)

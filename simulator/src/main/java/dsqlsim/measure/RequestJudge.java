@@ -158,7 +158,7 @@ final class RequestJudge {
         List<ServiceOutage> proven = usual.equals(normal())
                 ? lapses
                 : candidates.stream()
-                        .filter(each -> each.sample().worseThan(usual))
+                        .filter(each -> each.sample().worseThan(usual.withUsualVariation()))
                         .toList();
         return SeriesOutages.bridged(proven, grid, windows);
     }
@@ -345,7 +345,7 @@ final class RequestJudge {
         if (lapse.nanosUntil(runEnd) <= limits.withinNanos) {
             return;
         }
-        boolean proven = lapse.sample().worseThan(normal());
+        boolean proven = lapse.sample().worseThan(normal().withUsualVariation());
         if (proven || lapse.sample().unserved() >= RULES.fewestUnserved()) {
             candidates.add(lapse);
         }

@@ -36,7 +36,9 @@ record ServiceProfile(
     /** The unserved share above which a lasting period is reported. */
     double limit() {
         double tolerance = Math.max(LEAST_TOLERANCE, Math.min(RULES.reportedShare(), 1 - rules.servedShare()));
-        return normal.share() + Math.max(tolerance, normal.share() * (1 - normal.share()) / 4);
+        return Math.max(
+                normal.withUsualVariation().share(),
+                normal.share() + Math.max(tolerance, normal.share() * (1 - normal.share()) / 4));
     }
 
     /** The answers to the question whether more requests fail than usual. */
@@ -52,7 +54,7 @@ record ServiceProfile(
         if (sample.share() <= limit()) {
             return ShareAnswer.NOT_WORSE;
         }
-        if (sample.worseThan(normal)) {
+        if (sample.worseThan(normal.withUsualVariation())) {
             return ShareAnswer.WORSE;
         }
         return sample.share() - normal.share() > 1 - rules.servedShare()

@@ -12,8 +12,13 @@ import java.util.function.IntPredicate;
  * excess is accumulated (a CUSUM test): a period runs from where the sum starts to rise to where it peaks.
  *
  * @param excluded the cells that no period may contain
+ * @param noisy true if single cells exceed the limit in normal operation too
  */
-record ShareSearch(ServiceGrid grid, FaultWindows windows, double limit, IntPredicate excluded) {
+record ShareSearch(ServiceGrid grid, FaultWindows windows, double limit, IntPredicate excluded, boolean noisy) {
+    ShareSearch(ServiceGrid grid, FaultWindows windows, double limit, IntPredicate excluded) {
+        this(grid, windows, limit, excluded, false);
+    }
+
     /** Returns the periods from one cell to another, inclusive, in order. */
     List<Cells> within(int firstCell, int lastCell) {
         List<Cells> all = new ArrayList<>();
@@ -62,6 +67,10 @@ record ShareSearch(ServiceGrid grid, FaultWindows windows, double limit, IntPred
         for (int cell = before.last() + 1; close && cell < after.first(); cell++) {
             close = !excluded.test(cell);
         }
-        return close && grid.sample(before.first(), after.last()).share() > limit;
+        // The excess of a real outage must not make the usual failures after it count.
+        return close
+                && grid.sample(noisy ? before.last() + 1 : before.first(), after.last())
+                                .share()
+                        > limit;
     }
 }

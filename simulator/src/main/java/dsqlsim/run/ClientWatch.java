@@ -49,6 +49,7 @@ final class ClientWatch implements Observer {
     private boolean changedThisSecond;
     private long quietSinceNanos;
     private long lastFailureNanos = -1;
+    private long lastConnectedNanos;
     private long lastFaultChangeNanos = -1;
     private long open;
 
@@ -97,6 +98,11 @@ final class ClientWatch implements Observer {
         }
         latencies.forEach(each -> each.endSecond(disturbed));
         replicationLag.endSecond(disturbed);
+    }
+
+    /** Returns the end of the last attempt that had a connection. */
+    long lastConnectedNanos() {
+        return lastConnectedNanos;
     }
 
     long quietSinceNanos() {
@@ -162,6 +168,7 @@ final class ClientWatch implements Observer {
     @Override
     public void ended(Attempt attempt) {
         aborts.add(attempt.outcome, attempt.endedAt, scale.weight(attempt.plan.workload, attempt.plan.kind));
+        lastConnectedNanos = attempt.beganAt >= 0 ? attempt.endedAt : lastConnectedNanos;
         if (attempt.outcome != Outcome.COMMITTED) {
             badThisSecond[attempt.plan.workload] += attempt.outcome.aborted() ? 0 : 1;
         } else if (firstFaultNanos < 0) {

@@ -45,6 +45,10 @@ public final class Experiment {
     final Scenario scenario;
     final Architecture architecture;
     final Options options;
+
+    /** True if a shortened run has reduced its load. Its control run may then do the same. */
+    boolean reducedLoad;
+
     final Simulation simulation;
     final World world;
     final Keyspace keyspace;

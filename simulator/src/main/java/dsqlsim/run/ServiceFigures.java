@@ -108,7 +108,9 @@ final class ServiceFigures {
                         scenario.faults().size() == 1
                                 ? Options.STANDARD.withoutChecks().withoutControlRuns()
                                 : Options.STANDARD.withoutChecks(),
-                        openEnded ? Shortening.UNTIL_RECOVERED : Shortening.SETTLED)
+                        openEnded
+                                ? Shortening.UNTIL_RECOVERED
+                                : run.reducedLoad ? Shortening.WAITS : Shortening.SETTLED)
                 .trial()
                 .result()
                 .faults();

@@ -107,7 +107,8 @@ final class SettleDetector implements Experiment.EarlyEnd {
                 database.down() || run.surroundings.application.isDown(), database.busy(), database.deadlineNanos());
         long deadline = nextDeadline(now, outlook);
         down = outlook.down();
-        recovering = deadline != Outlook.NONE && (outlook.down() || clients.failedSince(now - DOWN_NANOS));
+        recovering = deadline != Outlook.NONE
+                && (outlook.down() || isUnreachable(now) || clients.failedSince(now - DOWN_NANOS));
         return shortening != Shortening.NONE && shorten(now, outlook, deadline);
     }
 
@@ -134,7 +135,8 @@ final class SettleDetector implements Experiment.EarlyEnd {
     private boolean shorten(long now, Outlook outlook, long deadline) {
         long faultChange = run.faults.nextChangeNanos();
         fullLoadNanos += rate == FULL_RATE ? SECOND : 0;
-        downSinceNanos = !outlook.down() ? -1 : downSinceNanos < 0 ? now : downSinceNanos;
+        boolean idle = outlook.down() || (deadline != Outlook.NONE && isUnreachable(now));
+        downSinceNanos = !idle ? -1 : downSinceNanos < 0 ? now : downSinceNanos;
         lastDeadlineSeenNanos = deadline == Outlook.NONE ? lastDeadlineSeenNanos : now;
         boolean quiet = !outlook.down() && now - clients.quietSinceNanos() >= quietNanos && clients.allServed();
 
@@ -171,6 +173,13 @@ final class SettleDetector implements Experiment.EarlyEnd {
         return false;
     }
 
+    /** True if the database runs, but a fault keeps every client from connecting. */
+    private boolean isUnreachable(long now) {
+        return now - clients.lastConnectedNanos() >= DOWN_NANOS
+                && clients.failedSince(clients.lastConnectedNanos())
+                && conditions.blocksEndpoint(now);
+    }
+
     /** True if nothing indicates that a quiet period could end before {@code untilNanos}. */
     private boolean isSteady(long now, long untilNanos) {
         return conditions.canSettle()
@@ -185,7 +194,8 @@ final class SettleDetector implements Experiment.EarlyEnd {
         if (downSinceNanos < 0 || now - downSinceNanos < DOWN_NANOS) {
             return false;
         }
-        boolean longWait = nextChangeNanos - now > backlogLeadNanos || now - downSinceNanos > LONG_OUTAGE_NANOS;
+        boolean longWait =
+                nextChangeNanos - now > backlogLeadNanos || (down && now - downSinceNanos > LONG_OUTAGE_NANOS);
         return nextChangeNanos >= endNanos || shortening != Shortening.SETTLED && longWait;
     }
 
@@ -194,6 +204,7 @@ final class SettleDetector implements Experiment.EarlyEnd {
             rate = perSecond;
             firstReducedNanos = firstReducedNanos < 0 ? now : firstReducedNanos;
             run.clients.throttle(perSecond);
+            run.reducedLoad = true;
             run.listeners.recorder.loadChanged(perSecond != FULL_RATE, now);
         }
     }

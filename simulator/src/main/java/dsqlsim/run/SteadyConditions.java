@@ -1,7 +1,9 @@
 package dsqlsim.run;
 
+import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Outlook;
 import dsqlsim.fault.ClockFault;
+import dsqlsim.fault.ConnectionFailure;
 import dsqlsim.fault.RandomFaults;
 import dsqlsim.ledger.Settings;
 import dsqlsim.run.internal.ScenarioTimers;
@@ -94,5 +96,15 @@ final class SteadyConditions {
                             each.retry().attempts() * ((double) each.timeoutNanos() + pause)));
         }
         return Math.max(60e9, 2 * longest);
+    }
+
+    /** True if a lasting fault drops every connection to an endpoint of Aurora. Only a recovery step gives its clients another writer. */
+    boolean blocksEndpoint(long now) {
+        return scenario.topology().design().family() == Family.AURORA
+                && scenario.faults().stream()
+                        .anyMatch(each -> each.lasts()
+                                && each.atNanos() <= now
+                                && each.action() instanceof ConnectionFailure failure
+                                && !failure.effect().canBeHidden());
     }
 }

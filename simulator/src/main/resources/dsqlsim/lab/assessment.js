@@ -42,17 +42,17 @@ export class Assessment {
     const own = cells[0]?.architecture;
     this.#columns.clear();
     for (const each of cells.filter(one => one.architecture === own)) this.add(each);
-    options.forEach((option, i) => option.cells.forEach(each => this.add(each, `Option ${i + 1}`)));
+    options[0]?.cells.forEach(each => this.add(each, 'With the fix'));
     for (const each of cells.filter(one => one.architecture !== own)) this.add(each);
 
     $('assessment-note').textContent = '';
     showBadge($('assessment-badge'), status);
     $('assessment-answer').replaceChildren(...unbroken(answer));
     $('advice').hidden = !options.length;
-    $('advice-lead').textContent = !remedied ? 'No option meets every objective.' : stage === 'end' ? 'Recommended: option 1.' : 'Option 1 leads the screening.';
+    $('advice-lead').textContent = !remedied ? 'No option meets every objective.' : stage === 'end' ? 'This fix is recommended.' : 'This fix met the objectives in a first test.';
     $('advice-reason').textContent = reason;
     for (const each of $('options').querySelectorAll('a[download]')) URL.revokeObjectURL(each.href);
-    $('options').replaceChildren(...options.map(each => this.#option(each)));
+    $('options').replaceChildren(...options.slice(0, 1).map(each => this.#option(each)));
     $('assessment-more').hidden = !alternatives.length;
     $('alternative').replaceChildren(new Option('none', ''), ...alternatives.map(each => new Option(each)));
     $('alternative').value = alternative;
@@ -60,7 +60,7 @@ export class Assessment {
     offer($('save-document'), name + '-assessment.html', report, 'text/html');
   }
 
-  #option({title, facts, edits, file, scenario}) {
+  #option({facts, edits, file, scenario}) {
     const list = make('dl');
     for (const {name, phrases} of facts) {
       const value = make('dd');
@@ -79,7 +79,7 @@ export class Assessment {
     const links = make('p', '', 'go');
     links.append(open, save);
     const option = make('article');
-    option.append(make('h4', title), list, details, links);
+    option.append(list, details, links);
     return option;
   }
 

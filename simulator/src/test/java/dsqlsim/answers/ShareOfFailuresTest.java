@@ -2,6 +2,7 @@ package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.report.FaultResult;
 import dsqlsim.report.OpenQuestions.RtoDoubt;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
@@ -63,6 +64,35 @@ class ShareOfFailuresTest implements AnswerProperty {
                     .isEqualTo(PassStatus.PASS);
         }
         assertThat(doubts).contains(RtoDoubt.UNDECIDED_SHARE);
+    }
+
+    /** About 8 % of the transactions conflict in normal operation, and about 10 % without one zone. */
+    @Test
+    @Tag("campaign")
+    void theUsualFailuresOfAHotRowProlongNoOutage() throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: 240s
+                topology: {architecture: dsql-single-region, regions: [us-east-1], shards: 1}
+                settings: {application.health-check: 45s, adjudicator.promise-interval: 200ms}
+                workload: [{name: app, arrivals: 12/s, timeout: 3s, retry: none, transactions: {writes: 1}, keys: {space: 1}, application: {standby: none}}]
+                faults: [{at: 20s, zone-outage: us-east-1a}]
+                objectives: {zone: {rto: 2m}}
+                """;
+        AnswerProperty property = system -> {
+            FaultResult fault =
+                    new LoggedRun(text, "seed=" + system.seed).result.faults().get(0);
+            assertThat(fault.failingBefore()).isBetween(0.05, 0.12);
+            assertThat(fault.downtime().seconds()).isBetween(30.0, 90.0);
+            assertThat(PassStatus.of(new LoggedRun(
+                                    text,
+                                    "seed=" + system.seed,
+                                    "faults=[{at: 20s, conflict: {share: 10%}, disruption: zone}]")
+                            .result))
+                    .as("twice the usual failures")
+                    .isNotEqualTo(PassStatus.PASS);
+        };
+        property.checkAll(UserSystem.sequence(Campaign.size(1, 40)));
     }
 
     private static RunResult run(long seed, String... overrides) throws InvalidScenario {

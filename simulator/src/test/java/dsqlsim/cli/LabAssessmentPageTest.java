@@ -58,7 +58,7 @@ class LabAssessmentPageTest {
             assertThat(element("assessment-badge").getText()).isEqualTo("FAIL");
             assertThat(cell("instance", 1).getText()).startsWith("FAIL");
             assertThat(driver.findElement(By.cssSelector("#options article")).getText())
-                    .contains("Option 1", "reader");
+                    .contains("reader");
         }
     }
 
@@ -101,7 +101,7 @@ class LabAssessmentPageTest {
             assertThat(cell("region", 1).getText()).startsWith("UNKNOWN");
             assertThat(cell("region", 2).getText()).startsWith("PASS");
             WebElement option = driver.findElement(By.cssSelector("#options article"));
-            assertThat(option.getText()).contains("Option 1", "PASS", "Database cost", "Gets worse");
+            assertThat(option.getText()).contains("PASS", "Database cost", "Gets worse");
             String changes = option.findElement(By.tagName("dd")).getText();
             WebElement download = option.findElement(By.cssSelector("a[download]"));
             assertThat(download.getDomAttribute("download")).isEqualTo("remedied.yaml");

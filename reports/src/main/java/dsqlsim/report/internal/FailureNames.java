@@ -28,4 +28,9 @@ public final class FailureNames {
             default -> failure;
         };
     }
+
+    /** Returns true if a row is the standard failure with an id, or a fault of the file that has this id. */
+    public static boolean is(String failure, String id) {
+        return failure.equals(id) || failure.equals(id + STANDARD);
+    }
 }

@@ -43,7 +43,7 @@ final class Advisor {
                 SymptomGroup.lightChanges(findings));
     }
 
-    /** Adds the findings and options to a draft. With {@code verdict}, the recommended option gets the runs of a verdict. */
+    /** Adds the findings and options to a draft. {@code verdict} adds the work of the last stage. */
     AssessmentAdvice addTo(AssessmentDraft draft, boolean verdict) {
         OptionChoice choice = verdict ? options.settled() : options.screened();
         choice.options().forEach((option, merits) -> addOption(draft, option, merits));
@@ -53,12 +53,12 @@ final class Advisor {
                 draft.options(),
                 choice.reason(),
                 choice.considered(),
-                AttainableObjectives.of(trials, symptoms),
-                UnjudgedRisks.withRemedies(trials, column, remedies),
+                verdict ? AttainableObjectives.of(trials, symptoms) : List.of(),
+                verdict ? UnjudgedRisks.withRemedies(trials, column, remedies) : UnjudgedRisks.of(column),
                 trials.normal(system).assumedCost());
     }
 
-    /** Returns the options that fix a finding, and the single changes. Fixes that keep the topology come first. */
+    /** Returns the first option if it fixes a finding, and the single changes. Fixes that keep the topology come first. */
     private List<RemedyTrial> remediesOf(SymptomGroup finding, OptionChoice choice) {
         List<RemedyTrial> single = new ArrayList<>(singles.get(findings.indexOf(finding)));
         if (!choice.hasPassingOption() && single.stream().noneMatch(RemedyTrial::fixes)) {
@@ -71,11 +71,11 @@ final class Advisor {
         single.sort(RemedyTrial.BEST_FIRST);
 
         List<RemedyTrial> all = new ArrayList<>();
-        for (OptionCandidate option : choice.options().keySet()) {
-            remedies.test(finding, option.set().changes(), option.isProved())
-                    .filter(RemedyTrial::fixes)
-                    .ifPresent(all::add);
-        }
+        choice.options().keySet().stream()
+                .findFirst()
+                .flatMap(option -> remedies.test(finding, option.set().changes(), option.isProved()))
+                .filter(RemedyTrial::fixes)
+                .ifPresent(all::add);
         for (RemedyTrial each : single) {
             if (all.stream().noneMatch(known -> known.texts().equals(each.texts()))) {
                 all.add(each);

@@ -19,13 +19,16 @@ final class ArchitectureMoves {
 
     /**
      * Returns a move to every architecture that can run the system. Last-writer-wins replication has no transactions, so it can replace
-     * no other architecture. A region is added or removed only if an objective judges the effect.
+     * no other architecture. A region is added or removed only if an objective judges the effect. One region cannot meet a
+     * regional RPO of zero.
      */
     static Map<String, SystemChange> of(SystemFile system) {
         Map<String, SystemChange> moves = new LinkedHashMap<>();
         boolean regional = system.servingRegions().size() > 1;
         boolean judged = system.judgedFailures().stream()
-                .anyMatch(row -> regional ? row.name().equals("region") : row.disruption() == Disruption.REGION);
+                .anyMatch(row -> regional
+                        ? row.name().equals("region") && row.rpoSeconds() > 0
+                        : row.disruption() == Disruption.REGION);
         for (Architecture each : Architectures.all()) {
             boolean several = each.span().several();
             if (!each.equals(system.architecture())

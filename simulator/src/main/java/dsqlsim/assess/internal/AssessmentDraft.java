@@ -220,10 +220,10 @@ final class AssessmentDraft {
             boolean screened,
             List<String> worse) {
         outcomes.add(set, column);
-        if (!set.system().architecture().equals(own.architecture())
-                || SideEffects.costsMore(trials, own, set.system())) {
-            CostItems.sentence("option " + (options.size() + 1), trials.normal(set.system()))
-                    .ifPresent(optionBills::add);
+        if (options.isEmpty()
+                && (!set.system().architecture().equals(own.architecture())
+                        || SideEffects.costsMore(trials, own, set.system()))) {
+            CostItems.sentence("the fix", trials.normal(set.system())).ifPresent(optionBills::add);
         }
         boolean first = options.isEmpty();
         boolean fails = !Symptom.ofColumn(column).isEmpty();
@@ -300,10 +300,7 @@ final class AssessmentDraft {
         Scenario given = request.scenario();
         Verdict own = architectures.get(0).verdict();
         List<String> qualifications = new ArrayList<>(ImportedFacts.qualifications(systems));
-        List<MatrixCell> column = cells.stream()
-                .filter(each -> each.architecture().equals(architectures.get(0).name()))
-                .toList();
-        SettlingDrill.of(own, column, margins, scenarios).ifPresent(each -> qualifications.add(0, each));
+
         List<String> assumptions = new ArrayList<>(AssessmentScope.assumptions(systems));
         CostItems.sentence("the unchanged system", trials.normal(systems.get(0)))
                 .ifPresent(assumptions::add);

@@ -56,7 +56,7 @@ public final class Assessor {
                     "remedies for " + own.architecture().name(),
                     share(AssessmentStage.ADVICE),
                     RUNS_PER_TARGET * targets(own));
-            columns.replaceAll(column -> trials.each(column, row -> row.followed(trials)));
+            columns.replaceAll(column -> RowTrial.followed(trials, column));
             Advisor advisor = new Advisor(trials, own, columns.get(0));
             files = advice(advisor, AssessmentStage.ADVICE);
             if (request.until() == AssessmentStage.END) {
@@ -83,7 +83,7 @@ public final class Assessor {
             List<RowTrial> column = column(system, draft);
             columns.add(column);
             draft.addArchitecture(systems.get(0), system, column);
-            List<SymptomGroup> findings = SymptomGroup.suspected(Symptom.ofColumn(column));
+            List<SymptomGroup> findings = SymptomGroup.by(FindingCause::measured, Symptom.ofColumn(column));
             draft.addFindings(findings, Collections.nCopies(findings.size(), List.of()));
         }
         AssessmentAdvice advice = new AssessmentAdvice(
@@ -92,7 +92,7 @@ public final class Assessor {
                 "",
                 List.of(),
                 List.of(),
-                UnjudgedRisks.suspected(columns.get(0)),
+                UnjudgedRisks.of(columns.get(0)),
                 trials.normal(systems.get(0)).assumedCost());
         return draft.finish(systems, advice, AssessmentStage.MATRIX);
     }

@@ -43,7 +43,7 @@ final class CauseSearch {
     private List<SymptomGroup> run() {
         for (Symptom each : symptoms) {
             if (each.part() == ObjectivePart.PLACEMENT) {
-                add(FindingCause.suspected(each), each, List.of());
+                add(FindingCause.measured(each), each, List.of());
             } else if (removals(each).noneMatch(CauseExperiment::isDirect)) {
                 trySingles(each, each);
             }
@@ -110,7 +110,7 @@ final class CauseSearch {
                 .orElse(List.of());
     }
 
-    /** Tries changes together, and then other architectures. Changes that only halve the harm confirm a cause too. */
+    /** Tries changes together, then shorter timers, and then other architectures. Changes that only halve the harm confirm a cause too. */
     private void trySeveral(Symptom symptom) {
         List<SystemChange> needed =
                 RemedyCombination.against(screening, symptom, SymptomGroup.lightChanges(findings.values()));
@@ -119,11 +119,13 @@ final class CauseSearch {
                 .filter(each -> each.setting() != null)
                 .toList();
         if (confirmed.isEmpty()) {
-            confirmed =
-                    firstRemoval(symptom, ArchitectureMoves.of(symptom.system()).values());
-        }
-        if (confirmed.isEmpty()) {
-            confirmed = firstRemoval(symptom, fasterService(symptom));
+            // The smallest move comes first, so that a mechanism names another database only if nothing else works.
+            List<SystemChange> moves = new ArrayList<>(new MoveToAurora().propose(symptom));
+            moves.addAll(fasterService(symptom));
+            ArchitectureMoves.of(symptom.system()).values().stream()
+                    .sorted(Comparator.comparing(SystemChange::effort))
+                    .forEach(moves::add);
+            confirmed = firstRemoval(symptom, moves);
         }
         if (confirmed.isEmpty()) {
             add(FindingCause.unexplained(symptom), symptom, List.of());

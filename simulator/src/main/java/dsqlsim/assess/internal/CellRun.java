@@ -60,7 +60,8 @@ public record CellRun(String text, long seed, RunStyle style, RunRequest request
             return withoutFailure(normal, normal.seed(), listener);
         }
         Options options = FailureRun.checkedIfUnsafe(scenario).listening(listener);
-        RunRequest asked = style == RunStyle.OPERATED ? request.awaitingOperator() : request;
+        RunRequest asked =
+                style == RunStyle.OPERATED && request.shortening() == null ? request.awaitingOperator() : request;
         FailureOutcome outcome = new FailureRun(scenario, seed, options, asked).simulate();
         // With some seeds, a random fault never occurs.
         return outcome.result().faults().stream()
@@ -79,10 +80,17 @@ public record CellRun(String text, long seed, RunStyle style, RunRequest request
 
     /** Returns this run followed beyond its verdict. Its first try lasts for some seconds, or until its planned end. */
     CellRun followed(double seconds) {
-        String longer = Document.editable(text)
-                .put("duration", (long) Math.ceil(Math.max(seconds, read().durationNanos() / 1e9)) + "s")
-                .toString();
-        return new CellRun(longer, seed, style, request.followed());
+        return lasting(Math.max(seconds, read().durationNanos() / 1e9)).as(request.followed());
+    }
+
+    CellRun lasting(double seconds) {
+        return new CellRun(
+                Document.editable(text)
+                        .put("duration", (long) Math.ceil(seconds) + "s")
+                        .toString(),
+                seed,
+                style,
+                request);
     }
 
     CellRun as(RunRequest other) {

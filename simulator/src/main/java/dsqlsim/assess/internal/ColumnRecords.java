@@ -13,7 +13,6 @@ import dsqlsim.report.EffectDetail.TransactionToll;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.Judge;
-import dsqlsim.report.SettledState;
 import dsqlsim.report.Verdict;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
@@ -21,10 +20,11 @@ import dsqlsim.workload.internal.PoolDivision;
 import dsqlsim.world.Geography;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
-import java.util.stream.Stream;
 
 /** Converts the runs of one system to the records of its column in the result. */
 record ColumnRecords(Trials trials) {
@@ -46,63 +46,75 @@ record ColumnRecords(Trials trials) {
                 row.needs());
     }
 
-    /** Returns the effect of a row with its transactions at the real load. */
+    /** Returns the effect of a row, with each figure's worst over all targets. */
     private FailureEffect counted(RowTrial row) {
         FailureEffect effect = row.effect();
         if (effect == null) {
             return null;
         }
+        RunExtremes extremes = extremes(row);
+        EffectDetail own = effect.detail();
+        Map<String, Extent> workloads = new LinkedHashMap<>();
+        row.targets().stream()
+                .flatMap(TargetTrial::details)
+                .map(EffectDetail::workloads)
+                .filter(Objects::nonNull)
+                .forEach(run -> run.forEach((name, downtime) -> workloads.merge(name, downtime, Extent::worse)));
+        return effect.with(
+                effect.rpo(),
+                effect.unknown(),
+                new EffectDetail(
+                        own.permanent(),
+                        row.application(),
+                        own.failback(),
+                        toll(row, effect, extremes == null ? effect.rpo() : extremes.rpo()),
+                        own.scale(),
+                        abortRate(row.worst()),
+                        own.afterMistake(),
+                        extremes,
+                        own.downtime(),
+                        own.dataLoss(),
+                        row.state(),
+                        workloads.isEmpty() ? null : workloads));
+    }
+
+    /** Returns the transactions that a row costs at the real load. */
+    private TransactionToll toll(RowTrial row, FailureEffect effect, Double rpo) {
         SystemFile system = row.worst().system();
-        FailedWork work = row.worst().measured().evidence().failed();
         Iterator<TransactionType> measured = trials.normal(system).types().iterator();
-        double failed = 0;
+        List<WorkloadSpec> workloads = CellScenario.baseline(system).read().workloads();
+        double[] rates = new double[workloads.size()];
         double writes = 0;
-        int index = 0;
-        for (WorkloadSpec workload : CellScenario.baseline(system).read().workloads()) {
-            for (TransactionSpec type : workload.transactions()) {
+        for (int i = 0; i < rates.length; i++) {
+            for (TransactionSpec type : workloads.get(i).transactions()) {
                 double rate = measured.next().rate();
-                failed += rate * work.seconds().get(index);
+                rates[i] += rate;
                 writes += type.writes() > 0 ? rate : 0;
             }
-            index++;
         }
-        RunExtremes extremes = extremes(row);
-        Double rpo = extremes == null ? effect.rpo() : extremes.rpo();
-        TransactionToll toll = new TransactionToll(
-                Double.isInfinite(downtime(effect)) ? null : (Long) (failed > 0 ? Math.round(failed) : work.errors()),
+        long failed = 0;
+        long inDoubt = 0;
+        for (TargetTrial target : row.targets()) {
+            if (target.measured().effect() != null) {
+                FailedWork work = target.measured().evidence().failed();
+                double own = 0;
+                for (int i = 0; i < rates.length; i++) {
+                    own += rates[i] * work.seconds().get(i);
+                }
+                failed = Math.max(failed, own > 0 ? Math.round(own) : work.errors());
+                inDoubt = Math.max(inDoubt, work.inDoubt());
+            }
+        }
+        return new TransactionToll(
+                Double.isInfinite(downtime(effect)) ? null : (Long) failed,
                 rpo == null || !effect.dataLoss().is(ExtentKind.MEASURED)
                         ? null
                         : (Long) (long) Math.ceil(writes * rpo),
-                work.inDoubt());
-        EffectDetail detail = effect.detail().ofCell(row.application(), toll, abortRate(row.worst()), extremes);
-        if (detail.settled() != null) {
-            List<SettledState> runs = alike(row.worst())
-                    .map(EffectDetail::settled)
-                    .filter(Objects::nonNull)
-                    .toList();
-            List<SettledState> all = row.worst().runs().stream()
-                    .map(each -> each.measured().effect())
-                    .filter(Objects::nonNull)
-                    .map(each -> each.detail().settled())
-                    .filter(Objects::nonNull)
-                    .toList();
-            detail = detail.withSettled(detail.settled().withAbortsOf(runs, all));
-        }
-        return effect.with(effect.rpo(), effect.unknown(), detail);
-    }
-
-    /** Returns the details of the runs that have the same form of the model as the shown one. */
-    private static Stream<EffectDetail> alike(TargetTrial trial) {
-        return trial.runs().stream()
-                .filter(each -> each.run().request().fidelity()
-                        == trial.shown().run().request().fidelity())
-                .map(each -> each.measured().effect())
-                .filter(Objects::nonNull)
-                .map(FailureEffect::detail);
+                inDoubt);
     }
 
     private static Double abortRate(TargetTrial trial) {
-        OptionalDouble mean = alike(trial)
+        OptionalDouble mean = trial.detailsInShownForm()
                 .filter(each -> each.abortRate() != null)
                 .mapToDouble(EffectDetail::abortRate)
                 .average();

@@ -13,11 +13,9 @@ import dsqlsim.report.internal.RdsDeployment;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.scenario.internal.RdsInstance;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The cause of a symptom.
@@ -27,40 +25,35 @@ import java.util.stream.Stream;
  */
 record FindingCause(String kind, String title) {
     static final String CONTENTION = "contention";
+    private static final String UNCONFIRMED = "unconfirmed";
 
-    /** Returns the most likely cause without an experiment. */
-    static FindingCause suspected(Symptom symptom) {
-        // These measurements fit several causes, which the system's settings tell apart.
-        boolean ambiguous = !symptom.followsMistake()
-                && !symptom.lostOnlyRegion()
-                && (symptom.losesData()
-                        ? symptom.evidence().alarmed()
-                        : Stream.of(RecoveryPhase.DNS, RecoveryPhase.REBUILD)
-                                .anyMatch(each -> each.is(symptom.evidence().cause())));
-        Optional<FindingCause> specific =
-                ambiguous && symptom.part() != ObjectivePart.PLACEMENT ? ofProposals(symptom) : Optional.empty();
-        return specific.or(() -> observed(symptom))
-                .or(() -> ofProposals(symptom))
-                .orElse(unexplained(symptom));
+    /** Returns the measurement that stands for a symptom before any experiment. It names no cause. */
+    static FindingCause measured(Symptom symptom) {
+        if (symptom.part() == ObjectivePart.PLACEMENT) {
+            return observed(symptom).orElseThrow();
+        }
+        if (symptom.losesData()) {
+            return new FindingCause(
+                    UNCONFIRMED,
+                    symptom.effect().rpo() == null ? "The data is not recovered" : "Acknowledged commits can be lost");
+        }
+        return symptom.isUnverified()
+                ? unexplained(symptom)
+                : RecoveryPhase.of(symptom.evidence().cause())
+                        .filter(each -> !Symptom.UNSPECIFIC.contains(each))
+                        .map(each -> new FindingCause(each.id(), "The longest part of the downtime is " + each.label()))
+                        .orElse(new FindingCause(UNCONFIRMED, "Requests are not served while the failure lasts"));
     }
 
-    private static Optional<FindingCause> ofProposals(Symptom symptom) {
-        SystemFile system = symptom.system();
-        return Remedies.of(symptom).stream()
-                .flatMap(each -> each.propose(symptom).stream())
-                .flatMap(each -> each.edit().apply(system).stream())
-                .flatMap(each -> RealSetting.of(FileEdits.values(system, each).keySet(), system, each).stream())
-                // Workarounds and timeouts are proposed for every unexplained outage.
-                .filter(each -> !each.workaround() && !RecoveryPhase.DEAD_CONNECTION.is(each.cause().kind))
-                .min(Comparator.comparingInt(RealSetting.ALL::indexOf))
-                .map(RealSetting::cause);
+    static FindingCause observedOrUnexplained(Symptom symptom) {
+        return observed(symptom).orElse(unexplained(symptom));
     }
 
     static FindingCause unexplained(Symptom symptom) {
         return symptom.isUnverified()
                 ? new FindingCause("not-verified", "The run cannot verify the objective")
                 : new FindingCause(
-                        "unconfirmed", "The " + (symptom.losesData() ? "data loss" : "downtime") + " is unexplained");
+                        UNCONFIRMED, "The " + (symptom.losesData() ? "data loss" : "downtime") + " is unexplained");
     }
 
     /** Returns the cause that the symptom's own run shows; empty if it shows only that requests were not served. */
@@ -127,7 +120,7 @@ record FindingCause(String kind, String title) {
                     + trial.target().label()
                     + "), but an application fails with its region. Where does yours run? State 'application' for each workload: its standby, or 'external' if it runs elsewhere.";
         }
-        sentences.add("Worst case: " + trial.target().label() + ".");
+        sentences.add("Case: " + trial.target().label() + ".");
         if (trial.share().met() > 0 && trial.share().runs() > 1) {
             sentences.add("The objective was " + trial.share().text().replace(RunShare.MARGINAL + ": ", "")
                     + (trial.share().marginal() ? ", which is too close to call." : "."));

@@ -44,6 +44,7 @@ import dsqlsim.txn.Outcome;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -256,7 +257,21 @@ final class MeasurementReader {
                 null,
                 downtime,
                 fault.dataLoss(),
-                style == RunStyle.RESTORE ? null : fault.findings().settled());
+                style == RunStyle.RESTORE ? null : fault.findings().settled(),
+                style == RunStyle.SURGE || scenario.workloads().size() == 1 ? null : downtimeByWorkload());
+    }
+
+    private Map<String, Extent> downtimeByWorkload() {
+        Map<String, Extent> all = new LinkedHashMap<>();
+        for (RecoveryTime each : fault.workloadRto()) {
+            if (each.workload() != null) {
+                all.merge(
+                        each.workload(),
+                        each.seconds() == null ? fault.downtime() : Extent.of(each.seconds(), true),
+                        Extent::worse);
+            }
+        }
+        return all;
     }
 
     /** Returns by workload the failed transactions, as seconds of its whole load. The load of a long outage is reduced, so counts would be too low. */
@@ -429,7 +444,7 @@ final class MeasurementReader {
                             : " In one of them, " + service.degradation().text() + ".");
         }
         if (missedRto && !fault.downtime().is(ExtentKind.MEASURED)) {
-            return service.sentence(fault.downtime());
+            return service.sentence(fault.downtime()).replaceFirst("^Back after", "Partly back after");
         }
         if (missedRto && isSum(longest)) {
             return "Several outages add up to " + Figures.duration(longest.seconds()) + ".";

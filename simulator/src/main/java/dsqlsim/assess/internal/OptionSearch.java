@@ -4,7 +4,6 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
 import dsqlsim.assess.internal.SystemChange.ChangeEffort;
-import dsqlsim.fault.Disruption;
 import dsqlsim.report.AssessmentAdvice.OptionMerit;
 import dsqlsim.report.Figures;
 import dsqlsim.report.internal.ArchitectureNames;
@@ -33,6 +32,9 @@ final class OptionSearch {
 
     private static final int MAX_OPTIONS = 3;
 
+    /** The largest {@link #distance} from the present database. */
+    private static final int OTHER_DATABASE = 2;
+
     /** An option is excessive if it costs this many times as much as an ordinary one, and the dollars below on top. */
     private static final double COST_RATIO = 2;
 
@@ -41,10 +43,19 @@ final class OptionSearch {
     /**
      * Some changes with the figures by which they are ranked.
      *
-     * @param recovery the worst downtime and data at risk under each objective, summed, in seconds
+     * @param harms the worst downtime and the worst data at risk under each objective, in seconds
      * @param settled true if the changed system has a verdict
      */
-    record OptionCandidate(ChangeSet set, double cost, double recovery, boolean settled) {
+    record OptionCandidate(ChangeSet set, double cost, Map<String, Double> harms, boolean settled) {
+        double recovery() {
+            return harms.values().stream().reduce(0.0, Double::sum);
+        }
+
+        boolean isWorseThan(OptionCandidate other) {
+            return harms.keySet().stream()
+                    .anyMatch(key -> isLonger(harms.get(key), other.harms.getOrDefault(key, 0.0)));
+        }
+
         boolean isProved() {
             return settled && set.remaining().isEmpty();
         }
@@ -143,11 +154,24 @@ final class OptionSearch {
                 .findFirst();
     }
 
-    /** Searches from every start that can still lead, the smallest change first. */
+    /** Returns one option. Other databases are searched only if no change of the present one passes. */
     OptionChoice screened() {
+        for (int distance = 0; distance <= OTHER_DATABASE; distance++) {
+            search(distance);
+            if (candidates.stream().anyMatch(each -> each.set.remaining().isEmpty())) {
+                break;
+            }
+        }
+        return choice(winners(1));
+    }
+
+    /** Searches from every start within a distance that can still lead, the smallest change first. */
+    private void search(int distance) {
         for (ChangeEffort effort : ChangeEffort.values()) {
             List<List<SystemChange>> wanted = starts.stream()
-                    .filter(each -> SystemChange.effort(each) == effort && !isDominated(each))
+                    .filter(each -> SystemChange.effort(each) == effort
+                            && distance(each, SystemChange.apply(system, each).orElseThrow()) <= distance
+                            && !isDominated(each))
                     .toList();
             starts.removeAll(wanted);
             trials.each(
@@ -156,13 +180,23 @@ final class OptionSearch {
                                     .search(tolerated::contains))
                     .forEach(each -> add(each, false));
         }
-        return choice(winners());
     }
 
-    /** Also gives the leading option its verdict, unless it has failed its screening. */
+    /** Returns 0 if some changes keep the database, and 1 for a migration within its family, such as from RDS to Aurora. */
+    private int distance(List<SystemChange> changes, SystemFile changed) {
+        if (!changed.is(system.architecture().family())
+                || changed.servingRegions().size() < system.servingRegions().size()) {
+            return OTHER_DATABASE;
+        }
+        return SystemChange.effort(changes).compareTo(ChangeEffort.MIGRATION) < 0 ? 0 : 1;
+    }
+
+    /** Adds the further options, and gives the leading option its verdict, unless it has failed its screening. */
     OptionChoice settled() {
         while (true) {
-            OptionChoice choice = screened();
+            screened();
+            search(OTHER_DATABASE);
+            OptionChoice choice = choice(winners(MAX_OPTIONS));
             OptionCandidate leader =
                     choice.options.keySet().stream().findFirst().orElse(null);
             if (!choice.hasPassingOption() || leader.settled) {
@@ -220,39 +254,43 @@ final class OptionSearch {
             return;
         }
         // The same single runs rank settled and screened candidates, because the worst of many runs is longer.
-        Map<Disruption, Double> worst = new TreeMap<>();
+        Map<String, Double> worst = new TreeMap<>();
         for (FailureRow row : set.system().judgedFailures()) {
             for (TargetTrial each : screening.row(set.system(), row)) {
-                double harm = 0;
+
                 for (ObjectivePart part : List.of(ObjectivePart.RTO, ObjectivePart.RPO)) {
                     // A miss that remains would outweigh every difference between the candidates.
-                    harm += set.remaining().contains(row.name() + "/" + part)
+                    double harm = set.remaining().contains(row.name() + "/" + part)
                             ? 0
                             : each.measured().harm(part);
+                    worst.merge(row.disruption() + "/" + part, harm, Math::max);
                 }
-                worst.merge(row.disruption(), harm, Math::max);
             }
         }
-        double recovery = 0;
-        for (double each : worst.values()) {
-            recovery += each;
-        }
-        candidates.add(new OptionCandidate(set, cost(set.system()), recovery, settled));
+        candidates.add(new OptionCandidate(set, cost(set.system()), worst, settled));
     }
 
     /** Returns the recommended candidate, and the best one by each criterion among those that leave the fewest misses. The other criteria break a tie. */
-    private Map<OptionCandidate, List<OptionMerit>> winners() {
+    private Map<OptionCandidate, List<OptionMerit>> winners(int most) {
         List<OptionCandidate> best = fewestMisses(candidates);
         Map<OptionCandidate, List<OptionMerit>> winners = new LinkedHashMap<>();
         if (!best.isEmpty()) {
+            List<OptionCandidate> nearest =
+                    affordable(lowest(best, each -> distance(each.set.changes(), each.set.system())));
+            List<OptionCandidate> all = best;
             best = affordable(best);
             Map<OptionMerit, List<OptionCandidate>> ranked = new LinkedHashMap<>();
             ranked.put(OptionMerit.LEAST_CHANGE, quickest(cheapest(least(best))));
             ranked.put(OptionMerit.LOWEST_COST, quickest(least(cheapest(best))));
-            ranked.put(OptionMerit.BEST_RECOVERY, cheapest(least(quickest(best))));
+            List<OptionCandidate> unbeaten = best.stream()
+                    .filter(each -> all.stream().noneMatch(each::isWorseThan))
+                    .toList();
+            if (!unbeaten.isEmpty()) {
+                ranked.put(OptionMerit.BEST_RECOVERY, cheapest(least(unbeaten)));
+            }
             winners.put(
-                    keeping(best).orElse(ranked.get(OptionMerit.LEAST_CHANGE).get(0)), new ArrayList<>());
-            if (keeping(best).isEmpty()) {
+                    keeping(nearest).orElse(quickest(cheapest(least(nearest))).get(0)), new ArrayList<>());
+            if (most > 1 && keeping(nearest).isEmpty()) {
                 keeping(fewestMisses(
                                 candidates.stream().filter(this::keepsDatabase).toList()))
                         .ifPresent(each -> winners.put(each, new ArrayList<>()));
@@ -260,7 +298,7 @@ final class OptionSearch {
             ranked.forEach((merit, tied) -> {
                 OptionCandidate winner =
                         tied.stream().filter(winners::containsKey).findFirst().orElse(tied.get(0));
-                if (winners.size() < MAX_OPTIONS || winners.containsKey(winner)) {
+                if (winners.size() < most || winners.containsKey(winner)) {
                     winners.computeIfAbsent(winner, each -> new ArrayList<>()).add(merit);
                 }
             });
@@ -281,9 +319,7 @@ final class OptionSearch {
     }
 
     private boolean keepsDatabase(OptionCandidate option) {
-        return SystemChange.effort(option.set.changes()).compareTo(ChangeEffort.MIGRATION) < 0
-                && option.set.system().servingRegions().size()
-                        >= system.servingRegions().size();
+        return distance(option.set.changes(), option.set.system()) == 0;
     }
 
     private SideEffects sideEffects(OptionCandidate option) {
@@ -348,10 +384,11 @@ final class OptionSearch {
     private static List<OptionCandidate> quickest(List<OptionCandidate> some) {
         double lowest =
                 some.stream().mapToDouble(OptionCandidate::recovery).min().orElseThrow();
-        return some.stream()
-                .filter(each ->
-                        BETTER_RECOVERY * each.recovery <= lowest || each.recovery <= lowest + NOTICEABLE_SECONDS)
-                .toList();
+        return some.stream().filter(each -> !isLonger(each.recovery(), lowest)).toList();
+    }
+
+    private static boolean isLonger(double seconds, double others) {
+        return BETTER_RECOVERY * seconds > others && seconds > others + NOTICEABLE_SECONDS;
     }
 
     private OptionChoice choice(Map<OptionCandidate, List<OptionMerit>> winners) {
@@ -366,11 +403,11 @@ final class OptionSearch {
                 name = ArchitectureNames.of(moved.architecture().name());
                 others.add(moved.architecture());
             }
-            skipped.add(name + " (" + Figures.value(cost(moved), "USD") + " a month)");
+            skipped.add(name);
         }
         if (!skipped.isEmpty()) {
-            considered.add("Larger changes that cost no less than an option were not searched: "
-                    + String.join(", ", skipped) + "." + ArchitectureMoves.howToAssess(system, others));
+            considered.add("These larger changes were not searched: " + String.join(", ", skipped) + "."
+                    + ArchitectureMoves.howToAssess(system, others));
         }
         for (String name : searched) {
             if (winners.keySet().stream()
@@ -382,11 +419,9 @@ final class OptionSearch {
             return new OptionChoice(winners, "", considered);
         }
         OptionCandidate first = winners.keySet().iterator().next();
-        String reason = winners.size() == 1 && keepsDatabase(first)
-                ? "No tested alternative needs less change, costs less or recovers clearly better."
-                : keepsDatabase(first)
-                        ? "It keeps the database, and no other tested way to do so costs less."
-                        : "No tested change of the present database meets every objective at a comparable cost.";
+        String reason = keepsDatabase(first)
+                ? "It keeps the database, and no other tested way to do so costs less."
+                : "No tested change of the present database meets every objective.";
         return new OptionChoice(winners, first.set.remaining().isEmpty() ? reason : "", considered);
     }
 
@@ -401,8 +436,7 @@ final class OptionSearch {
                 .filter(each -> each.set.system().architecture().name().equals(architecture))
                 .findFirst();
         if (passing.isPresent()) {
-            return " did as well in a first test, at " + Figures.value(passing.get().cost, "USD")
-                    + " a month, but is not the simplest, the cheapest or the quickest.";
+            return " did as well in a first test, at " + Figures.value(passing.get().cost, "USD") + " a month.";
         }
         return obstacles.getOrDefault(architecture, " cannot run this file.");
     }

@@ -11,6 +11,7 @@ import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.Figures;
 import dsqlsim.report.ServiceRecovery;
+import dsqlsim.report.SettledState;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.internal.MeasuredOutage;
 import dsqlsim.scenario.internal.ValueOrigin;
@@ -27,9 +28,15 @@ import java.util.function.Supplier;
  * The runs of one row of the matrix, with what qualifies its verdict.
  *
  * @param range of the worst target's RTO; null without one
- * @param application the downtime of the worst run beside that of its database; null without a hosted workload
+ * @param state the worst state after the failure; null without one
+ * @param application the downtime of the worst run, and the longest of the database in any target; null without a hosted workload
  */
-record RowTrial(List<TargetTrial> targets, ServiceRecovery application, RecoveryRange range, List<TestedFact> facts) {
+record RowTrial(
+        List<TargetTrial> targets,
+        ServiceRecovery application,
+        SettledState state,
+        RecoveryRange range,
+        List<TestedFact> facts) {
     /** A setup whose first runs all pass is not examined further. */
     private static final int SCREENING_RUNS = 6;
 
@@ -64,12 +71,43 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
                     }));
         }
         return new RowTrial(
-                targets, application(trials, worst), null, trials.each(List.copyOf(tests.values()), Supplier::get));
+                targets,
+                application(trials, targets),
+                RowState.of(trials, targets, true),
+                null,
+                trials.each(List.copyOf(tests.values()), Supplier::get));
     }
 
-    /** Returns this row with its misses by conflicts followed too. The first stage leaves them out. */
-    RowTrial followed(Trials trials) {
-        List<TargetTrial> whole = trials.each(targets, trials::followed);
+    /**
+     * Follows the misses by conflicts too, which the first stage leaves out. A miss keeps its lower bound if conflicts on the same tables
+     * already last until the repair in another row.
+     */
+    static List<RowTrial> followed(Trials trials, List<RowTrial> column) {
+        List<RowTrial> all = new ArrayList<>(column);
+        for (int i = 0; i < all.size(); i++) {
+            List<TargetTrial> known = all.stream()
+                    .flatMap(row -> row.targets.stream())
+                    .filter(each -> each.hasConflicts()
+                            && each.measured().effect().detail().permanent())
+                    .toList();
+            all.set(i, all.get(i).followedUnlessLike(trials, known));
+        }
+        return all;
+    }
+
+    private RowTrial followedUnlessLike(Trials trials, List<TargetTrial> lasting) {
+        List<TargetTrial> whole = trials.each(
+                targets,
+                trial -> trial.hasConflicts()
+                                && lasting.stream()
+                                        .anyMatch(each -> each.measured()
+                                                .evidence()
+                                                .hotTables()
+                                                .equals(trial.measured()
+                                                        .evidence()
+                                                        .hotTables()))
+                        ? trial
+                        : trials.followed(trial));
         TargetTrial worst = TargetTrial.worst(whole);
         FailureEffect effect = worst.measured().effect();
         // A database that was not interrupted needs no second control run of the followed length.
@@ -79,20 +117,40 @@ record RowTrial(List<TargetTrial> targets, ServiceRecovery application, Recovery
                 && effect.detail().application() != null;
         return new RowTrial(
                 whole,
-                known ? withDatabase(effect.detail().application(), application) : application(trials, worst),
+                known ? withDatabase(effect.detail().application(), application) : application(trials, whole),
+                RowState.of(trials, whole, true),
                 range,
                 facts);
     }
 
     /** Returns this row with the range of its RTO. */
     RowTrial ranged(Trials trials) {
-        return new RowTrial(targets, application, trials.range(worst()), facts);
+        return new RowTrial(targets, application, state, trials.range(worst()), facts);
     }
 
     /** Runs a row for its verdict and figures alone. */
     static RowTrial plain(Trials trials, SystemFile system, FailureRow row) {
         List<TargetTrial> targets = trials.row(system, row);
-        return new RowTrial(targets, application(trials, TargetTrial.worst(targets)), null, List.of());
+        return new RowTrial(
+                targets, application(trials, targets), RowState.of(trials, targets, false), null, List.of());
+    }
+
+    /** The database can be down for longest in another target than the service. It is never down for longer than the service. */
+    private static ServiceRecovery application(Trials trials, List<TargetTrial> targets) {
+        ServiceRecovery worst = application(trials, TargetTrial.worst(targets));
+        for (TargetTrial each : targets) {
+            if (worst != null
+                    && worst.database() != null
+                    && each.measured().outage().seconds() > worst.database()) {
+                ServiceRecovery other = application(trials, each);
+                if (other != null
+                        && other.databaseUnknown() == null
+                        && (other.database() == null || other.database() > worst.database())) {
+                    worst = withDatabase(worst, other);
+                }
+            }
+        }
+        return worst;
     }
 
     /**

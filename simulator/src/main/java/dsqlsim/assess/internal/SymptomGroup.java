@@ -14,13 +14,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * The symptoms of one system that have one cause.
  *
  * @param symptoms the worst first
- * @param experiments those that confirm the cause; empty if it is only suspected, or unexplained
+ * @param experiments those that confirm the cause; empty if none has
  */
 record SymptomGroup(FindingCause cause, List<Symptom> symptoms, List<CauseExperiment> experiments) {
     /** Data loss comes first, because it cannot be undone. Misses come before objectives that were not verified. */
@@ -30,13 +31,11 @@ record SymptomGroup(FindingCause cause, List<Symptom> symptoms, List<CauseExperi
             .thenComparing(each -> each.losesData() && each.effect().rpo() == null)
             .thenComparingDouble(each -> -each.harm());
 
-    /** Groups symptoms by their most likely causes, without an experiment. */
-    static List<SymptomGroup> suspected(List<Symptom> symptoms) {
+    /** Groups symptoms without an experiment. */
+    static List<SymptomGroup> by(Function<Symptom, FindingCause> naming, List<Symptom> symptoms) {
         Map<FindingCause, SymptomGroup> groups = new LinkedHashMap<>();
         for (Symptom each : symptoms.stream().sorted(WORST_FIRST).toList()) {
-            groups.computeIfAbsent(
-                            FindingCause.suspected(each),
-                            cause -> new SymptomGroup(cause, new ArrayList<>(), List.of()))
+            groups.computeIfAbsent(naming.apply(each), cause -> new SymptomGroup(cause, new ArrayList<>(), List.of()))
                     .symptoms
                     .add(each);
         }

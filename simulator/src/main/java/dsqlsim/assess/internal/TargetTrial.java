@@ -3,12 +3,15 @@ package dsqlsim.assess.internal;
 import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.ShareVerdict;
+import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.EffectDetail;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The runs of one target on one system.
@@ -123,5 +126,20 @@ record TargetTrial(
     /** Returns the scenario of the worst run. */
     String scenarioText() {
         return shown.run.textOf(measured, "What happens in this failure? " + row.name() + ", " + target.label() + ".");
+    }
+
+    Stream<EffectDetail> details() {
+        return details(runs.stream());
+    }
+
+    private static Stream<EffectDetail> details(Stream<TargetRun> some) {
+        return some.map(each -> each.measured.effect()).filter(Objects::nonNull).map(FailureEffect::detail);
+    }
+
+    /** Returns the details of the runs that have the same form of the model as the shown one. */
+    Stream<EffectDetail> detailsInShownForm() {
+        return details(runs.stream()
+                .filter(each ->
+                        each.run.request().fidelity() == shown.run.request().fidelity()));
     }
 }

@@ -16,15 +16,17 @@ final class UnjudgedRisks {
     private UnjudgedRisks() {}
 
     /** Returns the risks without further runs. */
-    static List<UnjudgedRisk> suspected(List<RowTrial> column) {
-        return SymptomGroup.suspected(large(column)).stream()
+    static List<UnjudgedRisk> of(List<RowTrial> column) {
+        return SymptomGroup.by(FindingCause::observedOrUnexplained, large(column)).stream()
                 .map(group -> risk(group, null, null))
                 .toList();
     }
 
     static List<UnjudgedRisk> withRemedies(Trials trials, List<RowTrial> column, RemedySearch judged) {
         List<Symptom> large = large(column);
-        return trials.each(SymptomGroup.suspected(large), group -> withRemedy(trials.screening(large), group, judged));
+        return trials.each(
+                SymptomGroup.by(FindingCause::observedOrUnexplained, large),
+                group -> withRemedy(trials.screening(large), group, judged));
     }
 
     private static List<Symptom> large(List<RowTrial> column) {
@@ -80,7 +82,7 @@ final class UnjudgedRisks {
                         after.get().measured().effect());
             }
         }
-        return risk(group.named(FindingCause.observed(worst).orElse(FindingCause.unexplained(worst))), null, null);
+        return risk(group, null, null);
     }
 
     private static UnjudgedRisk risk(SymptomGroup group, String remedy, FailureEffect remedied) {

@@ -158,8 +158,9 @@ final class RunExtension {
         long lastChange = lastChangeNanos();
         long grown = lastChange
                 + Math.max(Permanence.LONG_WATCH_NANOS + CONFIRMATION_NANOS, GROWTH * (tried.endNanos() - lastChange));
-        long limit = (long) Math.min(
-                (double) Math.min(MAX_NANOS, grown), affordableNanos(tried.run, FailureRun.FOLLOWING_TRANSACTIONS));
+        double budget = affordableNanos(tried.run, FailureRun.FOLLOWING_TRANSACTIONS);
+        // Every try starts from the beginning, so a step that uses half of the budget takes all of it.
+        long limit = (long) Math.min((double) MAX_NANOS, grown > budget / 2 ? budget : (double) grown);
         // Whether unavailable data is lost shows only after a planned repair.
         wanted |= tried.endNanos() < lastChange
                 && faults.stream().anyMatch(each -> each.rpo().allUnavailable());

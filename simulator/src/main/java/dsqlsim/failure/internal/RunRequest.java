@@ -112,6 +112,11 @@ public record RunRequest(
         return new RunRequest(number, model, form, RunProof.WHOLE_MISS, shortening, databaseFigure, awaitsAlarms);
     }
 
+    /** Returns this run without an early end, in a form no heavier than the scaled one. It measures the state after a recovery. */
+    public RunRequest settling() {
+        return followed().unwatched().awaitingAlarms(false).ending(Shortening.WHILE_DOWN);
+    }
+
     /** Returns this run with a shorter watch. Its pass is no verdict. */
     public RunRequest forScreening() {
         RunProof less = model.factor(fidelity) > 1 ? RunProof.SUSPECT_TYPES : proof;

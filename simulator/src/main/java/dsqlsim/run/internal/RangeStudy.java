@@ -295,7 +295,7 @@ public final class RangeStudy {
             if (!named.isEmpty() && (tried >= limit || each.weight == 0)) {
                 return;
             }
-            if (named.contains(each.id)) {
+            if (named.contains(each.id) || (each.weight == 0 && !unlikelySuspectsMatter(each.slow, each.replication))) {
                 continue;
             }
             tried++;
@@ -309,5 +309,16 @@ public final class RangeStudy {
                 named.addAll(ids);
             }
         }
+    }
+
+    /** Varies together the parameters whose phases did not move. If the outage stays, none of them needs a run of its own. */
+    private boolean unlikelySuspectsMatter(boolean slow, int replication) {
+        List<String> unlikely = suspects.stream()
+                .filter(each -> each.slow == slow && each.weight == 0)
+                .map(SuspectParameter::id)
+                .toList();
+        double together =
+                outage(Variation.toEnd(scenario, unlikely, slow), replication).seconds();
+        return differ(together, outage(Variation.NONE, replication).seconds());
     }
 }

@@ -30,6 +30,7 @@ public final class AdviceChecks {
     public static AssessmentResult check(String text, List<String> rows, AssessmentStage stage) {
         AssessmentFiles files = assess(text, rows, stage);
         AssessmentResult result = files.result();
+        AnswerChecks.check(result);
         List<String> unmet = result.cells().stream()
                 .filter(each -> each.verdict() != null && each.verdict() != Verdict.MET)
                 .map(MatrixCell::failure)

@@ -98,10 +98,12 @@ public final class Assessments {
 
     /** Returns the findings of a system, the most harmful first, without the ranges, margins and options of an assessment. */
     static List<SymptomGroup> findings(Trials trials, SystemFile system) {
-        return SymptomGroup.suspected(system.judgedFailures().stream()
-                .flatMap(row -> trials.row(system, row).stream())
-                .flatMap(each -> Symptom.of(each).stream())
-                .toList());
+        return SymptomGroup.by(
+                FindingCause::observedOrUnexplained,
+                system.judgedFailures().stream()
+                        .flatMap(row -> trials.row(system, row).stream())
+                        .flatMap(each -> Symptom.of(each).stream())
+                        .toList());
     }
 
     /** Returns the changes that the search finds for some findings, if the architecture stays. */

@@ -7,6 +7,7 @@ import dsqlsim.architecture.aurora.Aurora;
 import dsqlsim.compare.Fit;
 import dsqlsim.failure.internal.OperatorPolicy;
 import dsqlsim.ledger.Settings;
+import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.DecidingFact;
 import dsqlsim.report.AssessmentStage;
@@ -96,10 +97,12 @@ class AssumedValuesTest {
 
     @Test
     @Tag("slow")
-    void aMissThatAnAssumptionDecidesNamesItsDrill() {
+    void aMissThatAnAssumptionDecidesNamesIt() {
         AssessmentResult result = assess(AssessmentStage.ADVICE);
-        assertThat(Gist.of(result))
-                .contains("but an assumed value decides that miss", "Before any migration", "forceFailover");
+        assertThat(Gist.of(result)).contains("but an assumed value decides that miss");
+        assertThat(AssessmentReport.markdown(result))
+                .contains("rests on the assumed", "It passes a first test at")
+                .doesNotContain("DSQL", "self-managed");
         assertThat(result.own().facts())
                 .filteredOn(each -> "rds.promotion-time".equals(each.parameter()))
                 .singleElement()

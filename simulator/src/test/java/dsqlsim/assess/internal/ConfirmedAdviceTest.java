@@ -65,7 +65,10 @@ class ConfirmedAdviceTest {
                 .extracting(SymptomGroup::title)
                 .containsExactly("The alarm fails with the region that it watches");
         // The alarm probes the database, so it cannot see a failure of the application from any region.
-        assertThat(SymptomGroup.suspected(lostApplication).get(0).cause().kind())
+        assertThat(SymptomGroup.by(FindingCause::observedOrUnexplained, lostApplication)
+                        .get(0)
+                        .cause()
+                        .kind())
                 .isEqualTo("monitoring");
         assertThat(CauseSearch.findings(trials, lostApplication).get(0).cause().kind())
                 .isEqualTo("no-traffic-switch");
@@ -79,7 +82,11 @@ class ConfirmedAdviceTest {
                 SystemChange.ofSetting("Relax", ChangeEffort.CONFIGURATION, "self-managed.standby", "async");
 
         RemedyTrial trial = new RemedySearch(trials, system, symptoms)
-                .test(SymptomGroup.suspected(symptoms).get(0), List.of(async), false)
+                .test(
+                        SymptomGroup.by(FindingCause::observedOrUnexplained, symptoms)
+                                .get(0),
+                        List.of(async),
+                        false)
                 .orElseThrow();
 
         assertThat(trial.fixes()).isFalse();

@@ -36,7 +36,10 @@ class DelayedEffectsTest {
     private static String kindOfMiss(TargetTrial trial) {
         assertThat(trial.measured().verdict()).isEqualTo(Verdict.MISSED);
         assertThat(Assessments.verdictOfRun(trial.scenarioText())).isEqualTo(Verdict.MISSED);
-        return SymptomGroup.suspected(Symptom.of(trial)).get(0).cause().kind();
+        return SymptomGroup.by(FindingCause::observedOrUnexplained, Symptom.of(trial))
+                .get(0)
+                .cause()
+                .kind();
     }
 
     @Test

@@ -190,6 +190,7 @@ class PlantedFlawsTest {
         assertThat(unmet(sound, rows)).as("the sound system").isEmpty();
 
         AssessmentFiles files = assess(PlantedFlaw.plant(sound, flaws), rows);
+        AnswerChecks.check(files.result());
         List<AssessmentFinding> findings = files.result().findings();
 
         for (PlantedFlaw flaw : flaws) {

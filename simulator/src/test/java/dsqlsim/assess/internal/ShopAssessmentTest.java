@@ -31,9 +31,10 @@ class ShopAssessmentTest {
 
     @Test
     void theFirstPageNamesTheHotRowAndARemedyThatPasses() {
+        AnswerChecks.check(result);
         String html = AssessmentReport.html(result);
-        String firstPage = html.substring(html.indexOf("<body>"), html.indexOf("<section id=\"findings\""));
-        assertThat(firstPage).contains("promotion(1)", "over 32 rows", "Recommended: option 1", "gapless");
+        String firstPage = html.substring(html.indexOf("<body>"), html.indexOf("<details"));
+        assertThat(firstPage).contains("promotion(1)", "over 32 rows", "Fix:", "gapless");
         assertThat(result.recommendation().verdict()).isEqualTo(Verdict.MET);
         assertThat(result.verdict()).isEqualTo(Verdict.MISSED);
         assertThat(result.findings()).singleElement().satisfies(finding -> {

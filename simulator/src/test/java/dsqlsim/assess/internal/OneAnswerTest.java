@@ -1,0 +1,104 @@
+package dsqlsim.assess.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.report.AssessmentReport;
+import dsqlsim.report.AssessmentResult;
+import dsqlsim.report.AssessmentResult.AssessmentFinding;
+import dsqlsim.report.AssessmentStage;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.SettledState;
+import dsqlsim.report.SettledState.SettledStatus;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.run.ShortRun;
+import dsqlsim.run.Tasks;
+import dsqlsim.scenario.Scenario;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The first page claims only what was measured, and no part of a system speaks for the whole. */
+@Tag("slow")
+class OneAnswerTest {
+    private static final String COPIES = """
+            dsqlsim: 1
+            topology: {architecture: aurora-multi-az, regions: [eu-west-1, eu-west-2]}
+            workload: [{name: app, arrivals: 2/s, timeout: 2s, transactions: {writes: 1}, application: external}]
+            settings: {backup.every: 24h, backup.copy-to: eu-west-2, backup.data-size: 1GB, operator.decision-time: 10m}
+            objectives: {region: {rto: 4h, rpo: 8h}}
+            """;
+
+    private static AssessmentResult assess(String text, String row, AssessmentStage stage) {
+        AssessmentRequest request = new AssessmentRequest(
+                Assessments.read(text, Assessments.FEW_RUNS), 1, List.of(), -1, -1, stage, List.of(row));
+        AssessmentResult result = new Assessor(request, CellRun::simulate, Tasks.IN_TURN, new AssessmentListener() {})
+                .run()
+                .result();
+        AnswerChecks.check(result);
+        return result;
+    }
+
+    @Test
+    void onlyAnExperimentNamesACause() {
+        assertThat(assess(COPIES, "region", AssessmentStage.MATRIX).findings())
+                .extracting(AssessmentFinding::title)
+                .containsExactly("Acknowledged commits can be lost");
+        assertThat(AnswerChecks.open(AssessmentReport.markdown(assess(COPIES, "region", AssessmentStage.ADVICE))))
+                .contains("Backups are too far apart", "settings.backup.every");
+    }
+
+    @Test
+    void theWaitForABlockedEndpointIsCheapAndKeepsItsLength() {
+        SystemFile system = Assessments.system(COPIES);
+        FailureRow row = Assessments.row(system, "endpoint");
+        Scenario scenario =
+                CellScenario.of(system, row, row.targets().get(0), 0).read();
+        RunResult brief = ShortRun.untilRecovered(scenario, system.architecture(), 1)
+                .trial()
+                .result();
+        RunResult whole = Experiment.run(
+                scenario.lasting((long) (brief.run().simulated() * 1e9)),
+                system.architecture(),
+                1,
+                Options.STANDARD.withoutChecks());
+        assertThat(brief.faults().get(0).downtime().seconds()
+                        - whole.faults().get(0).downtime().seconds())
+                .isBetween(-10.0, 10.0);
+        assertThat(2 * brief.workloads().get(0).transactions().offered())
+                .isLessThan(whole.workloads().get(0).transactions().offered());
+    }
+
+    @Test
+    void namesTheWorkloadThatIsDownAndTakesTheDatabasesFigureFromTheWritersZone() {
+        AssessmentResult result = assess("""
+                dsqlsim: 1
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload:
+                  - {name: web, arrivals: 5/s, timeout: 2s, transactions: {writes: 1}, application: {standby: none}}
+                  - {name: jobs, zone: us-east-1c, arrivals: 1/s, timeout: 2s, transactions: {writes: 1}, application: {standby: none}}
+                objectives: {zone: {rto: 5m}}
+                """, "zone", AssessmentStage.MATRIX);
+        assertThat(AnswerChecks.open(AssessmentReport.markdown(result)))
+                .contains("until the repair ('jobs' only; other workloads: ");
+        assertThat(result.cells().get(0).target()).startsWith("us-east-1c");
+        assertThat(result.cells().get(0).effect().detail().application().database())
+                .isGreaterThan(5);
+    }
+
+    @Test
+    void aLostRegionSettlesAfterASlowScaleUp() {
+        AssessmentResult result = assess("""
+                dsqlsim: 1
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2, shards: 1}
+                workload: [{arrivals: 4/s, timeout: 2s, transactions: {writes: 1}, application: {standby: us-east-2, capacity: 30%, scale-up: 2m}}]
+                objectives: {region: {rto: 2m}}
+                """, "region", AssessmentStage.MATRIX);
+        SettledState state = result.cells().get(0).effect().detail().settled();
+        assertThat(state.status()).isEqualTo(SettledStatus.SETTLED);
+        assertThat(state.workloads().get(0).after().commitP50())
+                .isGreaterThan(2 * state.workloads().get(0).before().commitP50());
+        assertThat(AnswerChecks.open(AssessmentReport.markdown(result)))
+                .contains("After 'Region lost', the database alone is back in", "a commit takes", "The abort rate is");
+    }
+}
