@@ -6,7 +6,6 @@ import dsqlsim.report.AssessmentResult.DesignPart;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.ServiceCurve;
 import dsqlsim.report.AssessmentResult.TransactionType;
-import dsqlsim.report.Extent.ExtentKind;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,13 +19,9 @@ final class AssessmentPictures {
     private static final double TOP = 24;
     private static final double BOTTOM = CURVE_HEIGHT - 20;
     private static final double ENDED_LABEL_WIDTH = 85;
-    private static final double LOSS_HEIGHT = 18;
-
-    /** The share of its bar that the larger of two losses takes. */
-    private static final double LOSS_SHARE = 0.8;
 
     private static final String BEFORE = "As it is";
-    private static final String AFTER = "With the remedy";
+    private static final String AFTER = "One run with the remedy";
 
     private static final double COLUMN = 190;
     private static final double BOX = 160;
@@ -90,30 +85,6 @@ final class AssessmentPictures {
             svg.text("axis", "start", ended + 5, (TOP + BOTTOM) / 2 + 4, "end of the run");
         }
         return svg.picture("curve", CURVE_WIDTH, CURVE_HEIGHT, title + ": " + AssessmentWords.effect(effect));
-    }
-
-    /** Returns the span of the commits that a recovery can lose, beside the same after a remedy if {@code after} is not null. */
-    static String losses(FailureEffect before, FailureEffect after) {
-        double span = before.rpo() == null ? 0 : before.rpo();
-        if (after != null && after.rpo() != null) {
-            span = Math.max(span, after.rpo());
-        }
-        return pair(loss(BEFORE, before, span), after == null ? "" : loss(AFTER, after, span));
-    }
-
-    private static String loss(String title, FailureEffect effect, double span) {
-        double share = effect.rpo() == null || effect.dataLoss().is(ExtentKind.UNTIL_REPAIR)
-                ? 1
-                : effect.rpo() == 0 ? 0 : Math.max(0.01, LOSS_SHARE * effect.rpo() / span);
-        double safeUntil = RIGHT - share * (RIGHT - LEFT);
-        String amount = effect.rpo() == null ? "all data" : AssessmentWords.text(effect.dataLoss());
-        return new Svg()
-                .text("title", "start", LEFT, 14, title + ": " + amount)
-                .rect("served", LEFT, TOP, safeUntil - LEFT, LOSS_HEIGHT)
-                .rect("unserved", safeUntil, TOP, RIGHT - safeUntil, LOSS_HEIGHT)
-                .text("axis", "start", LEFT, TOP + LOSS_HEIGHT + 16, "older commits")
-                .text("axis", "end", RIGHT, TOP + LOSS_HEIGHT + 16, "last commit")
-                .picture("curve", CURVE_WIDTH, TOP + LOSS_HEIGHT + 20, title + ": " + amount + " at risk");
     }
 
     private static void bar(StringBuilder path, double x, double width, double top, double bottom) {

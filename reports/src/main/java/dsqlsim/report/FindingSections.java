@@ -32,12 +32,7 @@ final class FindingSections {
                     .findFirst()
                     .map(TestedRemedy::effect)
                     .orElse(null);
-            if (each.objective().equals("rpo")) {
-                blocks.add(new Picture(
-                        "Commits at risk in this case",
-                        List.of(),
-                        () -> AssessmentPictures.losses(each.effect(), after)));
-            } else if (!isUnplaced(each)) {
+            if (each.objective().equals("rto") && !isUnplaced(each)) {
                 blocks.add(new Picture(
                         "Requests served in this case",
                         List.of(),
@@ -71,8 +66,8 @@ final class FindingSections {
     static String text(AssessmentResult result, AssessmentFinding finding) {
         List<TestedRemedy> listed = listed(finding);
         List<String> sentences = new ArrayList<>(List.of(finding.title() + ".", explanation(result, finding)));
-        listed.forEach(each ->
-                sentences.add((each.fixes() ? "Remedy: " : "") + each.change() + ": " + outcome(result, each) + "."));
+        listed.forEach(each -> sentences.add(
+                (each.fixes() ? "Remedy: " : "") + each.change() + ": " + outcome(result, finding, each) + "."));
 
         return String.join(" ", sentences);
     }
@@ -117,7 +112,7 @@ final class FindingSections {
                 || (!loss && after != null && before.back() == null && after.back() != null);
     }
 
-    private static String outcome(AssessmentResult result, TestedRemedy remedy) {
+    private static String outcome(AssessmentResult result, AssessmentFinding finding, TestedRemedy remedy) {
         boolean confirmed =
                 remedy.verdict() == Verdict.MET || (remedy.recommended() && result.stage() == AssessmentStage.END);
         String worse = remedy.worse().isEmpty()
@@ -128,8 +123,11 @@ final class FindingSections {
                     + (remedy.breaks() == null ? "causes an outage that does not end" : "misses " + remedy.breaks())
                     + worse;
         }
-        return (!remedy.fixes() ? "not enough" : confirmed ? "fixes it" : "fixes it in a first test") + "; "
-                + AssessmentWords.effect(remedy.effect()) + worse;
+        // The table of failures has the figures of a fix. The standbys of an application are told apart by theirs.
+        String figures = !remedy.fixes() || (isUnplaced(finding) && !remedy.recommended())
+                ? "; " + AssessmentWords.effect(remedy.effect())
+                : "";
+        return (!remedy.fixes() ? "not enough" : confirmed ? "fixes it" : "fixes it in a first test") + figures + worse;
     }
 
     private static ReportTable table(AssessmentResult result, AssessmentFinding finding, List<TestedRemedy> listed) {
@@ -143,7 +141,7 @@ final class FindingSections {
                         CellKind.PROSE,
                         "Change that was tested",
                         each -> new ReportText(each.change()).then(Tone.SOFT, String.join(". ", each.settings())))
-                .name("This finding", each -> outcome(result, each))
+                .name("This finding", each -> outcome(result, finding, each))
                 .figure("Monthly database cost", each -> AssessmentWords.costChange(each.costChange(), cost))
                 .figure("Commit latency", each -> AssessmentWords.latencyChange(each.latencyChange()))
                 .table("Tested remedies")

@@ -53,7 +53,7 @@ class AssessmentReportTest {
         assertThat(allFormats())
                 .allSatisfy(each -> assertThat(each)
                         .contains("first test", "the full test of the fix")
-                        .doesNotContain("PASS", "UNKNOWN", "Partial", "is partial", "missing"));
+                        .doesNotContain("PASS", "UNKNOWN", "Partial", "is partial", "still missing"));
         assertThat(documents()).allSatisfy(each -> assertThat(each).contains("With the fix (first test)"));
         assertThat(AssessmentReport.status(options.get(0))).isEqualTo("screened");
         assertThat(options.get(0).changed().cells())

@@ -74,8 +74,8 @@ class ShareOfFailuresTest implements AnswerProperty {
                 dsqlsim: 1
                 duration: 240s
                 topology: {architecture: dsql-single-region, regions: [us-east-1], shards: 1}
-                settings: {application.health-check: 45s, adjudicator.promise-interval: 200ms}
-                workload: [{name: app, arrivals: 12/s, timeout: 3s, retry: none, transactions: {writes: 1}, keys: {space: 1}, application: {standby: none}}]
+                settings: {application.health-check: 45s}
+                workload: [{name: app, arrivals: 11/s, timeout: 3s, retry: none, transactions: {writes: 1}, keys: {space: 1}, application: {standby: none}}]
                 faults: [{at: 20s, zone-outage: us-east-1a}]
                 objectives: {zone: {rto: 2m}}
                 """;

@@ -41,28 +41,6 @@ final class ArchitectureMoves {
         return moves;
     }
 
-    /** Returns a sentence with the arguments that add some architectures to an assessment; empty if none fits the file. */
-    static String howToAssess(SystemFile system, List<Architecture> others) {
-        String own = system.architecture().name();
-        SystemFile listed = NearbyRegions.withSecond(system)
-                .filter(regions -> others.stream().anyMatch(each -> each.span().several()))
-                .flatMap(regions -> system.edited(file -> SystemFile.section(file, "topology")
-                        .put("architecture", own)
-                        .put("regions", regions)))
-                .orElse(system);
-        List<String> names = others.stream()
-                .filter(each -> Refit.to(listed, each).isPresent())
-                .map(Architecture::name)
-                .toList();
-        String set = listed.regions().equals(system.regions())
-                ? ""
-                : "--set topology.architecture=" + own + " --set 'topology.regions=["
-                        + String.join(",", listed.regions()) + "]' ";
-        return names.isEmpty()
-                ? ""
-                : " Add " + set + "--architectures " + String.join(",", names) + " for a comparison.";
-    }
-
     private static SystemChange move(SystemFile system, Architecture to, List<String> regions) {
         Function<SystemFile, Optional<SystemFile>> edit = changed -> Refit.to(changed, to, regions)
                 .flatMap(FailoverEndpoint::added)

@@ -10,7 +10,6 @@ import dsqlsim.report.AssessmentAdvice.RemedyOption;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.AssessmentFinding;
-import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.ParameterMargin;
 import dsqlsim.report.AssessmentResult.PartialAssessment;
@@ -46,7 +45,7 @@ final class AssessmentDraft {
     private final List<AssessmentFinding> findings = new ArrayList<>();
     private final List<ParameterMargin> margins = new ArrayList<>();
     private final List<RemedyOption> options = new ArrayList<>();
-    private final RemedyOutcomes outcomes;
+
     private final List<String> optionBills = new ArrayList<>();
     private final Set<String> caveats = new TreeSet<>();
     private RecommendedChanges recommendation;
@@ -55,7 +54,6 @@ final class AssessmentDraft {
     AssessmentDraft(AssessmentRequest request, Trials trials) {
         this.request = request;
         this.trials = trials;
-        outcomes = new RemedyOutcomes(trials);
     }
 
     /** Stores a scenario and returns its path. Names are reduced to characters that every file system keeps apart. */
@@ -121,7 +119,6 @@ final class AssessmentDraft {
                 remedies.add(remedy(
                         system,
                         each,
-                        outcomes.effect(group, each),
                         path,
                         each.fixes()
                                 && each.system().text().equals(recommendedText)
@@ -140,12 +137,11 @@ final class AssessmentDraft {
                     group.worst().trial().target().label(),
                     group.worst().effect(),
                     remedies,
-                    group.mechanism(tried.get(i), (remedy, part) -> outcomes.of(group, remedy, part))));
+                    group.mechanism(tried.get(i))));
         }
     }
 
-    private TestedRemedy remedy(
-            SystemFile before, RemedyTrial trial, FailureEffect effect, String path, boolean recommended) {
+    private TestedRemedy remedy(SystemFile before, RemedyTrial trial, String path, boolean recommended) {
         NormalOperation was = trials.normal(before);
         NormalOperation is = trial.fixes()
                 ? trials.normal(trial.system())
@@ -157,7 +153,7 @@ final class AssessmentDraft {
                 recommended,
                 trial.fixes(),
                 trial.deciding().passes() ? null : trial.deciding().target().label(),
-                effect,
+                trial.shown().measured().effect(),
                 difference(is.cost(), was.cost()),
                 difference(is.commitP50(), was.commitP50()),
                 caveats(before, trial.changes(), trial.system()),
@@ -219,7 +215,7 @@ final class AssessmentDraft {
             List<FoundMargin> found,
             boolean screened,
             List<String> worse) {
-        outcomes.add(set, column);
+
         if (options.isEmpty()
                 && (!set.system().architecture().equals(own.architecture())
                         || SideEffects.costsMore(trials, own, set.system()))) {

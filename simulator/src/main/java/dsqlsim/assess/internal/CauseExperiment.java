@@ -1,6 +1,5 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.Figures;
@@ -86,7 +85,7 @@ record CauseExperiment(
     }
 
     /** Returns the clause that names the changes, with its comma. */
-    String condition() {
+    private String condition() {
         return "If you " + lowered(change) + values()
                 + changes.stream()
                         .filter(each -> !each.equals(change))
@@ -95,51 +94,31 @@ record CauseExperiment(
                 + ", ";
     }
 
-    /**
-     * Returns sentences with the quantity that differs between the runs, and the limit that the change lifts.
-     *
-     * @param outcome the run with the changes whose downtime or data loss the sentences state
-     */
-    String mechanism(CellMeasurement outcome) {
-        String condition = condition();
-        String end = removesSymptom() ? "." : ", which is still too much.";
-        String start = load();
-        FailureEffect is = outcome.effect();
-        if (symptom.losesData() && is != null && !is.dataLoss().is(ExtentKind.MEASURED)) {
-            return start + condition + "the run does not show the whole data loss.";
-        }
+    /** Returns sentences with the measurement that explains the symptom, and then the effect of the change. The fix has the figures. */
+    String mechanism() {
         if (symptom.losesData()) {
-            double loss = outcome.harm(ObjectivePart.RPO);
-            return start
-                    + condition
-                    + (loss == 0 ? "no data is lost" : "the data at risk falls to " + Figures.duration(loss))
-                    + end;
+            return condition() + "the data at risk falls"
+                    + (removesSymptom() ? " to within the objective." : ", but is still too much.");
         }
-        if (is == null) {
-            return start + condition + "there is no downtime" + end;
-        }
-        if (is.rto() == null || is.downtime().is(ExtentKind.AT_LEAST)) {
-            return start + condition + "more requests are served" + (removesSymptom() ? "." : ", but still too few.");
-        }
-        String back = is.rto() == 0 ? "there is no downtime" : "service is back in " + Figures.duration(is.rto());
+        String effect = condition()
+                + (removesSymptom()
+                        ? "service is back in time."
+                        : "the harm falls by half or more, but is still too much.");
+        Optional<String> wait = Optional.ofNullable(after.measured().effect())
+                .filter(each -> each.rto() != null && !each.downtime().is(ExtentKind.AT_LEAST))
+                .flatMap(this::shortenedPhase)
+                .map(this::share);
         if (changes.size() > 1) {
             // The first run has the other changes, so its phases are not those of the unchanged system.
-            return start
-                    + condition
-                    + back
-                    + end
-                    + shortenedPhase(is)
-                            .map(phase -> " Without the first change, " + share(phase) + ".")
+            return load()
+                    + effect
+                    + wait.map(each -> " Without the first change, " + each + ".")
                             .orElse("");
         }
-        return start
-                + shortenedPhase(is)
-                        .map(phase ->
-                                share(phase).replaceFirst("^nearly", "Nearly").replaceFirst("^(?=\\d)", "About ") + ". "
-                                        + condition + rest(phase, is))
-                        .orElse(condition)
-                + back
-                + end;
+        return load()
+                + wait.map(each -> each.replaceFirst("^nearly", "Nearly").replaceFirst("^(?=\\d)", "About ") + ". ")
+                        .orElse("")
+                + effect;
     }
 
     private static String lowered(SystemChange change) {
@@ -214,13 +193,6 @@ record CauseExperiment(
                 && before.measured().evidence().timers().stream().anyMatch(UserFact.CREATION_TIMERS::contains);
         return (seconds > NEARLY_ALL * was.rto() ? "nearly all" : Figures.duration(seconds))
                 + " of the downtime goes to " + (creation ? "the creation of an instance" : phase.label());
-    }
-
-    private static String rest(RecoveryPhase phase, FailureEffect is) {
-        double seconds = phase.secondsIn(is.parts());
-        return seconds == 0 || seconds > NEARLY_ALL * is.rto()
-                ? ""
-                : "that falls to " + Figures.duration(seconds) + ", and ";
     }
 
     /** Returns the numbers that the change replaces, in parentheses; empty if it has none. */

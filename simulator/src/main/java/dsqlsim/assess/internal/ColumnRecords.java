@@ -125,10 +125,7 @@ record ColumnRecords(Trials trials) {
     private static RunExtremes extremes(RowTrial row) {
         List<CellMeasurement> runs = new ArrayList<>();
         row.targets().forEach(target -> target.runs().forEach(each -> runs.add(each.measured())));
-        return extremes(row.effect(), runs);
-    }
-
-    static RunExtremes extremes(FailureEffect shown, List<CellMeasurement> runs) {
+        FailureEffect shown = row.effect();
         FailureEffect worst = shown;
         Double rpo = shown.rpo();
         int missed = 0;

@@ -200,7 +200,7 @@ final class EverydayFailures {
     static String sizes(Settings settings) {
         return "A restart takes " + Figures.duration(settings.nanos("assess.restart-after") / 1e9)
                 + ". A slow server or zone takes " + Figures.digits(settings.number("assess.slow-factor"))
-                + " times as long, and only DSQL can replace it. A surge is "
+                + " times as long. A surge is "
                 + Figures.digits(settings.number("assess.surge-factor")) + " times the load for "
                 + Figures.duration(settings.nanos("assess.surge-for") / 1e9)
                 + ". A schema change meets a transaction of "

@@ -7,6 +7,7 @@ import dsqlsim.failure.internal.FileFault;
 import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.fault.Fault;
+import dsqlsim.report.RunShare;
 import dsqlsim.run.Options;
 import dsqlsim.run.ShortRun;
 import dsqlsim.run.internal.ScenarioTimers;
@@ -15,6 +16,7 @@ import dsqlsim.scenario.Scenario.Objective;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** One failure of a system, with the operator and the objective that an assessment gives it. {@code explore} varies it. */
 public final class FailureCell {
@@ -127,5 +129,16 @@ public final class FailureCell {
                         Options.STANDARD,
                         target.style() == RunStyle.OPERATED ? request.awaitingOperator() : request)
                 .simulate();
+    }
+
+    /** Returns the cause that the run shows for the miss of one fault. */
+    public Optional<String> cause(Scenario varied, FailureOutcome outcome, Fault missed) {
+        CellMeasurement measured =
+                new MeasurementReader(varied.facing(List.of(missed)), target.style(), 1, outcome).read();
+        TargetTrial trial =
+                new TargetTrial(system, row, target, List.of(), null, measured, new RunShare(1, 0, 1, null));
+        return Symptom.of(trial).stream()
+                .findFirst()
+                .map(each -> FindingCause.observedOrUnexplained(each).title());
     }
 }

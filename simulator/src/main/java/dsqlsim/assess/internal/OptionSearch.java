@@ -1,6 +1,5 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.architecture.Architecture;
 import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
 import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
 import dsqlsim.assess.internal.SystemChange.ChangeEffort;
@@ -394,20 +393,12 @@ final class OptionSearch {
     private OptionChoice choice(Map<OptionCandidate, List<OptionMerit>> winners) {
         List<String> considered = new ArrayList<>();
         Set<String> searched = new LinkedHashSet<>(architectures);
-        List<String> skipped = new ArrayList<>();
-        List<Architecture> others = new ArrayList<>();
         for (List<SystemChange> start : starts) {
-            SystemFile moved = SystemChange.apply(system, start).orElseThrow();
-            String name = "'" + start.get(0).words() + "'";
-            if (searched.remove(moved.architecture().name())) {
-                name = ArchitectureNames.of(moved.architecture().name());
-                others.add(moved.architecture());
-            }
-            skipped.add(name);
-        }
-        if (!skipped.isEmpty()) {
-            considered.add("These larger changes were not searched: " + String.join(", ", skipped) + "."
-                    + ArchitectureMoves.howToAssess(system, others));
+            searched.remove(SystemChange.apply(system, start)
+                    .orElseThrow()
+                    .architecture()
+                    .name());
+            considered.add("'" + start.get(0).words() + "' was not searched, because a smaller change passes.");
         }
         for (String name : searched) {
             if (winners.keySet().stream()

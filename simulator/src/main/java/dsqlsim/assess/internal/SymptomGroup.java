@@ -1,19 +1,14 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
-import dsqlsim.report.Figures;
 import dsqlsim.report.Verdict;
-import dsqlsim.report.internal.FailureNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -70,62 +65,23 @@ record SymptomGroup(FindingCause cause, List<Symptom> symptoms, List<CauseExperi
                         .toList());
     }
 
-    /**
-     * Returns the mechanism of each cause, for downtime and for data loss; null without an experiment.
-     *
-     * @param tested the remedies of this finding. One with an experiment's changes gives the figure, so that a change has only one.
-     */
-    String mechanism(List<RemedyTrial> tested, BiFunction<RemedyTrial, ObjectivePart, CellMeasurement> outcomes) {
+    /** Returns the mechanism of each cause, for downtime and for data loss; null without an experiment. {@code tested} are the remedies. */
+    String mechanism(List<RemedyTrial> tested) {
         Set<String> described = new TreeSet<>();
         List<String> sentences = new ArrayList<>();
-        String named = worst().trial().row().name();
         for (CauseExperiment each : experiments) {
-            if (!described.add(each.cause().title() + each.symptom().part())) {
-                continue;
+            if (described.add(each.cause().title() + each.symptom().part())) {
+                List<String> changes =
+                        each.changes().stream().map(SystemChange::text).sorted().toList();
+                sentences.add(each.mechanism());
+                tested.stream()
+                        .filter(remedy -> remedy.texts().equals(changes) && remedy.breaks() != null)
+                        .limit(1)
+                        .forEach(remedy -> sentences.add(
+                                "That alone is no remedy, because another case then misses " + remedy.breaks() + "."));
             }
-            String row = each.symptom().trial().row().name();
-            Optional<RemedyTrial> same = tested.stream()
-                    .filter(remedy -> remedy.texts()
-                            .equals(each.changes().stream()
-                                    .map(SystemChange::text)
-                                    .sorted()
-                                    .toList()))
-                    .findFirst();
-            String text = same.filter(remedy -> remedy.fixes()
-                                    && row.equals(worst().trial().row().name()))
-                            .map(remedy -> each.mechanism(
-                                    outcomes.apply(remedy, each.symptom().part())))
-                            .orElseGet(() -> each.mechanism(each.after().measured()) + otherCases(each))
-                    + same.map(RemedyTrial::breaks)
-                            .map(broken -> " That alone is no remedy, because another case then misses " + broken + ".")
-                            .orElse("");
-            String condition = each.condition();
-            if (!row.equals(named)) {
-                text = "In '" + FailureNames.of(row) + "', " + Character.toLowerCase(text.charAt(0))
-                        + text.substring(1);
-            } else if (text.startsWith(condition)
-                    && sentences.stream().anyMatch(earlier -> earlier.contains(condition))) {
-                text = "Also, " + text.substring(condition.length());
-            }
-            sentences.add(text);
-            named = row;
         }
         return sentences.isEmpty() ? null : String.join(" ", sentences);
-    }
-
-    /** The worst case before a change need not be the worst one after it. */
-    private String otherCases(CauseExperiment shown) {
-        double longest = experiments.stream()
-                .filter(each ->
-                        each.cause().equals(shown.cause()) && !each.symptom().losesData())
-                .mapToDouble(each -> each.after().measured().outage().seconds())
-                .max()
-                .orElse(0);
-        return !shown.symptom().losesData()
-                        && Double.isFinite(longest)
-                        && longest > 1.25 * shown.after().measured().outage().seconds()
-                ? " The other cases then take up to " + Figures.duration(longest) + "."
-                : "";
     }
 
     /** Returns the cause in a few words. Contention names the tables of all symptoms. */

@@ -2,8 +2,6 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.architecture.Architecture;
-import dsqlsim.architecture.Architectures;
 import dsqlsim.report.AssessmentAdvice.RemedyOption;
 import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
@@ -17,7 +15,6 @@ import dsqlsim.report.Verdict;
 import dsqlsim.run.Tasks;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Checks the findings and options of an assessment against its matrix, and against a new assessment of its recommendation. */
 public final class AdviceChecks {
@@ -68,9 +65,7 @@ public final class AdviceChecks {
         assertThat(result.own().facts())
                 .noneMatch(each -> each.name().equals("time to switch traffic")
                         && each.failures().contains("zone"));
-        result.advice().considered().stream()
-                .filter(each -> each.contains("--architectures"))
-                .forEach(each -> checkArguments(text, each));
+
         return result;
     }
 
@@ -104,23 +99,6 @@ public final class AdviceChecks {
                 }
             }
         }
-    }
-
-    /** The arguments that a sentence proposes must be accepted as they are printed. */
-    private static void checkArguments(String text, String sentence) {
-        String[] overrides = Pattern.compile("--set '?([^' ]+)")
-                .matcher(sentence)
-                .results()
-                .map(each -> each.group(1))
-                .toArray(String[]::new);
-        List<String> names =
-                List.of(sentence.replaceAll(".*--architectures (\\S+).*", "$1").split(",", -1));
-        List<Architecture> others = Architectures.all().stream()
-                .filter(each -> names.contains(each.name()))
-                .toList();
-        assertThat(others).hasSameSizeAs(names);
-        assertThat(new AssessmentRequest(Assessments.read(text, overrides), 1, others, -1, -1).refusal())
-                .isEmpty();
     }
 
     private static AssessmentFiles assess(String text, List<String> rows, AssessmentStage stage) {

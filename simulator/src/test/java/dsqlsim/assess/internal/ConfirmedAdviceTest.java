@@ -65,11 +65,7 @@ class ConfirmedAdviceTest {
                 .extracting(SymptomGroup::title)
                 .containsExactly("The alarm fails with the region that it watches");
         // The alarm probes the database, so it cannot see a failure of the application from any region.
-        assertThat(SymptomGroup.by(FindingCause::observedOrUnexplained, lostApplication)
-                        .get(0)
-                        .cause()
-                        .kind())
-                .isEqualTo("monitoring");
+        assertThat(FindingCause.measured(lostApplication.get(0)).kind()).isEqualTo("unconfirmed");
         assertThat(CauseSearch.findings(trials, lostApplication).get(0).cause().kind())
                 .isEqualTo("no-traffic-switch");
     }

@@ -77,7 +77,8 @@ class DelayedEffectsTest {
                 """;
         TargetTrial trial = firstTarget(GLOBAL + monitor, "partition");
 
-        assertThat(kindOfMiss(trial)).isEqualTo("false-alarm");
+        assertThat(kindOfMiss(trial)).isEqualTo("asynchronous-replication");
+        assertThat(trial.measured().evidence().alarmed()).isTrue();
     }
 
     @Test

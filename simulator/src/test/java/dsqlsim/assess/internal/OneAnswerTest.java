@@ -40,10 +40,15 @@ class OneAnswerTest {
     }
 
     @Test
-    void onlyAnExperimentNamesACause() {
+    void theMatrixNamesNoCause() {
         assertThat(assess(COPIES, "region", AssessmentStage.MATRIX).findings())
                 .extracting(AssessmentFinding::title)
                 .containsExactly("Acknowledged commits can be lost");
+    }
+
+    @Test
+    @Tag("long")
+    void theExperimentNamesTheCauseAndItsFix() {
         assertThat(AnswerChecks.open(AssessmentReport.markdown(assess(COPIES, "region", AssessmentStage.ADVICE))))
                 .contains("Backups are too far apart", "settings.backup.every");
     }

@@ -150,8 +150,12 @@ class PlantedFlawsTest {
                 AssessmentReport.brief(result.recommendation().cells().get(0)).replaceFirst("[:;].*|\\. .*", "");
 
         assertThat(AssessmentReport.markdown(result))
-                .contains("on RDS Multi-AZ", "service is " + back, "$200 for storage", "assuming Aurora's price")
-                .containsPattern("fixes it[^;]*; " + back)
+                .contains(
+                        "on RDS Multi-AZ",
+                        "**met:** " + back.replace("back in ", ""),
+                        "$200 for storage",
+                        "assuming Aurora's price")
+                .doesNotContainPattern("(service is|fixes it[^;|]*;) back in \\d")
                 .doesNotContain("no reader");
     }
 
