@@ -141,13 +141,15 @@ class AdditionsTest {
     @Test
     @FullOnly
     void aComparisonHasARowOfTheMetric() throws Exception {
-        String said = said(
+        said(
                 "dsqlsim.cli.Main",
                 "compare",
+                "--markdown",
+                "comparison.md",
                 "additions.yaml",
                 "--architectures",
                 "dsql-single-region,aurora-multi-az");
-        assertThat(said).contains("rows written");
+        assertThat(folder.resolve("comparison.md")).content().contains("rows written");
     }
 
     @Test

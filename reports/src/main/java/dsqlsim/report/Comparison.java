@@ -5,7 +5,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.RunResult.ScenarioSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -142,9 +144,14 @@ public record Comparison(
         return toBuilder().primary(null).build();
     }
 
-    /** Returns the label of the statistic that {@link #worst} and {@link #table} use, such as {@code worst of 3 runs}. */
+    /** Returns the label of the replications, such as {@code worst of 3 runs}. A verdict can add runs to {@link #worst}. */
     public String statistic() {
         return repeat == 1 ? "1 run" : "worst of " + Figures.count(repeat) + " runs";
+    }
+
+    /** Names the runs behind a figure that comes from {@link #results}. */
+    String firstRuns() {
+        return repeat == 1 ? "run 1" : "runs 1 to " + Figures.count(repeat);
     }
 
     /** Returns the regions that failed in turn, in the order of the runs. */
@@ -213,7 +220,27 @@ public record Comparison(
 
     /** Notes beside the figures, a sentence each: adaptations, faults without effect, designs left out. */
     public List<String> notes() {
+        List<String> notes = caveats(true);
+        if (worst.stream().anyMatch(each -> each.minutesAway() != null)) {
+            notes.add("Expected annual downtime counts region outages only, at the rate in the scenario's 'risk' or in"
+                    + " risk.region-outages. Run dsqlsim risk to include zones, links and confidence bounds.");
+        }
+        Map<String, List<String>> adapted = new LinkedHashMap<>();
+        designs.forEach(design -> design.adaptations()
+                .forEach(each -> adapted.computeIfAbsent(each, absent -> new ArrayList<>())
+                        .add(design.architecture())));
+        adapted.forEach(
+                (text, names) -> notes.add(Story.listed(names) + (names.size() > 1 ? ": each " : " ") + text + "."));
+        return notes;
+    }
+
+    /** Returns the notes that limit the answer, the most important first. {@code all} includes the faults that {@link #isUntested} omits. */
+    List<String> caveats(boolean all) {
         List<String> notes = new ArrayList<>();
+        worst.stream()
+                .filter(each -> !each.ran())
+                .forEach(each -> notes.add(each.architecture()
+                        + " could not be simulated because of an internal error: " + each.error() + "."));
         if (worst.stream().anyMatch(each -> each.ran() && each.recovered() && each.rto() == null)) {
             boolean rejected =
                     results.stream().flatMap(each -> each.faults().stream()).anyMatch(Story::wasRejected);
@@ -222,24 +249,24 @@ public record Comparison(
                             ? "An RTO is unknown because maintenance was rejected."
                             : "An RTO is unknown because the run had too few requests or ended too early.");
         }
-        if (worst.stream().anyMatch(each -> each.minutesAway() != null)) {
-            notes.add("Expected annual downtime counts region outages only, at the rate in the scenario's 'risk' or in"
-                    + " risk.region-outages. Run dsqlsim risk to include zones, links and confidence bounds.");
-        }
         for (ComparedDesign design : designs) {
-            design.adaptations().forEach(each -> notes.add(design.architecture() + " " + each + "."));
             for (ComparedDesign.Meaningless each : design.meaningless()) {
                 String where = each.reason().contains(design.architecture()) ? "" : " on " + design.architecture();
-                notes.add(each.fault() + where + ": " + each.reason() + ".");
+                if (all || isUntested(design, each.fault())) {
+                    notes.add(each.fault() + where + ": " + each.reason() + ".");
+                }
             }
         }
-        worst.stream()
-                .filter(each -> !each.ran())
-                .forEach(each -> notes.add(each.architecture()
-                        + " could not be simulated because of an internal error: " + each.error() + "."));
+        warnings.forEach(each -> notes.add("Warning: " + each + (each.endsWith(".") ? "" : ".")));
         leftOut.forEach(each -> notes.add("Not compared: " + each.architecture() + ", because " + each.reason() + "."));
-        warnings.forEach(each -> notes.add("Warning: " + each + "."));
         return notes;
+    }
+
+    /** True if the summary hides that a fault had no effect, because another fault had one. An operator's action is no such fault. */
+    private boolean isUntested(ComparedDesign design, String fault) {
+        List<FaultResult> faults = results.get(0).faults();
+        return design.meaningless().size() < faults.size()
+                && faults.stream().noneMatch(each -> each.id().equals(fault) && Story.isOperation(each));
     }
 
     /** A design that was not run. */
@@ -285,6 +312,7 @@ public record Comparison(
      * @param better {@code lower} or {@code higher}
      * @param cells one for each design, in order
      * @param why where the differences come from, in a sentence made from the runs' own parts and counts
+     * @param basis the runs behind the cells; omitted if they are the runs behind {@code worst}, and in older files
      */
     public record ComparisonRow(
             @JsonProperty(required = true) String name,
@@ -292,7 +320,13 @@ public record Comparison(
             @JsonProperty(required = true) String unit,
             @JsonProperty(required = true) String better,
             @JsonProperty(required = true) List<Cell> cells,
-            @JsonProperty(required = true) String why) {
+            @JsonProperty(required = true) String why,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String basis) {
+        /** Creates a row that comes from the runs of the summary. */
+        public ComparisonRow(String name, String title, String unit, String better, List<Cell> cells, String why) {
+            this(name, title, unit, better, cells, why, null);
+        }
+
         /**
          * A value of a design.
          *

@@ -90,9 +90,8 @@ final class ComparisonColumns {
                         ComparisonColumns::degradation,
                         each -> each.isDegraded() ? Tone.UNSURE : Tone.PLAIN));
             }
-        }
-        columns.add(new SummaryColumn("Availability by time", each -> Figures.share(availability(each))));
-        if (!isAboutRecovery()) {
+        } else {
+            columns.add(new SummaryColumn("Availability by time", each -> Figures.share(availability(each))));
             columns.addAll(errors());
         }
         columns.add(new SummaryColumn("Commit p50", this::latency));
@@ -138,8 +137,9 @@ final class ComparisonColumns {
         List<SummaryColumn> columns = new ArrayList<>();
         columns.add(new SummaryColumn("Abort rate", this::abortRates));
         row("gave-up")
-                .ifPresent(row -> columns.add(
-                        new SummaryColumn("Failed transactions", each -> Figures.value(cell(row, each), "count"))));
+                .ifPresent(row -> columns.add(new SummaryColumn(
+                        "Failed transactions" + (shares().isEmpty() ? "" : ", " + comparison.firstRuns()),
+                        each -> Figures.value(cell(row, each), "count"))));
         return columns;
     }
 
@@ -159,7 +159,7 @@ final class ComparisonColumns {
                         result, "abort-rate", result.metrics().get("abort-rate")));
     }
 
-    private Optional<ComparisonRow> row(String metric) {
+    Optional<ComparisonRow> row(String metric) {
         return comparison.table().stream()
                 .filter(each -> each.name().equals(metric))
                 .findFirst();
@@ -169,20 +169,32 @@ final class ComparisonColumns {
         return row.cells().get(ran.indexOf(design)).value();
     }
 
-    /** The explanations of marks and labels in the main table. */
-    List<String> footnotes() {
+    /** Returns the label of the runs behind the columns. */
+    String statistic() {
+        return shares().isEmpty() ? comparison.statistic() : "worst run";
+    }
+
+    /** Returns the explanations without which the main table would mislead. */
+    List<String> legend() {
         List<String> notes = new ArrayList<>();
-        shares().stream().findFirst().ifPresent(each -> notes.add(each.rule()));
-        for (WorstCase each : ran) {
-            RunShare share = each.findingsOrNone().share();
-            if (share != null && share.reason() != null) {
-                notes.add(each.architecture() + " is UNKNOWN: " + (share.marginal() ? share.text() : share.reason())
-                        + ".");
-            }
-        }
         if (ran.stream().anyMatch(WorstCase::allUnavailable)) {
             notes.add("* No data can be read until the failed component recovers.");
         }
+        if (!clients.isEmpty()) {
+            notes.add("Commit p50: " + clients.get(0) + " clients" + (hasFaults() ? ", before the fault." : "."));
+        }
+        if (comparison.passing().size() > 1) {
+            costBasis().ifPresent(notes::add); // The cost then decides the recommendation.
+        }
+        if (!comparison.passing().isEmpty()) {
+            shares().stream().findFirst().ifPresent(each -> notes.add(each.rule()));
+        }
+        return notes;
+    }
+
+    /** Returns the explanations of all marks and labels in the main table. */
+    List<String> footnotes() {
+        List<String> notes = legend();
         List<String> extended = new ArrayList<>();
         for (WorstCase each : ran) {
             if (each.detail() != null && each.detail().restoredFromBackup()) {
@@ -207,15 +219,16 @@ final class ComparisonColumns {
         if (ran.stream().anyMatch(each -> each.overwritten() > 0)) {
             notes.add("Overwritten: acknowledged writes that conflict resolution discarded.");
         }
-        if (!clients.isEmpty()) {
-            notes.add("Commit p50: " + clients.get(0) + " clients" + (hasFaults() ? ", before the fault." : ".")
-                    + " Availability: of the simulated period only.");
-        }
-        if (ran.stream().anyMatch(each -> each.costMonth() != null)) {
-            RowSize.of(comparison.results().get(0))
-                    .ifPresent(size -> notes.add("Cost: " + priceBasis() + ", " + size + " per row (cost.row-size)."));
+        if (comparison.passing().size() < 2) {
+            costBasis().ifPresent(notes::add);
         }
         return notes;
+    }
+
+    private Optional<String> costBasis() {
+        return RowSize.of(comparison.results().get(0))
+                .filter(size -> ran.stream().anyMatch(each -> each.costMonth() != null))
+                .map(size -> "Cost: " + priceBasis() + ", " + size + " per row (cost.row-size).");
     }
 
     // ---- cells

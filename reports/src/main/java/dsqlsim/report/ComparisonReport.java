@@ -28,8 +28,9 @@ import java.util.stream.Collectors;
 
 /** The composition of a comparison's report: a method for each section, in the order of reading. */
 public final class ComparisonReport {
-    private static final int DIFFERENCES_SHOWN = 12;
-    private static final int REASONS_SHOWN = 3;
+    private static final int SCREEN_COLUMNS = 100;
+    /** Of 50 lines, this leaves two for a long command to continue on. */
+    private static final int SCREEN_LINES = 48;
 
     private final Comparison comparison;
     private final List<String> designs;
@@ -53,7 +54,7 @@ public final class ComparisonReport {
                 report.head(),
                 List.of(
                         report.summary(),
-                        new MissCauses(comparison).section(),
+                        new MissCauses(comparison, false).section(),
                         report.rto(),
                         DowntimeByFault.of(comparison),
                         StateReport.of(report.ranked()),
@@ -75,22 +76,72 @@ public final class ComparisonReport {
         return new ComposedReport(report.head(), List.of(report.summary()));
     }
 
-    /** The continuation of {@link #headline}: secondary figures, the uncertainty of each RTO, notes, and the command to reproduce it. */
+    /** Returns the report for a terminal: the answer, one table, causes and ranges. Lists are cut to fit one screen, but causes never are. */
+    public static ComposedReport brief(Comparison comparison) {
+        ComparisonReport report = new ComparisonReport(comparison);
+        ReportHead head = report.head();
+        List<Section> sections = new ArrayList<>(List.of(report.summary()));
+        sections.addAll(report.belowTable());
+        for (int most : new int[] {8, 6, 4, 3, 2, 1, 0}) {
+            for (String id : List.of("by-fault", "notes", "certainty")) {
+                String text = TerminalReport.render(new ComposedReport(head, sections), false, SCREEN_COLUMNS);
+                if (text.chars().filter(each -> each == '\n').count() > SCREEN_LINES) {
+                    int kept = id.equals("certainty") ? 2 * most + 1 : most;
+                    sections.replaceAll(each -> each.id().equals(id) ? each.atMost(kept) : each);
+                }
+            }
+        }
+        return new ComposedReport(head, sections);
+    }
+
+    /** Returns the continuation of {@link #headline}, for a caller that prints the table before the ranges are known. */
     public static ComposedReport certainty(Comparison comparison) {
         ComparisonReport report = new ComparisonReport(comparison);
-        // The first screen was printed before the ranges were known.
         String assumed = report.summary.assumedVerdict().strip();
-        return new ComposedReport(
-                null,
+        List<Section> sections = new ArrayList<>(report.belowTable());
+        sections.add(0, new Section("assumed", "", assumed.isEmpty() ? List.of() : List.of(new ReportText(assumed))));
+        return new ComposedReport(null, sections);
+    }
+
+    private List<Section> belowTable() {
+        List<Section> sections = new ArrayList<>(List.of(new MissCauses(comparison, true).section()));
+        if (summary.stated().isEmpty()) {
+            sections.add(DowntimeByFault.brief(comparison));
+        }
+        List<ReportText> ranges = ranked().stream()
+                .filter(each -> each.range() != null
+                        && (each.range().high() == null || each.range().high() > 0))
+                .map(each -> new ReportText(summary.briefRange(each)))
+                .toList();
+        sections.add(new Section(
+                "certainty",
+                "Range of the RTO over seeds and plausible parameter values (main parameter)",
+                "",
+                ranges));
+        sections.add(
+                new Section("notes", "", caveats().stream().map(ReportText::new).toList()));
+        sections.add(new Section(
+                "again",
+                "",
                 List.of(
-                        new Section("assumed", "", assumed.isEmpty() ? List.of() : List.of(new ReportText(assumed))),
-                        new MissCauses(comparison).section(),
-                        StateReport.of(report.ranked()),
-                        report.details(),
-                        report.errors(),
-                        report.uncertainty(),
-                        report.notes(),
-                        report.again()));
+                        new ReportText(
+                                "For all metrics, guarantees and notes, add --html FILE, --markdown FILE or --json FILE."),
+                        new CommandToRepeat(comparison.reproduce()))));
+        return sections;
+    }
+
+    /** The recommendation can depend on what the comparison added to the scenario, such as a restore. */
+    private List<String> caveats() {
+        List<String> caveats = comparison.caveats(false);
+        String best = comparison.passing().stream()
+                .map(WorstCase::architecture)
+                .findFirst()
+                .orElse("");
+        comparison.designs().stream()
+                .filter(each ->
+                        each.architecture().equals(best) && !each.adaptations().isEmpty())
+                .forEach(each -> caveats.add(0, best + " " + String.join(". It ", each.adaptations()) + "."));
+        return caveats;
     }
 
     // ---- the worst result of each architecture
@@ -132,6 +183,9 @@ public final class ComparisonReport {
             } else {
                 table.figure(column.title(), column::text, column::tone);
             }
+            if (column.title().equals("Degradation")) {
+                table.only(DETAIL); // The terminal has it among the causes.
+            }
         }
         if (!comparison.failedRegions().isEmpty()) {
             table.figure("Failed region", each -> each.struck() == null ? Figures.NONE : each.struck())
@@ -140,10 +194,10 @@ public final class ComparisonReport {
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(new ReportText(summary.title() + "."));
         blocks.add(table.table("Worst result of each architecture").asRecords());
-        columns.footnotes().forEach(each -> blocks.add(new ReportText(Tone.SOFT, each).only(BRIEF)));
+        blocks.add(new ReportText(Tone.SOFT, String.join(" ", columns.legend())).only(BRIEF));
         blocks.add(new ReportText(Tone.SOFT, String.join(" ", columns.footnotes())).only(DETAIL));
-        summary.tradeOff().ifPresent(each -> blocks.add(new ReportText(each)));
-        summary.assumption().ifPresent(each -> blocks.add(new ReportText(each)));
+        summary.tradeOff().ifPresent(each -> blocks.add(new ReportText(each).only(DETAIL)));
+        summary.assumption().ifPresent(each -> blocks.add(new ReportText(each).only(DETAIL)));
         return new Section("summary", "", blocks);
     }
 
@@ -178,7 +232,7 @@ public final class ComparisonReport {
         columns.secondary().forEach(column -> table.figure(column.title(), column::text));
         return new Section(
                 "details",
-                "Details (" + comparison.statistic() + ")",
+                "Details (" + columns.statistic() + ")",
                 "",
                 columns.secondary().isEmpty()
                         ? List.of()
@@ -210,37 +264,28 @@ public final class ComparisonReport {
     private Section errors() {
         List<ReportBlock> blocks = new ArrayList<>();
         List<DesignError> errors = new ArrayList<>();
-        List<ReportText> uncounted = new ArrayList<>();
         for (WorstCase design : ranked().stream().filter(WorstCase::ran).toList()) {
             RunResult result = comparison.hardest(design);
             List<ErrorCount> own = ErrorTable.errors(result);
             Double reducedAt = design.detail() == null ? null : design.detail().loadReducedAt();
-            if (reducedAt != null) {
+            if (reducedAt != null && columns.row("gave-up").isEmpty()) {
                 boolean restoring = result.faults().stream().anyMatch(each -> each.mistake() != null);
-                uncounted.add(new ReportText(design.architecture()
+                blocks.add(new ReportText(design.architecture()
                         + ": not counted, because the load was reduced after " + Figures.duration(reducedAt)
                         + (restoring ? " of a long recovery" : " while the database stayed down (see --full)")));
                 continue;
             }
             own.forEach(each -> errors.add(new DesignError(result.run(), each)));
-            blocks.add(new ReportText(design.architecture() + ", in "
-                            + Figures.duration(result.run().simulated()) + ": " + ErrorTable.failed(own)
-                            + RunFigures.unfinished(result))
-                    .only(BRIEF));
         }
-        if (errors.stream().allMatch(each -> each.error.transactions() == 0)) {
-            blocks.clear();
-        }
-        blocks.addAll(uncounted);
         blocks.add(new TableOf<>(errors)
                 .name("architecture", each -> each.run.architecture())
                 .name("error", each -> ErrorTable.label(each.error))
                 .name("SQLSTATE", each -> ErrorTable.sqlState(each.error))
                 .count("attempts", each -> each.error.attempts())
                 .count("failed transactions", each -> each.error.transactions())
+                .name("failed region", each -> each.run.struck() == null ? Figures.NONE : each.run.struck())
                 .duration("run length", each -> each.run.simulated())
-                .table("Errors by cause")
-                .only(DETAIL));
+                .table("Errors by cause"));
         return new Section(
                 "errors", "Failed transactions by cause" + first(), "", errors.isEmpty() ? List.of() : blocks);
     }
@@ -248,7 +293,21 @@ public final class ComparisonReport {
     // ---- all figures
 
     private Section figures() {
-        TableOf<ComparisonRow> table = new TableOf<>(comparison.table()).name("", ComparisonRow::title);
+        Map<String, List<ComparisonRow>> byBasis = new LinkedHashMap<>();
+        for (ComparisonRow row : comparison.table()) {
+            String basis = row.basis() == null
+                    ? "From the runs of the summary"
+                    : "From " + row.basis() + (columns.hasFaults() ? ", including the time of the fault" : "");
+            byBasis.computeIfAbsent(basis, absent -> new ArrayList<>()).add(row);
+        }
+        List<ReportBlock> blocks = new ArrayList<>();
+        byBasis.forEach((basis, rows) -> blocks.addAll(List.of(new ReportText(basis + ":"), figures(basis, rows))));
+        blocks.add(new ReportText(Tone.SOFT, "The best value of each row is marked."));
+        return new Section("figures", "All metrics", "", blocks);
+    }
+
+    private ReportTable figures(String title, List<ComparisonRow> rows) {
+        TableOf<ComparisonRow> table = new TableOf<>(rows).name("", ComparisonRow::title);
         for (int i = 0; i < designs.size(); i++) {
             int column = i;
             table.figure(
@@ -256,22 +315,17 @@ public final class ComparisonReport {
                     row -> row.cells().get(column).text(),
                     row -> row.cells().get(column).best() ? Tone.STRONG : Tone.PLAIN);
         }
-        String best = "best value in the row"
-                + (columns.hasFaults() ? ". Latencies and counts include the time of the fault" : "");
-        return new Section(
-                "figures",
-                "All metrics (" + comparison.statistic() + ")",
-                "",
-                List.of(
-                        table.table("All metrics").sideBySide(),
-                        new ReportText(Tone.SOFT, "* " + best).only(BRIEF),
-                        new ReportText(Tone.SOFT, "Bold: " + best + ".").only(DETAIL)));
+        return table.table(title).sideBySide();
     }
 
     // ---- guarantees
 
     private Section promises() {
         List<ReportBlock> blocks = new ArrayList<>();
+        blocks.add(new ReportText(
+                Tone.SOFT,
+                "These are each architecture's own claims, not your objectives. Data loss and RTO come from the runs of the summary, and any other count from "
+                        + comparison.firstRuns() + "."));
         for (String design : designs) {
             blocks.add(new ReportText(Tone.STRONG, design));
             blocks.add(new Points(promises(design), Integer.MAX_VALUE));
@@ -285,11 +339,11 @@ public final class ComparisonReport {
                 .prose("source", PromiseResult::source)
                 .table("All guarantees with their sources")
                 .only(FULL));
-        return new Section("promises", "Guarantees" + first(), "", blocks);
+        return new Section("promises", "Guarantees", "", blocks);
     }
 
     private String first() {
-        return repeated ? " (run 1 of " + comparison.repeat() + ")" : "";
+        return repeated || !columns.shares().isEmpty() ? " (run 1)" : "";
     }
 
     private static Tone tone(PromiseVerdict verdict) {
@@ -315,7 +369,7 @@ public final class ComparisonReport {
                     && each.found().startsWith("no violation")) {
                 unseen.add(each);
             } else {
-                lines.add(line(each.verdict(), each.promise() + ": " + each.found()));
+                lines.add(line(each.verdict(), name(each) + ": " + each.found()));
             }
         }
         if (!holds.isEmpty()) {
@@ -327,8 +381,13 @@ public final class ComparisonReport {
         return lines;
     }
 
+    private static String name(PromiseResult promise) {
+        return promise.promise()
+                + (promise.bound() == null ? "" : " (limit " + Figures.duration(promise.bound()) + ")");
+    }
+
     private static String names(List<PromiseResult> promises) {
-        return promises.stream().map(PromiseResult::promise).collect(Collectors.joining(", "));
+        return promises.stream().map(ComparisonReport::name).collect(Collectors.joining(", "));
     }
 
     private static ReportText line(PromiseVerdict verdict, String text) {
@@ -340,10 +399,13 @@ public final class ComparisonReport {
 
     private Section reasons() {
         Map<String, String> titles = new LinkedHashMap<>();
-        comparison.table().forEach(row -> titles.merge(row.why(), row.title(), (a, b) -> a + ", " + b));
+        comparison
+                .table()
+                .forEach(row -> titles.merge(
+                        row.why() + (row.basis() == null ? "" : first()), row.title(), (a, b) -> a + ", " + b));
         List<ReportText> reasons = new ArrayList<>();
         titles.forEach((why, of) -> reasons.add(new ReportText(Tone.SOFT, of + ":").then(Tone.PLAIN, why)));
-        return new Section("why", "Explanation" + first(), "", reasons).atMost(REASONS_SHOWN);
+        return new Section("why", "Explanation", "", reasons);
     }
 
     private Section differences() {
@@ -355,18 +417,17 @@ public final class ComparisonReport {
         blocks.add(new TableOf<>(real.stream()
                         .filter(each -> each.interval().low() != null && titles.containsKey(each.name()))
                         .toList())
-                .name("", MetricDifference::architecture)
-                .name("", each -> titles.get(each.name()))
-                .figure("", each -> Figures.value(each.difference(), each.unit()))
-                .figure("", each -> each.interval().text(each.unit()))
-                .table("Differences")
-                .atMost(DIFFERENCES_SHOWN)
-                .only(BRIEF));
+                .name("architecture", MetricDifference::architecture)
+                .name("metric", each -> titles.get(each.name()))
+                .figure("difference", each -> Figures.value(each.difference(), each.unit()))
+                .figure("95 % confidence", each -> each.interval().text(each.unit()))
+                .table("Differences"));
         designs.stream().skip(1).forEach(design -> blocks.add(differences(design, real)));
         return new Section(
                 "differences",
                 (repeated ? "Mean paired differences from " : "Differences from ")
                         + designs.get(0)
+                        + " in " + comparison.firstRuns() + ", within the scenario's duration"
                         + (repeated ? " (significant at 95 % confidence)" : ""),
                 "",
                 blocks);

@@ -42,7 +42,7 @@ public final class ComparisonSummary {
         String where = regions.isEmpty() ? "" : " in " + String.join(" or ", regions);
         String worse = regions.size() > 2 ? ", whichever is worst" : regions.size() > 1 ? ", whichever is worse" : "";
         return (kinds.isEmpty() ? "No fault" : "Fault: " + String.join(", ", kinds) + where + worse) + " ("
-                + (columns.shares().isEmpty() ? comparison.statistic() : "worst run") + ")";
+                + columns.statistic() + ")";
     }
 
     /** The objectives and the load, in a sentence each. */
@@ -95,11 +95,11 @@ public final class ComparisonSummary {
         return DowntimeByFault.rows(comparison);
     }
 
-    /** Returns a line for each architecture that did not pass, with the cause and the next step. */
+    /** Returns a line for each architecture that did not pass, with the cause. */
     public List<String> causes() {
         List<String> lines = new ArrayList<>();
-        worst.forEach(
-                each -> new MissCauses(comparison).of(each).ifPresent(text -> lines.add(name(each) + ": " + text)));
+        worst.forEach(each ->
+                new MissCauses(comparison, false).of(each).ifPresent(text -> lines.add(name(each) + ": " + text)));
         return lines;
     }
 
@@ -323,10 +323,17 @@ public final class ComparisonSummary {
         RecoveryRange range = design.range();
         if (range == null) {
             String best = Figures.duration(Math.min(design.rto(), Collections.min(outages(result))));
-            return rto.endsWith(" " + best) ? "" : rto + " (best run: " + best + ").";
+            return rto.endsWith(" " + best) ? "" : rto + " (best of " + comparison.firstRuns() + ": " + best + ").";
         }
         return (rto + ", and " + range.coverage() + exceeds(design) + ". " + Story.assumed(result, range.restsOn()))
                 .strip();
+    }
+
+    /** Returns the range of an RTO in one line, with the parameter that moves it most. */
+    String briefRange(WorstCase design) {
+        List<String> parameters = design.range().restsOn();
+        return name(design) + ": " + design.range().text()
+                + (parameters.isEmpty() ? "" : " (" + parameters.get(0) + ")") + exceeds(design);
     }
 
     /** Warns if an architecture passes only with the assumed values. */

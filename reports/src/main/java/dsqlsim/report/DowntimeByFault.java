@@ -20,11 +20,27 @@ final class DowntimeByFault {
 
     /** The section is empty unless there are several faults and one of them caused an outage. */
     static Section of(Comparison comparison) {
-        return new Section(
-                "by-fault",
-                "RTO by fault (" + comparison.statistic() + ")",
-                "",
-                new DowntimeByFault(comparison).blocks());
+        return new Section("by-fault", title(comparison), "", new DowntimeByFault(comparison).blocks());
+    }
+
+    private static String title(Comparison comparison) {
+        return "RTO by fault (" + comparison.firstRuns() + ", within the scenario's duration)";
+    }
+
+    /** Returns the same figures as a line for each architecture. */
+    static Section brief(Comparison comparison) {
+        DowntimeByFault table = new DowntimeByFault(comparison);
+        List<ReportText> lines = new ArrayList<>();
+        for (RunResult result : comparison.hardest()) {
+            List<String> cells = table.faultIds().stream()
+                    .filter(id -> !table.hasNoEffect(result, id))
+                    .map(id -> id + " " + table.cell(result, id))
+                    .toList();
+            if (!cells.isEmpty()) {
+                lines.add(new ReportText(result.run().architecture() + ": " + String.join(", ", cells)));
+            }
+        }
+        return new Section("by-fault", title(comparison), "", lines);
     }
 
     /** The same figures as rows of the summary, with a cell for each architecture. */

@@ -38,16 +38,6 @@ public final class ErrorTable {
                 .table("Errors by cause");
     }
 
-    /** The failed transactions in one line: {@code 12 write conflict [40001 (OC000)], 3 timeout}. */
-    static String failed(List<ErrorCount> errors) {
-        List<String> causes = errors.stream()
-                .filter(each -> each.transactions() > 0)
-                .map(each -> Figures.count(each.transactions()) + " " + label(each)
-                        + (each.sqlstate() == null ? "" : " [" + sqlState(each) + "]"))
-                .toList();
-        return causes.isEmpty() ? "none" : String.join(", ", causes);
-    }
-
     /** The cause in words. */
     public static String label(ErrorCount error) {
         return switch (error.cause()) {

@@ -10,29 +10,34 @@ import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The cause of each miss in a comparison. */
+/** The cause of each miss in a comparison. Its figures are those of the summary. */
 final class MissCauses {
     private final Comparison comparison;
+    /** True to leave out the figures of data at risk. */
+    private final boolean brief;
 
-    MissCauses(Comparison comparison) {
+    MissCauses(Comparison comparison, boolean brief) {
         this.comparison = comparison;
+        this.brief = brief;
     }
 
-    /** Returns a section with a paragraph for each architecture that did not pass. */
+    /** Returns a section with a paragraph for each explanation, which architectures can share. */
     Section section() {
-        List<ReportBlock> blocks = new ArrayList<>();
+        Map<String, List<String>> names = new LinkedHashMap<>();
         for (WorstCase each : comparison.worst()) {
             of(each).ifPresent(text ->
-                    blocks.add(new ReportText(Tone.STRONG, each.architecture() + ":").then(Tone.PLAIN, text)));
+                    names.computeIfAbsent(text, absent -> new ArrayList<>()).add(each.architecture()));
         }
-        if (!blocks.isEmpty()) {
-            blocks.add(new ReportText("To test remedies, run 'dsqlsim assess'."));
-        }
-        return new Section("causes", "Causes and next steps", "", blocks);
+        List<ReportBlock> blocks = new ArrayList<>();
+        names.forEach((text, those) ->
+                blocks.add(new ReportText(Tone.STRONG, String.join(", ", those) + ":").then(Tone.PLAIN, text)));
+        return new Section("causes", "Causes (to test remedies, run 'dsqlsim assess')", "", blocks);
     }
 
     /** Returns the explanation; empty if the architecture passed or was not judged, unless its service is degraded. */
@@ -53,6 +58,10 @@ final class MissCauses {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .ifPresent(each -> sentences.add(Story.capitalized(each) + "."));
+        RunShare share = design.findingsOrNone().share();
+        if (sentences.isEmpty() && share != null && share.reason() != null) {
+            sentences.add(Story.capitalized(share.marginal() ? share.text() : share.reason()) + ".");
+        }
         boolean unverified = !sentences.isEmpty();
         Verdict rto = design.detail() == null ? null : design.detail().rtoVerdict();
         if (design.isDegraded() || rto == Verdict.MISSED || (rto == Verdict.UNKNOWN && !unverified)) {
@@ -61,9 +70,15 @@ final class MissCauses {
         if (design.detail() != null && design.detail().rpoVerdict() == Verdict.MISSED && !design.allUnavailable()) {
             sentences.addAll(loss(design));
         }
-        sentences.addAll(VerdictReasons.uncovered(result));
-        if (sentences.isEmpty()) {
-            comparison.runsOf(design).forEach(each -> sentences.addAll(Story.failures(each)));
+        if (!brief || sentences.isEmpty()) {
+            List<String> others = new ArrayList<>(VerdictReasons.uncovered(result));
+            if (sentences.isEmpty() && others.isEmpty()) {
+                comparison.runsOf(design).forEach(each -> others.addAll(Story.failures(each)));
+            }
+            if (!others.isEmpty()) {
+                sentences.add(
+                        "In " + comparison.firstRuns() + ": " + (brief ? others.get(0) : String.join(" ", others)));
+            }
         }
         return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
     }
@@ -72,7 +87,7 @@ final class MissCauses {
         return verdict != null && verdict != Verdict.MET;
     }
 
-    private static List<String> downtime(WorstCase design, RunResult result) {
+    private List<String> downtime(WorstCase design, RunResult result) {
         if (design.allUnavailable() && !design.recovered()) {
             boolean ordered =
                     result.events().stream().anyMatch(each -> each.type().equals(EventTypes.OPERATOR_DECIDED));
@@ -82,28 +97,59 @@ final class MissCauses {
                             : "No surviving component can serve the data.");
         }
         List<String> sentences = new ArrayList<>();
-        Optional<WorstOutage> worst = worstMiss(result);
-        Optional<Extent> open = design.openDowntime();
-        if (open.isPresent() && (design.isDegraded() || design.detail().rtoVerdict() == Verdict.MISSED)) {
-            sentences.add(design.service().sentence(open.get()));
-        } else if (design.isDegraded()) {
-            sentences.add(design.service().sentence());
-        } else if (design.detail().extended() && design.rto() != null) {
-            String cause = design.parts().entrySet().stream()
-                    .max(Comparator.comparingDouble(each -> each.getValue()))
-                    .flatMap(each -> RecoveryPhase.of(each.getKey()))
-                    .map(each -> " Cause: " + OutageCause.of(each, null).clause() + ".")
-                    .orElse("");
-            return List.of("Recovery takes " + Figures.duration(design.rto()) + "." + cause);
-        } else {
+        if (design.isDegraded()) {
+            sentences.add(
+                    brief
+                            ? "It fails to serve "
+                                    + DegradationLabel.of(design.service().degradation()) + "."
+                            : design.openDowntime()
+                                    .map(design.service()::sentence)
+                                    .orElse(design.service().sentence()));
+        } else if (design.rto() == null && design.detail().rtoVerdict() == Verdict.UNKNOWN) {
             result.faults().stream()
                     .filter(WorstOutage::isUnknown)
                     .findFirst()
                     .ifPresent(each -> sentences.add("The RTO is unknown: " + WorstOutage.reason(each) + "."));
-            worst.ifPresent(each -> sentences.add(each.sentence()));
         }
-        worst.flatMap(WorstOutage::cause).ifPresent(sentences::add);
-        return sentences;
+        cause(design, result).ifPresent(each -> sentences.add("RTO" + each + "."));
+        return sentences.isEmpty() ? List.of("RTO: the cause was not recorded for the worst run.") : sentences;
+    }
+
+    /**
+     * Returns the cause of the downtime, after a colon. Only the replications keep their evidence. If they disagree with the summary's run,
+     * the longest phase of that run is the cause.
+     */
+    private Optional<String> cause(WorstCase design, RunResult result) {
+        Optional<RecoveryPhase> phase = longestPhase(design.parts()).filter(each -> design.rto() != null);
+        Optional<String> ofSummary =
+                phase.map(each -> ": " + OutageCause.of(each, null).clause());
+        WorstOutage outage = worstMiss(result)
+                .or(() -> WorstOutage.explained(result))
+                .filter(each -> each.cause().isPresent())
+                .orElse(null);
+        if (outage == null) {
+            return ofSummary;
+        }
+        boolean agrees = design.recovered()
+                ? longestPhase(outage.time().parts()).equals(phase)
+                : outage.time().seconds() == null;
+        if (!agrees && phase.isPresent() && outage.seconds() >= ComparisonSummary.longestOutage(result)) {
+            return ofSummary;
+        }
+        boolean several = result.faults().stream()
+                        .filter(each -> !Story.isOperation(each))
+                        .count()
+                > 1;
+        OutageCause cause =
+                brief ? OutageCause.withoutSetting(result, outage.time()) : OutageCause.of(result, outage.time());
+        return Optional.of((several ? " of " + outage.fault().id() : "")
+                + (agrees ? "" : " in " + comparison.firstRuns()) + ": " + cause.clause());
+    }
+
+    private static Optional<RecoveryPhase> longestPhase(Map<String, Double> parts) {
+        return parts.entrySet().stream()
+                .max(Comparator.comparingDouble(each -> each.getValue()))
+                .flatMap(each -> RecoveryPhase.of(each.getKey()));
     }
 
     /** Returns the longest outage of the faults that missed their RTO objective, or else of all faults. */
@@ -115,12 +161,15 @@ final class MissCauses {
                 .filter(each -> each.seconds() > 0);
     }
 
-    private static List<String> loss(WorstCase design) {
+    private List<String> loss(WorstCase design) {
         DataLoss loss = DataLoss.of(design);
         RpoExposure exposure = design.findingsOrNone().exposure();
         if (exposure == null || design.leavesDamage()) {
             return List.of(loss.sentences());
         }
-        return List.of(exposure.sentence(loss.grows() ? loss.kind() : ExtentKind.MEASURED));
+        return List.of(
+                brief
+                        ? "RPO: " + exposure.because() + "."
+                        : exposure.sentence(loss.grows() ? loss.kind() : ExtentKind.MEASURED));
     }
 }

@@ -37,17 +37,21 @@ public record RpoExposure(
         return sentence(ExtentKind.MEASURED);
     }
 
-    String sentence(ExtentKind kind) {
-        String because = switch (cause) {
+    /** Returns the cause as a clause. */
+    String because() {
+        return switch (cause) {
             case BACKUP_AGE -> "the fault can come just before the next backup";
             case WRITE_CONFLICTS -> "both sides of the partition accept writes to the same tables";
             default -> "commits are acknowledged before they are replicated";
         };
+    }
+
+    String sentence(ExtentKind kind) {
         String amount = kind == ExtentKind.UNTIL_REPAIR
                 ? "The data at risk grows until the repair"
                 : (kind == ExtentKind.MEASURED ? "Up to " : "At least ") + Figures.duration(seconds)
                         + " of commits can be lost";
-        return amount + ", because " + because + ".";
+        return amount + ", because " + because() + ".";
     }
 
     /** Returns a sentence that says how to reduce the span. */

@@ -238,7 +238,7 @@ final class RunFigures {
     }
 
     /** A backlog at the end of the run would otherwise hide in a low count of failures. Empty without one. */
-    static String unfinished(RunResult result) {
+    private static String unfinished(RunResult result) {
         long open = sum(result, each -> each.transactions().open());
         return hasBacklog(result)
                 ? "; " + Figures.count(open) + " unfinished at the end" + FigureOverRuns.firstRun(result)

@@ -10,7 +10,7 @@ final class Screen {
     private static final int USUAL = 100;
 
     /** A line may end at a space, but not between a number and its unit. */
-    private static final Pattern GAP = Pattern.compile(" (?!(?:s|ms|us|min|h|%)(?:[ ,.;:)\u001b]|$))");
+    static final Pattern GAP = Pattern.compile(" (?!(?:s|ms|us|min|h|%)(?:[ ,.;:)\u001b]|$))");
 
     private final int width;
     private final List<String> lines = new ArrayList<>();

@@ -137,7 +137,8 @@ final class StateReport {
                             Tone.SOFT, "The abort rate shows " + NO_CHANGE + " on " + Story.listed(unchanged) + "."));
         }
         blocks.add(0, table("architecture", rows));
-        return new Section("states", "Before and after (worst workload; abort rates pool the runs)", "", blocks);
+        return new Section(
+                "states", "Before and after (worst workload of one sample run; abort rates pool the runs)", "", blocks);
     }
 
     private static ReportTable table(String subject, List<StateRow> rows) {

@@ -118,7 +118,8 @@ public final class TerminalReport {
             if (indent.isEmpty()) {
                 screen.blank();
             }
-            screen.fitted(lines(table));
+            boolean multiLine = table.columns().get(0).kind() == CellKind.PROSE;
+            screen.fitted(multiLine ? lines(table).inOnePiece() : lines(table));
         } else {
             screen.table(lines(table));
         }

@@ -19,10 +19,17 @@ final class TextTable {
 
     private final String alignment;
     private final List<List<String>> rows = new ArrayList<>();
+    private boolean onePiece;
 
     /** One letter per column: l or r. */
     TextTable(String alignment) {
         this.alignment = alignment;
+    }
+
+    /** Lets long cells wrap before the table is split. A number stays with its unit. Returns this table. */
+    TextTable inOnePiece() {
+        onePiece = true;
+        return this;
     }
 
     TextTable row(String... cells) {
@@ -51,6 +58,13 @@ final class TextTable {
                 return stacked.lines(indent);
             }
         }
+        for (int cell = room; onePiece && cell >= NARROWEST / 2; cell--) {
+            int most = cell;
+            TextTable folded = wrapped(column -> Math.min(most, bodies[column]), rows.size());
+            if (total(folded.widths()) <= room) {
+                return folded.lines(indent);
+            }
+        }
         return wrapped(column -> bodies[column], 1).inParts(indent, room);
     }
 
@@ -68,7 +82,7 @@ final class TextTable {
             List<List<String>> cells = new ArrayList<>();
             for (int column = 0; column < rows.get(r).size(); column++) {
                 int width = r < first ? widthOf.applyAsInt(column) : Integer.MAX_VALUE;
-                cells.add(broken(rows.get(r).get(column), width));
+                cells.add(broken(rows.get(r).get(column), width, onePiece));
             }
             int height = cells.stream().mapToInt(List::size).max().orElse(0);
             for (int line = 0; line < height; line++) {
@@ -84,15 +98,19 @@ final class TextTable {
 
     /** A cell in lines; a colour that is around all of it is around each. */
     static List<String> broken(String cell, int width) {
+        return broken(cell, width, false);
+    }
+
+    private static List<String> broken(String cell, int width, boolean keepUnits) {
         Matcher coloured = WHOLE.matcher(cell);
         if (coloured.matches()) {
-            return broken(coloured.group(2), width).stream()
+            return broken(coloured.group(2), width, keepUnits).stream()
                     .map(each -> coloured.group(1) + each + coloured.group(3))
                     .toList();
         }
         List<String> lines = new ArrayList<>();
         String line = "";
-        for (String word : cell.split(" ", -1)) {
+        for (String word : keepUnits ? Screen.GAP.split(cell, -1) : cell.split(" ", -1)) {
             if (!line.isEmpty() && width(line) + 1 + width(word) > width) {
                 lines.add(line);
                 line = word;

@@ -62,14 +62,11 @@ final class VerdictReasons {
         return List.copyOf(reasons);
     }
 
-    /** The runs of a comparison explain the verdict unless it comes from a longer run, or from the lack of any effect. */
+    /** The summary has the figures of a missed objective. Other reasons come from the replications, and say so. */
     private static List<String> own(Comparison comparison, WorstCase design) {
-        // A run by itself leaves an objective unverified that is missed because nothing is pending.
-        boolean concluded = !design.failedObjectives().isEmpty()
-                && comparison.runsOf(design).stream()
-                        .anyMatch(each -> Judge.objectives(each.faults(), each.workloads()) == Verdict.UNKNOWN);
-        boolean extended =
-                concluded || (design.detail() != null && design.detail().extended());
+        boolean bySummary = !design.failedObjectives().isEmpty()
+                || (design.detail() != null && design.detail().extended());
+        String runs = design.findingsOrNone().share() == null ? "" : ", " + comparison.firstRuns();
         List<String> reasons = new ArrayList<>();
         for (RunResult run : comparison.runsOf(design)) {
             String where = comparison.failedRegions().size() > 1
@@ -77,11 +74,11 @@ final class VerdictReasons {
                     : "";
             if (run.verdict() == RunVerdict.MISSED) {
                 // A pass tolerates a few runs that miss their objectives.
-                (extended || design.verdict() == Verdict.MET ? expectations(run) : of(run))
-                        .forEach(each -> reasons.add(design.architecture() + where + ": " + each));
+                (bySummary || design.verdict() == Verdict.MET ? expectations(run) : of(run))
+                        .forEach(each -> reasons.add(design.architecture() + where + runs + ": " + each));
             }
         }
-        if (extended || reasons.isEmpty()) {
+        if (bySummary || reasons.isEmpty()) {
             reasons.addAll(0, row(comparison, design, reasons.isEmpty()));
         }
         return reasons;
@@ -90,9 +87,7 @@ final class VerdictReasons {
     private static List<String> row(Comparison comparison, WorstCase design, boolean onlyReason) {
         String prefix = design.architecture() + ": ";
         if (!design.failedObjectives().isEmpty()) {
-            return design.failedObjectives().stream()
-                    .map(each -> prefix + "Objective missed: " + each + ".")
-                    .toList();
+            return List.of(prefix + "Objective missed: " + Story.listed(design.failedObjectives()) + ".");
         }
         if (design.verdict() == null || design.verdict() == Verdict.MET || !onlyReason) {
             return List.of();

@@ -10,6 +10,7 @@ import dsqlsim.report.RiskResult.NotRun;
 import dsqlsim.report.RiskResult.RiskOfDesign;
 import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.WorstCase.CaseDetail;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -84,7 +85,7 @@ class ChoiceScreenTest {
                         "Recommended: cheap (the cheapest; 2 of 3 architectures pass).",
                         "Objectives: RTO 60 s, RPO 0 s. Load: 500 tx/s.",
                         "in us-east-1 (worst of 3 runs)",
-                        "cheap PASS 4 s none 95 % 19 ms $692",
+                        "cheap PASS 4 s none 19 ms $692",
                         "costly PASS",
                         "slow FAIL both 245 s 588 commits (588 ms)");
         assertThat(ReportPage.render(ComparisonReport.of(comparison), "0.1.0"))
@@ -110,6 +111,26 @@ class ChoiceScreenTest {
                 design("measured", 80, 0, 100).ranging(new RecoveryRange(50.0, 90.0, List.of(), timer, 6)))) {
             assertThat(answer(sure, settled)).doesNotContain("assumed");
         }
+    }
+
+    @Test
+    void longCellsAndManyWarningsStayOnOneScreen() {
+        WorstCase[] designs = Stream.of("a", "b", "c", "d", "e", "f")
+                .map(name -> design(name.repeat(18), 360_060, 123_456, 12_345).toBuilder()
+                        .overwritten(12_345L)
+                        .unavailable(12_345L)
+                        .build())
+                .toArray(WorstCase[]::new);
+        Comparison comparison = comparison(designs).toBuilder()
+                .warnings(Collections.nCopies(40, "a warning"))
+                .build();
+
+        String text = TerminalReport.render(ComparisonReport.brief(comparison), false, 100);
+
+        assertThat(text.lines()).hasSizeLessThanOrEqualTo(50).allMatch(each -> each.length() <= 100);
+        assertThat(text)
+                .containsOnlyOnce("Architecture")
+                .contains("100 h 1 min", "a warning", "more in the result file");
     }
 
     private static String answer(WorstCase... designs) {

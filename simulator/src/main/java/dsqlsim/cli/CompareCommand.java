@@ -6,7 +6,6 @@ import dsqlsim.compare.DesignComparison;
 import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.compare.Fit;
 import dsqlsim.report.Comparison;
-import dsqlsim.report.ComparisonReport;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.report.Judge;
 import dsqlsim.run.Options;
@@ -34,7 +33,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  dsqlsim compare region-isolation                    every architecture that fits",
             "  dsqlsim compare region-loss --architectures dsql,global",
-            "  dsqlsim compare hot-key --repeat 20                 paired differences with confidence intervals",
+            "  dsqlsim compare hot-key --repeat 20 --html a.html   paired differences with confidence intervals",
             "  dsqlsim compare staged-region-event --as-written    fail only the region that the file names",
             "  dsqlsim compare mine.yaml --json comparison.json --markdown comparison.md",
             "",
@@ -122,7 +121,10 @@ public final class CompareCommand implements Callable<Integer> {
     private void tell(Scenario scenario, Comparison comparison) throws UnwritableOutputException {
         Output out = new Output(spec);
         if (!options.quiet()) {
-            out.report(ComparisonReport.of(comparison), scenario);
+            String again = architectures.isEmpty()
+                    ? comparison.reproduce().replaceFirst(" --architectures \\S+", "")
+                    : comparison.reproduce();
+            out.report(comparison.reproducedBy(again), scenario);
         }
         files.write(comparison, LabAddress.link(scenario, options.seed(scenario)), out);
     }

@@ -9,7 +9,6 @@ import dsqlsim.compare.OwnWorkload;
 import dsqlsim.ledger.AwsRegion;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.report.Comparison;
-import dsqlsim.report.ComparisonReport;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Figures;
 import dsqlsim.report.FileOutput;
@@ -167,10 +166,9 @@ public final class DecideCommand implements Callable<Integer> {
             return handedOn.getAsInt();
         }
         Output out = new Output(spec);
-        Comparison comparison = run(designs, scenario, out).withoutPrimary().reproducedBy(again(scenario));
+        Comparison comparison = run(designs, scenario).withoutPrimary().reproducedBy(again(scenario));
         if (!options.quiet()) {
-            out.line("");
-            out.report(ComparisonReport.certainty(comparison), scenario);
+            out.report(comparison, scenario);
         }
         files.write(comparison, LabAddress.link(scenario, options.seed(scenario)), out);
         if (save != null) {
@@ -179,8 +177,7 @@ public final class DecideCommand implements Callable<Integer> {
         return Judge.of(comparison).exitStatus();
     }
 
-    /** Prints the table before the parameter ranges are computed, because they take longer and do not change it. */
-    private Comparison run(DesignComparison designs, Scenario scenario, Output out) throws InterruptedException {
+    private Comparison run(DesignComparison designs, Scenario scenario) throws InterruptedException {
         Progress progress = options.progress("decision");
         Comparison comparison;
         try {
@@ -191,11 +188,7 @@ public final class DecideCommand implements Callable<Integer> {
         } finally {
             progress.close();
         }
-        comparison = LostRegions.costing(comparison, scenario).withoutPrimary();
-        if (!options.quiet()) {
-            out.report(ComparisonReport.headline(comparison));
-        }
-        return designs.ranged(comparison, options.threads());
+        return designs.ranged(LostRegions.costing(comparison, scenario), options.threads());
     }
 
     /** Shows the first replication on standard error, as progress. Standard output carries only final figures. */
@@ -211,7 +204,7 @@ public final class DecideCommand implements Callable<Integer> {
                 String rto = downtime == null ? Figures.duration(each.rto()) : downtime.text();
                 String rpo = each.allUnavailable() ? "all data unavailable" : Figures.duration(each.rpo());
                 Output.error(
-                        err, String.format(Locale.ROOT, "  %-20s RTO %-14s RPO %s", each.architecture(), rto, rpo));
+                        err, String.format(Locale.ROOT, "  %-20s RTO %-16s RPO %s", each.architecture(), rto, rpo));
             }
         }
         Output.error(err, "");

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dsqlsim.report.Comparison;
+import dsqlsim.report.ComparisonReport;
 import dsqlsim.report.ComposedReport;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
@@ -64,6 +66,32 @@ final class Output {
     void report(ComposedReport report, Scenario scenario) {
         String screen = TerminalReport.render(report, Terminal.hasColours(), Terminal.width());
         verbatim(Reproduction.here(screen, Terminal.command(), scenario).stripTrailing());
+    }
+
+    /** Prints a comparison. Its last line, the command, continues on further lines if it is too long. */
+    void report(Comparison comparison, Scenario scenario) {
+        String screen =
+                TerminalReport.render(ComparisonReport.brief(comparison), Terminal.hasColours(), Terminal.width());
+        String text = Reproduction.here(screen, Terminal.command(), scenario).stripTrailing();
+        int last = text.lastIndexOf('\n') + 1;
+        verbatim(text.substring(0, last) + continued(text.substring(last), Terminal.width()));
+    }
+
+    /** Breaks a command for a POSIX shell, after an unquoted space or comma. */
+    static String continued(String command, int width) {
+        boolean quoted = false;
+        int end = 0;
+        for (int i = 0; i < command.length() - 1 && (i < width - 1 || end == 0); i++) {
+            char c = command.charAt(i);
+            if (c == '\'' && (quoted || !command.startsWith("\\", i - 1))) {
+                quoted = !quoted;
+            } else if (!quoted && (c == ' ' || c == ',')) {
+                end = i + 1;
+            }
+        }
+        return command.length() <= width || end == 0
+                ? command
+                : command.substring(0, end) + "\\\n" + continued(command.substring(end), width);
     }
 
     /** A sentence or more, broken where a terminal shows it. */

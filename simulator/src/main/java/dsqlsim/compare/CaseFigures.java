@@ -80,6 +80,11 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
         return new CaseFigures(base, faults, outcome.extended() && open, outcome.fromBackup());
     }
 
+    /** Returns the figures of some of the faults. */
+    CaseFigures only(List<FaultResult> some) {
+        return new CaseFigures(base, some, extended, fromBackup);
+    }
+
     /** False if an outage had not ended, or if the run was too short to measure one and ended with the database down. */
     boolean recovered() {
         boolean unmeasured = base.downAtEnd && faults.stream().anyMatch(each -> each.rtoUnknown() != null);

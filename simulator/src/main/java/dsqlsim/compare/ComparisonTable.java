@@ -13,9 +13,11 @@ import dsqlsim.report.WorstCase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 
-/** The metrics of a comparison: one row each, with the worst value over the replications of every architecture. */
+/** The metrics of a comparison: one row each. A row comes from the runs of the summary, or else names its runs. */
 final class ComparisonTable {
     private final List<DesignRuns> designs;
     private final Reasons why;
@@ -24,10 +26,14 @@ final class ComparisonTable {
     /** False if runs were shortened, so that totals over a whole run cannot be compared. */
     private final boolean wholeRuns;
 
-    ComparisonTable(List<DesignRuns> designs, boolean wholeRuns) {
+    private final String basisOfTotals;
+
+    ComparisonTable(List<DesignRuns> designs, boolean wholeRuns, int repeat) {
+        this.basisOfTotals =
+                repeat == 1 ? "the whole of run 1" : "the worst of " + Figures.count(repeat) + " whole runs";
         this.wholeRuns = wholeRuns;
         this.designs = designs;
-        this.why = new Reasons(designs, wholeRuns);
+        this.why = new Reasons(designs);
     }
 
     /** A row for each metric of the catalogue that has a title, and for each region where it is one's own. */
@@ -68,7 +74,7 @@ final class ComparisonTable {
             return new Value(null, "data not restored", true);
         }
         if (!metric.name().equals("lost")) {
-            return plain(metric.name().equals("rpo") ? worst.rpo() : design.worstValue(metric.name(), true), metric);
+            return plain(metric.name().equals("rpo") ? worst.rpo() : worstValue(design, metric, ""), metric);
         }
         Value lost = plain((double) worst.lost(), metric);
         return worst.unavailable() == 0
@@ -98,16 +104,39 @@ final class ComparisonTable {
         add(
                 metric,
                 cut,
-                each -> plain(each.worstValue(metric.name() + cut.arguments, metric.better() != Better.HIGHER), metric),
-                why.about(metric.topic(), region, null));
+                each -> plain(worstValue(each, metric, cut.arguments), metric),
+                metric.name().equals(DesignRun.AVAILABILITY_TIME)
+                        ? "Share of the planned run in which clients were served."
+                        : why.about(metric.topic(), region, null));
     }
 
-    /** New connections are rare in some designs, and a window without any counts as not recovered: all must have a figure. */
+    /** Returns null if no run has a value. */
+    private static Double worstValue(DesignRuns design, Metric metric, String arguments) {
+        if (metric.name().equals("cost")) {
+            return design.worst().costMonth();
+        }
+        List<Map<String, Double>> runs = holdsWhenShortened(metric)
+                ? design.shownOfHardest().stream().map(DesignRun::scalars).toList()
+                : design.scalars();
+        return runs.stream()
+                .map(each -> each.get(metric.name() + arguments))
+                .filter(Objects::nonNull)
+                .reduce((one, other) -> metric.better() == Better.HIGHER ? Math.min(one, other) : Math.max(one, other))
+                .orElse(null);
+    }
+
+    /** New connections are rare in some designs, and a window without any counts as not recovered: all must have a figure, unless one is the summary's RTO. */
     private boolean worthARow(String region, String operation) {
         return operation.equals("connect")
                 ? designs.stream()
-                        .allMatch(each ->
-                                times(each, region, operation).stream().anyMatch(time -> time.seconds() != null))
+                                .allMatch(each -> times(each, region, operation).stream()
+                                        .anyMatch(time -> time.seconds() != null))
+                        || designs.stream()
+                                .anyMatch(each -> times(each, region, operation).stream()
+                                        .anyMatch(time -> time.seconds() != null
+                                                && time.seconds() > 0
+                                                && time.seconds()
+                                                        .equals(each.worst().rto())))
                 : designs.stream()
                         .anyMatch(each -> !times(each, region, operation).isEmpty());
     }
@@ -156,7 +185,8 @@ final class ComparisonTable {
                 metric.unit().symbol(),
                 lower ? "lower" : "higher",
                 cells,
-                reason));
+                reason,
+                holdsWhenShortened(metric) ? null : basisOfTotals));
     }
 
     /** True if nobody's figure is better and somebody's is worse, as far as figures are shown. */

@@ -9,7 +9,6 @@ import dsqlsim.measure.MetricCatalog;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.Comparison.ComparedDesign;
 import dsqlsim.report.Contention;
-import dsqlsim.report.FaultResult;
 import dsqlsim.report.Judge;
 import dsqlsim.report.MetricDifference;
 import dsqlsim.report.RunResult;
@@ -121,7 +120,7 @@ final class Composition {
                         .filter(each -> !each.fits())
                         .map(each -> new Comparison.LeftOut(each.architecture().name(), each.reason()))
                         .toList())
-                .table(new ComparisonTable(designs, wholeRuns).rows())
+                .table(new ComparisonTable(designs, wholeRuns, repeat).rows())
                 .promises(designs.stream()
                         .flatMap(each -> PromiseFindings.of(each).stream())
                         .toList())
@@ -169,8 +168,6 @@ final class Composition {
                     warnings.add(
                             "the run was shortened after it had settled, so its totals do not cover the whole scenario (see --full)");
                 }
-                List<FaultResult> faults = new ArrayList<>();
-                same.forEach(each -> faults.addAll(each.figures().faults()));
                 struck.add(new DesignRuns.Struck(
                         strike,
                         result.with(
@@ -179,7 +176,7 @@ final class Composition {
                                 result.replications(),
                                 warnings),
                         same.stream().map(DesignRun::scalars).toList(),
-                        faults,
+                        same.stream().noneMatch(DesignRun::shortened),
                         first.kept().first().idle()));
             }
         }
@@ -194,7 +191,9 @@ final class Composition {
                     .verdict(Judge.architecture(worst.verdict(), results, own))
                     .build();
         }
-        return new DesignRuns(fit, struck, worst);
+        List<DesignRun> all = new ArrayList<>(runs);
+        verdicts.forEach(each -> all.addAll(each.tested().runs()));
+        return new DesignRuns(fit, struck, worst, StrikeVerdict.shown(runs, verdicts), all);
     }
 
     /** Returns the offered transactions per second; null unless all workloads are open loops. */

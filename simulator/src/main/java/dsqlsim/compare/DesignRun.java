@@ -97,7 +97,7 @@ record DesignRun(
 
     /** Returns the run without its full result, which only the scenario's own replications need. */
     DesignRun figuresOnly() {
-        return new DesignRun(task, null, null, figures, shortened, loadBeforeFault, sample, failure);
+        return new DesignRun(task, null, scalars, figures, shortened, loadBeforeFault, sample, failure);
     }
 
     boolean failed() {

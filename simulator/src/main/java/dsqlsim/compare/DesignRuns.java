@@ -15,22 +15,24 @@ import java.util.Set;
  * A design that was run.
  *
  * @param struck a part for each region that was struck, first as the scenario has it
- * @param worst of all of them
+ * @param worst the summary
+ * @param shown the runs behind the summary
+ * @param all the replications and the runs that the verdict added
  */
-record DesignRuns(Fit fit, List<Struck> struck, WorstCase worst) {
+record DesignRuns(Fit fit, List<Struck> struck, WorstCase worst, List<DesignRun> shown, List<DesignRun> all) {
     /**
      * The runs in which one region was struck.
      *
      * @param result of replication 0, with the distributions of all
      * @param scalars of each replication, by name
-     * @param faults RTO and RPO of every fault in every replication
+     * @param whole true if every replication covers the whole scenario at the real load
      * @param idle faults that did nothing to the design
      */
     record Struck(
             StruckScenario strike,
             RunResult result,
             List<Map<String, Double>> scalars,
-            List<FaultResult> faults,
+            boolean whole,
             List<Trial.Idle> idle) {
         Struck {
             scalars = List.copyOf(scalars);
@@ -62,19 +64,36 @@ record DesignRuns(Fit fit, List<Struck> struck, WorstCase worst) {
         return all;
     }
 
-    /** Of the region whose loss hurts it most. */
+    /** Returns the replications behind whole-run totals. A verdict's runs can make a region the worst that was not simulated in full. */
+    private Struck counted() {
+        return hardestFirst().stream()
+                .filter(each -> each.whole && each.idle.size() <= idle().size())
+                .findFirst()
+                .orElse(hardest());
+    }
+
+    /** Returns the first run behind whole-run totals. */
     RunResult result() {
-        return hardest().result();
+        return counted().result();
     }
 
-    /** Of the region whose loss hurts it most, by replication. */
+    /** Returns the metrics of each replication. */
     List<Map<String, Double>> scalars() {
-        return hardest().scalars();
+        return counted().scalars();
     }
 
-    /** Returns the faults of every replication in which the worst region failed. */
+    /** Returns the summary's runs in which the worst region failed. */
+    List<DesignRun> shownOfHardest() {
+        return shown.stream()
+                .filter(each -> each.task().strike().failsSameRegion(hardest().strike()))
+                .toList();
+    }
+
+    /** Returns the faults of {@link #shownOfHardest}. */
     List<FaultResult> faults() {
-        return hardest().faults();
+        return shownOfHardest().stream()
+                .flatMap(each -> each.figures().faults().stream())
+                .toList();
     }
 
     /** The faults that did nothing to the design even there. */
@@ -92,14 +111,5 @@ record DesignRuns(Fit fit, List<Struck> struck, WorstCase worst) {
     /** One result for each struck region. */
     List<RunResult> results() {
         return struck.stream().map(Struck::result).toList();
-    }
-
-    /** Returns the worst value of a metric over the replications; null if none has a value. */
-    Double worstValue(String scalar, boolean lowerIsBetter) {
-        return scalars().stream()
-                .map(each -> each.get(scalar))
-                .filter(Objects::nonNull)
-                .reduce((one, other) -> lowerIsBetter == one > other ? one : other)
-                .orElse(null);
     }
 }

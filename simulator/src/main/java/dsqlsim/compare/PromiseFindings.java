@@ -6,19 +6,16 @@ import dsqlsim.report.Comparison.PromiseVerdict;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
-import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Figures;
+import dsqlsim.report.RpoExposure;
 import dsqlsim.report.SafetyResult;
+import dsqlsim.report.WorstCase;
 import dsqlsim.run.Experiment;
-import dsqlsim.run.Trial;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -26,7 +23,7 @@ import java.util.stream.Collectors;
 final class PromiseFindings {
     /** From the worst to the best. */
     private static final List<PromiseVerdict> SEVERITY =
-            List.of(PromiseVerdict.VIOLATED, PromiseVerdict.UNKNOWN, PromiseVerdict.HOLDS, PromiseVerdict.NOT_PROMISED);
+            List.of(PromiseVerdict.VIOLATED, PromiseVerdict.UNKNOWN, PromiseVerdict.NOT_PROMISED, PromiseVerdict.HOLDS);
 
     private final DesignRuns design;
     private final Guarantees guarantees;
@@ -41,7 +38,8 @@ final class PromiseFindings {
     static List<PromiseResult> of(DesignRuns design) {
         Map<String, PromiseResult> worst = new LinkedHashMap<>();
         PromiseFindings promises = new PromiseFindings(design);
-        promises.bounds();
+        promises.bounds(design.shown(), "");
+        promises.bounds(design.all(), " (in a run that the summary leaves out)");
         for (DesignRuns.Struck each : design.hardestFirst()) {
             each.result().safety().stream().filter(check -> !check.idle()).forEach(promises::check);
         }
@@ -55,75 +53,70 @@ final class PromiseFindings {
 
     // ---- bounds
 
-    private void bounds() {
-        List<FaultResult> faults = new ArrayList<>();
-        for (DesignRuns.Struck runs : design.struck()) {
-            Set<String> idle = runs.idle().stream().map(Trial.Idle::fault).collect(Collectors.toSet());
-            runs.faults().stream().filter(each -> !idle.contains(each.id())).forEach(faults::add);
+    /** Judges each bound by the summary's own rules, applied to the faults of its type. */
+    private void bounds(List<DesignRun> runs, String label) {
+        Map<String, WorstCase> byDisruption = new LinkedHashMap<>();
+        for (DesignRun run : runs) {
+            Map<String, List<FaultResult>> faults = new LinkedHashMap<>();
+            run.figures().faults().stream()
+                    .filter(each -> each.noEffect() == null)
+                    .forEach(each -> faults.computeIfAbsent(each.disruption(), absent -> new ArrayList<>())
+                            .add(each));
+            faults.forEach((disruption, those) ->
+                    byDisruption.merge(disruption, run.figures().only(those).headline(true), WorstCase::orWorse));
         }
-        faults.stream().map(FaultResult::disruption).distinct().forEach(disruption -> {
-            List<FaultResult> those = faults.stream()
-                    .filter(each -> each.disruption().equals(disruption))
-                    .toList();
-            loss(disruption, those);
-            outage(disruption, those);
+        byDisruption.forEach((disruption, worst) -> {
+            bound("rpo", disruption, loss(worst) + label, limit -> rpoVerdict(worst, limit));
+            if (!worst.recovered() || worst.rto() != null) {
+                bound("rto", disruption, outage(worst) + label, limit -> rtoVerdict(worst, limit));
+            }
         });
     }
 
-    /** Only lost commits violate a bound. While commits are unavailable, the run cannot tell whether they are lost. */
-    private void loss(String disruption, List<FaultResult> faults) {
-        long lost = faults.stream().mapToLong(each -> each.rpo().lost()).max().orElse(0);
-        long unavailable = faults.stream()
-                .mapToLong(each -> each.rpo().stillUnavailable())
-                .max()
-                .orElse(0);
-        boolean allUnavailable = faults.stream().anyMatch(each -> each.rpo().allUnavailable());
-        double seconds = faults.stream()
-                .mapToDouble(each -> each.rpo().lostSeconds())
-                .max()
-                .orElse(0);
-        String text = lost > 0
-                ? Phrases.counted(lost, "commit", "commits") + " lost, " + Figures.duration(seconds)
-                : allUnavailable
-                        ? "all data unavailable"
-                        : unavailable > 0
-                                ? Phrases.counted(unavailable, "commit", "commits") + " unavailable"
-                                : "no acknowledged commit lost";
-        bound("rpo", disruption, text, bound -> {
-            boolean kept = lost == 0 || bound > 0 && seconds <= bound;
-            return kept && (allUnavailable || unavailable > 0) ? PromiseVerdict.UNKNOWN : holds(kept);
-        });
-    }
-
-    private void outage(String disruption, List<FaultResult> faults) {
-        List<RecoveryTime> times = faults.stream()
-                .flatMap(each -> each.rto().stream())
-                .filter(each -> !each.operation().equals("connect"))
-                .toList();
-        if (times.stream().anyMatch(Reasons::away)) {
-            Extent open = faults.stream()
-                    .map(FaultResult::downtime)
-                    .reduce(Extent::worse)
-                    .orElseThrow();
-            bound(
-                    "rto",
-                    disruption,
-                    Reasons.unrecovered(times),
-                    bound -> open.is(ExtentKind.UNTIL_REPAIR) || open.seconds() > bound
-                            ? PromiseVerdict.VIOLATED
-                            : PromiseVerdict.UNKNOWN);
-            return;
+    private static String loss(WorstCase worst) {
+        if (worst.lost() > 0) {
+            return Phrases.counted(worst.lost(), "commit", "commits") + " lost, " + Figures.duration(worst.rpo());
+        } else if (worst.allUnavailable()) {
+            return "all data unavailable";
+        } else if (worst.unavailable() > 0) {
+            return Phrases.counted(worst.unavailable(), "commit", "commits") + " unavailable";
+        } else if (worst.overwritten() > 0) {
+            return Phrases.counted(worst.overwritten(), "write", "writes") + " overwritten";
         }
-        Optional<Double> worst = times.stream()
-                .map(RecoveryTime::seconds)
-                .filter(Objects::nonNull)
-                .max(Comparator.naturalOrder());
-        worst.ifPresent(seconds ->
-                bound("rto", disruption, "RTO " + Figures.duration(seconds), bound -> holds(seconds <= bound)));
+        RpoExposure exposure = worst.findingsOrNone().exposure();
+        return worst.leavesDamage()
+                ? "data not restored"
+                : "no acknowledged commit lost" + (exposure == null ? "" : "; " + exposure.label());
     }
 
-    private static PromiseVerdict holds(boolean holds) {
-        return holds ? PromiseVerdict.HOLDS : PromiseVerdict.VIOLATED;
+    /** A bound holds only if the data was safe. Loss within a bound, such as a backup interval, is loss that nothing guards against. */
+    private static PromiseVerdict rpoVerdict(WorstCase worst, double limit) {
+        if (worst.lost() > 0 && (limit == 0 || worst.rpo() > limit)) {
+            return PromiseVerdict.VIOLATED;
+        }
+        RpoExposure exposure = worst.findingsOrNone().exposure();
+        double atRisk = exposure == null ? 0 : exposure.seconds();
+        if (worst.allUnavailable() || worst.unavailable() > 0 || atRisk > limit) {
+            return PromiseVerdict.UNKNOWN;
+        }
+        return worst.lost() + worst.overwritten() > 0 || worst.leavesDamage() || atRisk > 0
+                ? PromiseVerdict.NOT_PROMISED
+                : PromiseVerdict.HOLDS;
+    }
+
+    private static String outage(WorstCase worst) {
+        if (worst.recovered()) {
+            return "RTO " + Figures.duration(worst.rto());
+        }
+        return worst.service().after() == null ? "not recovered" : "still degraded";
+    }
+
+    private static PromiseVerdict rtoVerdict(WorstCase worst, double limit) {
+        Extent downtime = worst.findingsOrNone().downtime();
+        if (downtime.is(ExtentKind.UNTIL_REPAIR) || downtime.seconds() > limit) {
+            return PromiseVerdict.VIOLATED;
+        }
+        return worst.recovered() ? PromiseVerdict.HOLDS : PromiseVerdict.UNKNOWN;
     }
 
     private void bound(String metric, String disruption, String text, Function<Double, PromiseVerdict> test) {
@@ -150,12 +143,24 @@ final class PromiseFindings {
             case UNKNOWN -> PromiseVerdict.UNKNOWN;
             case NOT_PROMISED -> PromiseVerdict.NOT_PROMISED;
         };
+        String observed = anomalies(check) + (check.expected() ? ", as expected" : "");
+        WorstCase worst = design.worst();
+        boolean missing = worst.lost() + worst.unavailable() + worst.overwritten() > 0 || worst.allUnavailable();
+        if (check.check().equals("durability") && missing && verdict != PromiseVerdict.VIOLATED) {
+            // The check sees neither the runs that a verdict adds, nor a restore after the scenario's end.
+            observed = loss(worst);
+            boolean restored = worst.detail().restoredFromBackup()
+                    || design.faults().stream().anyMatch(each -> each.mistake() != null);
+            if (verdict == PromiseVerdict.HOLDS) {
+                verdict = restored ? PromiseVerdict.NOT_PROMISED : PromiseVerdict.UNKNOWN;
+            }
+        }
         found.add(new PromiseResult(
                 design.name(),
                 check.check(),
                 null,
                 verdict,
-                anomalies(check) + (check.expected() ? ", as expected" : ""),
+                observed,
                 verdict == PromiseVerdict.NOT_PROMISED ? "" : "the architecture's model"));
     }
 

@@ -24,10 +24,7 @@ import java.util.function.ToLongFunction;
 final class Reasons {
     private final List<DesignRuns> designs;
 
-    private final boolean wholeRuns;
-
-    Reasons(List<DesignRuns> designs, boolean wholeRuns) {
-        this.wholeRuns = wholeRuns;
+    Reasons(List<DesignRuns> designs) {
         this.designs = designs;
     }
 
@@ -51,8 +48,7 @@ final class Reasons {
             case NONE -> "";
             case LOSS -> loss();
             case RECOVERY -> recovery(region, operation);
-            case AVAILABILITY ->
-                wholeRuns ? availability(region) : "Share of the planned run in which clients were served.";
+            case AVAILABILITY -> availability(region);
             case CONFLICTS -> aborts();
             case ANOMALIES -> anomalies();
             case FAILURES -> failures();
@@ -195,7 +191,7 @@ final class Reasons {
     }
 
     private static void add(List<String> parts, DesignRuns design, String scalar, String what) {
-        Double value = design.worstValue(scalar, true);
+        Double value = design.scalars().get(0).get(scalar);
         if (value != null && value > 0) {
             parts.add(design.name() + ": " + Figures.digits(value) + " " + what);
         }
@@ -278,8 +274,7 @@ final class Reasons {
             if (cost != null) {
                 cost.items().stream()
                         .max(Comparator.comparingDouble(CostEstimate.Item::amount))
-                        .ifPresent(item -> parts.add(each.name() + ": the largest item is " + item.name() + ", "
-                                + Figures.value(item.amount(), "USD")));
+                        .ifPresent(item -> parts.add(each.name() + ": the largest item is " + item.name()));
             }
         }
         return Phrases.sentences(parts);

@@ -79,26 +79,37 @@ record StrikeVerdict(Task first, ShareVerdict<DesignRun> tested, DesignRun faile
         return states;
     }
 
-    /** Returns the worst figures and the verdict of an architecture. A strike that passes leaves out its few runs that missed. */
+    /** Returns the runs behind an architecture's summary. A strike that passes leaves out its few runs that missed. */
+    static List<DesignRun> shown(List<DesignRun> runs, List<StrikeVerdict> verdicts) {
+        List<DesignRun> shown = unjudged(runs, verdicts);
+        verdicts.forEach(each -> each.tested.shown().stream()
+                .filter(run -> !run.task().request().hasSpareCapacity()
+                        || !run.sample().passes())
+                .forEach(shown::add));
+        shown.sort(Comparator.comparingInt(each -> each.task().replication()));
+        return shown;
+    }
+
+    private static List<DesignRun> unjudged(List<DesignRun> runs, List<StrikeVerdict> verdicts) {
+        List<DesignRun> unjudged = new ArrayList<>(runs);
+        unjudged.removeIf(run -> verdicts.stream().anyMatch(each -> covers(each.first, run)));
+        return unjudged;
+    }
+
+    /** Returns the worst figures and the verdict of an architecture. */
     static WorstCase worst(List<DesignRun> runs, List<StrikeVerdict> verdicts) {
-        List<DesignRun> shown = new ArrayList<>(runs);
-        shown.removeIf(run -> verdicts.stream().anyMatch(each -> covers(each.first, run)));
-        List<DesignRun> all = new ArrayList<>(shown);
-        verdicts.forEach(each -> all.addAll(each.tested.runs()));
+        List<DesignRun> all = unjudged(runs, verdicts);
         Verdict verdict = null;
-        for (DesignRun each : shown) {
+        for (DesignRun each : all) {
             verdict = Judge.worst(verdict, each.figures().headline(true).verdict());
         }
         StrikeVerdict deciding = null;
         for (StrikeVerdict each : verdicts) {
-            each.tested.shown().stream()
-                    .filter(run -> !run.task().request().hasSpareCapacity()
-                            || !run.sample().passes())
-                    .forEach(shown::add);
+            all.addAll(each.tested.runs());
             verdict = Judge.worst(verdict, each.tested.verdict());
             deciding = deciding == null || each.tested.isWorseThan(deciding.tested) ? each : deciding;
         }
-        shown.sort(Comparator.comparingInt(each -> each.task().replication()));
+        List<DesignRun> shown = shown(runs, verdicts);
         WorstCase worst = Composition.worst(shown);
         worst = worst.toBuilder()
                 .findings(worst.findingsOrNone().withWorstState(pooledStates(shown, all)))

@@ -91,6 +91,18 @@ class AgainLineTest {
                 .isEqualTo("report" + label + "./dsqlsim compare " + Reproduction.quoted(file) + " --seed 1");
     }
 
+    @Test
+    void aContinuedCommandHasTheSameArguments() throws IOException {
+        String command = "dsqlsim run " + Reproduction.quoted(file) + " --set "
+                + Reproduction.quoted("question=it's a, b or c") + " --json -";
+        for (int width : List.of(1, 20, 45)) {
+            assertThat(Output.continued(command, width)).contains("\\\n");
+            assertThat(shell(Output.continued(command, width)))
+                    .contains("a, b or c")
+                    .isEqualTo(shell(command));
+        }
+    }
+
     private void requireReproduced(String... arguments) throws IOException {
         Path first = folder.resolve("first.json");
         List<String> all = new ArrayList<>(List.of(arguments));
