@@ -47,10 +47,7 @@ final class AssessmentSections {
                 first.titleBlock(),
                 first.changes(),
                 DrillSections.measured(result),
-                first.problems(),
-                options.fix(),
-                MatrixSections.nowAndFixed(result, options.cells()),
-                first.picture(),
+                first.problems(), first.picture(), options.fix(), MatrixSections.nowAndFixed(result, options.cells()),
                 first.assumed(),
                 alternatives()));
         Stream.of(

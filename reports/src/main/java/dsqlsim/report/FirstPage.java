@@ -147,7 +147,7 @@ final class FirstPage {
                 .reduce((one, other) -> one + " " + other)
                 .orElse("The abort rate in normal operation is "
                         + AssessmentWords.abortRate(result.own().transactions()) + ".");
-        return new Section("downtime", "", List.of(new ReportText((state + " " + cost()).strip()), picture));
+        return new Section("downtime", "", List.of(picture, new ReportText((state + " " + cost()).strip())));
     }
 
     /** Returns the rules behind the verdicts; fewer for an older result. */
