@@ -86,7 +86,7 @@ public final class AssessmentReport {
 
     /** Returns the verdict and the findings in brief, for a terminal that has already shown the cells. */
     public static ComposedReport summary(AssessmentResult result) {
-        return new AssessmentSections(result).summary();
+        return new AssessmentSections(result).summary(AssessmentSections.ROOM);
     }
 
     /** Returns the document's title of an option, such as {@code Option 2: lowest cost}. */

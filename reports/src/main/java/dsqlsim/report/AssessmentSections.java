@@ -8,7 +8,6 @@ import dsqlsim.report.AssessmentResult.ParameterMargin;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
 import dsqlsim.report.AssessmentResult.TransactionType;
 import dsqlsim.report.ComposedReport.CommandToRepeat;
-import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.Picture;
 import dsqlsim.report.ComposedReport.Points;
 import dsqlsim.report.ComposedReport.ReportBlock;
@@ -30,6 +29,10 @@ import java.util.stream.Stream;
 /** Composes the sections of an assessment, in the order of reading. */
 final class AssessmentSections {
 
+    /** The most assumptions that a first page lists. It has room for twice as many edits. */
+    static final int ROOM = 6;
+
+    private static final int SUMMARY_LINES = 39;
     private static final String RECOMMENDED = "with the fix";
 
     private final AssessmentResult result;
@@ -47,8 +50,11 @@ final class AssessmentSections {
                 first.titleBlock(),
                 first.changes(),
                 DrillSections.measured(result),
-                first.problems(), first.picture(), options.fix(), MatrixSections.nowAndFixed(result, options.cells()),
-                first.assumed(),
+                first.problems(),
+                first.picture(),
+                options.fix(ROOM),
+                MatrixSections.nowAndFixed(result, options.cells()),
+                first.assumed(ROOM),
                 alternatives()));
         Stream.of(
                         MatrixSections.details(result),
@@ -67,25 +73,32 @@ final class AssessmentSections {
         return new ComposedReport(head(DatabaseName.inFull(result)), sections);
     }
 
-    ComposedReport summary() {
+    /** Returns the summary for a terminal. Its lists are shortened until it fits. */
+    ComposedReport summary(int room) {
         FirstPage first = new FirstPage(result);
         OptionSections options = new OptionSections(result);
-        List<ReportBlock> end = new ArrayList<>(first.picture().blocks());
-        end.addAll(first.assumed().blocks());
+        List<ReportBlock> end = new ArrayList<>(first.assumed(room).blocks());
         result.architectures().stream()
                 .filter(each -> each.annualDowntime() != null)
                 .forEach(each ->
                         end.add(new ReportText("Annual downtime on " + DatabaseName.of(each) + ": " + downtime(each))));
         end.add(new CommandToRepeat(result.reproduce()));
-        return new ComposedReport(
+        ComposedReport report = new ComposedReport(
                 head(DatabaseName.of(result.own())),
                 List.of(
                         first.changes(),
                         DrillSections.measured(result),
                         MatrixSections.misses(result, options.cells()),
                         first.problems(),
-                        options.fix(),
+                        first.picture(),
+                        options.fix(room),
                         new Section("again", "", end)));
+        boolean fits = TerminalReport.render(report, false, 100)
+                        .chars()
+                        .filter(each -> each == '\n')
+                        .count()
+                <= SUMMARY_LINES;
+        return fits || room == 1 || result.findingsOf(result.own().name()).size() > 2 ? report : summary(room - 1);
     }
 
     private ReportHead head(String architecture) {
@@ -285,21 +298,13 @@ final class AssessmentSections {
                 Integer.MAX_VALUE);
     }
 
-    /** Returns {@code most} lines for a terminal, and twice as many for a page. One more line counts the others. */
-    static List<ReportText> firstOf(List<ReportText> lines, int most, String noun) {
-        List<ReportText> shown = new ArrayList<>();
-        for (Importance room : List.of(Importance.BRIEF, Importance.DETAIL)) {
-            int count = Math.min(lines.size(), room == Importance.BRIEF ? most : 2 * most);
-            lines.subList(0, count).forEach(each -> shown.add(each.only(room)));
-            if (count < lines.size()) {
-                shown.add(new ReportText(
-                                Tone.SOFT,
-                                (room == Importance.BRIEF ? "The document (--html) has " : "The sections below have ")
-                                        + Figures.counted(lines.size() - count, "more " + noun) + ".")
-                        .only(room));
-            }
-        }
-        return shown;
+    /** Returns at most so many lines. The last of them counts those that are left out. */
+    static List<ReportText> firstOf(List<ReportText> lines, int most, String nouns) {
+        String rest = "The document's details have " + (lines.size() - most + 1) + " more " + nouns + ".";
+        return lines.size() <= most
+                ? lines
+                : Stream.concat(lines.stream().limit(most - 1L), Stream.of(new ReportText(Tone.SOFT, rest)))
+                        .toList();
     }
 
     private Section reproduction() {

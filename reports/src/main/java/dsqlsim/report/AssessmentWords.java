@@ -95,13 +95,14 @@ final class AssessmentWords {
         }
         String changes =
                 remedy.changes().size() == 1 ? "one change" : remedy.changes().size() + " changes";
+        String them = missed.isEmpty() ? "its objectives" : "them";
         if (remedy.verdict() == Verdict.MET) {
-            return problem + ". It would meet them with " + changes + ".";
+            return problem + ". It would meet " + them + " with " + changes + ".";
         }
         return problem + ". With " + changes
                 + (result.stage() == AssessmentStage.END
                         ? ", its verdict would be unknown."
-                        : ", it met them in a first test.");
+                        : ", it met " + them + " in a first test.");
     }
 
     /** Returns the misses of the file's own architecture that a plausible value of an assumption reverses. */
@@ -451,7 +452,7 @@ final class AssessmentWords {
         return all.values().stream()
                 .filter(spared)
                 .reduce(Extent::worse)
-                .map(rest -> Story.listed(names) + " only; other workloads: " + text(rest));
+                .map(rest -> "workload " + Story.listed(names) + "; the others: " + text(rest));
     }
 
     /** Returns true if service had not fully returned when the run ended. */

@@ -297,6 +297,9 @@ public final class ComparisonReport {
         for (ComparisonRow row : comparison.table()) {
             String basis = row.basis() == null
                     ? "From the runs of the summary"
+                            + (comparison.failedRegions().size() > 1
+                                    ? ", with the failed region that is worst for each architecture"
+                                    : "")
                     : "From " + row.basis() + (columns.hasFaults() ? ", including the time of the fault" : "");
             byBasis.computeIfAbsent(basis, absent -> new ArrayList<>()).add(row);
         }

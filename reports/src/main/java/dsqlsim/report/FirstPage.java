@@ -3,6 +3,7 @@ package dsqlsim.report;
 import dsqlsim.report.AssessmentAdvice.UnjudgedRisk;
 import dsqlsim.report.AssessmentResult.AssessmentCover;
 import dsqlsim.report.AssessmentResult.AssessmentFinding;
+import dsqlsim.report.AssessmentResult.DecidingFact;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.ParameterMargin;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
@@ -27,8 +28,6 @@ import java.util.stream.Stream;
 
 /** The first page of an assessment. It must be clear without the folded sections. */
 final class FirstPage {
-    /** A terminal has room for this many assumptions, and a page for twice as many. */
-    private static final int ASSUMPTIONS_SHOWN = 2;
 
     /** The share of failed transactions from which normal operation gets a warning. */
     private static final double OFTEN = 0.01;
@@ -104,8 +103,7 @@ final class FirstPage {
         }
         String part = AssessmentWords.workloadsDown(finding.effect())
                 .filter(each -> finding.objective().equals("rto"))
-                .map(each ->
-                        " (" + each.substring(0, each.lastIndexOf(" only;")).replaceFirst("^", "workload ") + ")")
+                .map(each -> " (" + each.substring(0, each.lastIndexOf(';')) + ")")
                 .orElse("");
         // A mechanism begins with its measurements. Its experiment follows, which can use another change than the fix.
         return (rows + part + ". " + AssessmentWords.units(finding.mechanism().split("(In '[^']*', i|I)f you ", 2)[0]))
@@ -143,7 +141,7 @@ final class FirstPage {
                 .filter(each -> FailureNames.is(each.failure(), "region")
                         || (FailureNames.is(each.failure(), "zone")
                                 && normalFailures(result).isPresent()))
-                .flatMap(each -> StateReport.sentence(each, FailureTitles.of(result, each.failure())).stream())
+                .flatMap(each -> StateReport.sentence(each, "After", result).stream())
                 .reduce((one, other) -> one + " " + other)
                 .orElse("The abort rate in normal operation is "
                         + AssessmentWords.abortRate(result.own().transactions()) + ".");
@@ -166,12 +164,11 @@ final class FirstPage {
         return result.own().transactions().stream()
                 .filter(each -> each.failed() != null && each.failed() > OFTEN)
                 .max(Comparator.comparing(TransactionType::failed))
-                .map(
-                        each -> new ReportText(Tone.UNSURE, "CHECK")
-                                .then(
-                                        Tone.PLAIN,
-                                        Figures.share(each.failed()) + " of the '" + each.name()
-                                                + "' transactions fail even in normal operation. Only a clear rise counts as downtime."));
+                .map(each -> new ReportText(Tone.UNSURE, "CHECK")
+                        .then(
+                                Tone.PLAIN,
+                                Figures.share(each.failed()) + " of the '" + each.name()
+                                        + "' transactions fail even in normal operation. They are no downtime."));
     }
 
     /** Returns true for an entry of {@link AssessmentResult#notTested} that reports an ignored setting. */
@@ -180,11 +177,12 @@ final class FirstPage {
     }
 
     /** Returns the assumptions that can change a verdict. */
-    Section assumed() {
+    Section assumed(int room) {
         List<ReportBlock> blocks = new ArrayList<>();
         result.notTested().stream().filter(FirstPage::isWarning).forEach(each -> blocks.add(new ReportText(each)));
         normalFailures(result).ifPresent(blocks::add);
         Map<String, Set<String>> needs = new LinkedHashMap<>();
+        addNeeds(needs, AssessmentWords.assumedMisses(result), List.of(), "");
         addNeeds(needs, column, result.margins(), "");
         RecommendedChanges fix = AssessmentWords.recommendation(result);
         if (fix != null) {
@@ -199,28 +197,46 @@ final class FirstPage {
                                         ? rows.iterator().next() + " and " + (rows.size() - 1) + " more"
                                         : String.join(" and ", rows))
                                 + " rests on the assumed " + plain(need) + ".")));
-        blocks.addAll(AssessmentSections.firstOf(checks, ASSUMPTIONS_SHOWN, "such assumption"));
-        // The facts of a pass have been varied, so only those of a miss remain.
-        List<String> others = result.own().facts().stream()
+        blocks.addAll(AssessmentSections.firstOf(checks, room, "assumptions that can change a verdict"));
+        Stream<DecidingFact> ofFix = fix == null || fix.verdict() == Verdict.MET
+                ? Stream.empty()
+                : fix.system().facts().stream().filter(each -> each.parameter() == null);
+        List<String> others = Stream.concat(result.own().facts().stream(), ofFix)
                 .filter(fact -> !fact.stated()
-                        && fact.parameter() == null
                         && needs.keySet().stream().noneMatch(each -> each.startsWith(fact.name()))
-                        && result.findingsOf(result.own().name()).stream()
-                                .anyMatch(each -> !Collections.disjoint(each.failures(), fact.failures())
-                                        && (each.objective().equals("rto")
-                                                || fact.name().equals("backup plan"))))
+                        && isUntested(fact))
                 .map(fact -> plain(fact.name() + " (" + fact.value() + ")"))
+                .distinct()
                 .toList();
         blocks.add(
                 new ReportText(
                         (checks.isEmpty() ? "Assumed: " : "Also assumed: ")
-                                + Story.listed(Stream.concat(others.stream(), Stream.of("the database's timers"))
-                                        .toList())
+                                + Story.listed(
+                                        Stream.concat(others.stream(), Stream.of("the database's unpublished timers"))
+                                                .toList())
                                 + "."
                                 + (countsApplication(result)
                                         ? ""
                                         : " The application is assumed to keep running, so the present figures cover only the database.")));
         return new Section("assumed", "What was assumed", blocks);
+    }
+
+    /** Returns true for a fact of a miss, and for a timer of a close pass that has no margin yet. The other facts of a pass have been varied. */
+    private boolean isUntested(DecidingFact fact) {
+        if (fact.parameter() == null) {
+            return result.findingsOf(result.own().name()).stream()
+                    .anyMatch(each -> !Collections.disjoint(each.failures(), fact.failures())
+                            && (each.objective().equals("rto") || fact.name().equals("backup plan")));
+        }
+        return result.stage() != AssessmentStage.END
+                && column.stream()
+                        .filter(each ->
+                                each.verdict() == Verdict.MET && fact.failures().contains(each.failure()))
+                        .anyMatch(each -> AssessmentWords.stated(result, each)
+                                .map(StatedObjective::rto)
+                                .filter(rto ->
+                                        2 * AssessmentWords.worst(each.effect()).seconds() > rto)
+                                .isPresent());
     }
 
     /** Adds the rows whose verdicts a plausible value reverses, by the clause that says so. */

@@ -204,7 +204,7 @@ final class MatrixSections {
         if (cell.effect() == null) {
             return new ReportText(Tone.SOFT, "no effect");
         }
-        String text = AssessmentWords.downtime(cell.effect())
+        String text = AssessmentWords.downtime(cell.effect()).replaceFirst("^none$", "no downtime")
                 + AssessmentWords.atRisk(cell.effect())
                         .map(each -> "; "
                                 + each.replaceFirst("(.*) of data at risk", "loss $1")

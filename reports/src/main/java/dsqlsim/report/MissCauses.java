@@ -101,7 +101,8 @@ final class MissCauses {
             sentences.add(
                     brief
                             ? "It fails to serve "
-                                    + DegradationLabel.of(design.service().degradation()) + "."
+                                    + DegradationLabel.of(design.service().degradation())
+                                    + (design.recovered() ? " for a time." : ".")
                             : design.openDowntime()
                                     .map(design.service()::sentence)
                                     .orElse(design.service().sentence()));

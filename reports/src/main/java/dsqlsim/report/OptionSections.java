@@ -9,6 +9,7 @@ import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.internal.FailureNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,8 +19,6 @@ import java.util.stream.Stream;
 
 /** The sections of an assessment on its first option, which is the fix. */
 final class OptionSections {
-    /** A terminal has room for this many edits, and a page for twice as many. */
-    private static final int EDITS_SHOWN = 4;
 
     /** The size of another database is assumed, so a saving below this share is not claimed. */
     private static final double UNCERTAIN_SAVING = 0.1;
@@ -53,21 +52,19 @@ final class OptionSections {
         return options.isEmpty() ? List.of() : options.get(0).changed().cells();
     }
 
-    Section fix() {
+    Section fix(int room) {
         List<ReportBlock> blocks = new ArrayList<>();
         if (!options.isEmpty()) {
             RemedyOption option = options.get(0);
             boolean whole = AssessmentWords.recommendation(result) != null;
-            String reason = whole
-                            && changesDatabase(option)
-                            && !option.caveats().isEmpty()
-                            && option.summary().get(0).startsWith("Migrate")
-                    ? " " + result.advice().reason()
-                    : "";
+            String reason =
+                    whole && result.advice() != null && option.summary().get(0).startsWith("Migrate")
+                            ? " " + result.advice().reason()
+                            : "";
             blocks.add(new ReportText(Tone.STRONG, whole ? "Fix:" : "Incomplete fix:")
                     .then(Tone.PLAIN, String.join(". ", option.summary()) + "." + reason));
             blocks.addAll(AssessmentSections.firstOf(
-                    option.edits().stream().map(OptionSections::edit).toList(), EDITS_SHOWN, "edit"));
+                    option.edits().stream().map(OptionSections::edit).toList(), 2 * room, "edits"));
             if (!option.settings().isEmpty()) {
                 blocks.add(labelled("Where:", String.join(". ", option.settings()) + ".")
                         .only(Importance.DETAIL));
@@ -78,11 +75,14 @@ final class OptionSections {
             String first = sentences(worse.subList(0, Math.min(2, worse.size())))
                     + (worse.size() > 2 ? " 'The options in detail' lists " + (worse.size() - 2) + " more." : "");
             blocks.add(labelled("Database cost:", cost(option) + ".")
-                    .then(Tone.STRONG, worse.size() < worse(option).size() ? "Also worse:" : "Gets worse:")
+                    .then(Tone.STRONG, "Side effects:")
                     .then(Tone.PLAIN, first));
-            if (!option.caveats().isEmpty()) {
-                blocks.add(new ReportText(String.join(" ", option.caveats())));
-            }
+            Stream<String> state = cells().stream()
+                    .filter(each -> changesDatabase(option) && FailureNames.is(each.failure(), "region"))
+                    .flatMap(each -> StateReport.sentence(each, "With the fix, after", result).stream());
+            Stream.concat(state, option.caveats().stream())
+                    .reduce((one, other) -> one + " " + other)
+                    .ifPresent(each -> blocks.add(new ReportText(each)));
         }
         if (!hasSmallFix()) {
             blocks.addAll(attainable());
@@ -195,8 +195,7 @@ final class OptionSections {
     }
 
     private static String sentences(List<String> clauses) {
-        return AssessmentWords.units(clauses.isEmpty() ? "nothing that was measured" : String.join(". ", clauses))
-                + ".";
+        return AssessmentWords.units(clauses.isEmpty() ? "none measured" : String.join(". ", clauses)) + ".";
     }
 
     /** Returns what the first page has no room for. Further options are only in the result's files. */
@@ -208,7 +207,7 @@ final class OptionSections {
                     + (options.size() > 1
                             ? " Further options are in the folder 'remedies', and in the JSON file under advice.options."
                             : "")));
-            option.edits().stream().skip(2L * EDITS_SHOWN).forEach(each -> blocks.add(edit(each)));
+            option.edits().stream().skip(2L * AssessmentSections.ROOM - 1).forEach(each -> blocks.add(edit(each)));
             if (!worse(option).isEmpty()) {
                 blocks.add(labelled("All that gets worse:", sentences(worse(option))));
             }

@@ -285,13 +285,12 @@ final class StateReport {
     }
 
     /** Returns a sentence with the commit latency and the abort rate after a failure; empty if no write commits then. */
-    static Optional<String> sentence(MatrixCell cell, String title) {
+    static Optional<String> sentence(MatrixCell cell, String start, AssessmentResult result) {
         return stateOf(cell)
                 .flatMap(state -> rated(state)
                         .filter(each -> each.before().commitP50() != null
-                                && each.after().commitP50() != null
-                                && (state.status().isSteady() || isPartlyServed(state)))
-                        .map(each -> "After '" + title
+                                && each.after().commitP50() != null)
+                        .map(each -> start + " '" + FailureTitles.of(result, cell.failure())
                                 + (state.status() == SettledStatus.SETTLED ? "', " : "' (" + label(state) + "), ")
                                 + database(cell) + "a commit"
                                 + (state.workloads().size() > 1 ? " of '" + each.workload() + "'" : "")

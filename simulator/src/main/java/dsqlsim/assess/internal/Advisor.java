@@ -46,7 +46,7 @@ final class Advisor {
     /** Adds the findings and options to a draft. {@code verdict} adds the work of the last stage. */
     AssessmentAdvice addTo(AssessmentDraft draft, boolean verdict) {
         OptionChoice choice = verdict ? options.settled() : options.screened();
-        choice.options().forEach((option, merits) -> addOption(draft, option, merits));
+        choice.options().forEach((option, merits) -> addOption(draft, option, merits, verdict));
         draft.addFindings(findings, trials.each(findings, each -> remediesOf(each, choice)));
         return new AssessmentAdvice(
                 AssessmentScope.rule(system),
@@ -86,10 +86,10 @@ final class Advisor {
     }
 
     /** Measures every row of an option. One with a verdict also gets ranges, and margins for the rows that it fixes. */
-    private void addOption(AssessmentDraft draft, OptionCandidate option, List<OptionMerit> merits) {
+    private void addOption(AssessmentDraft draft, OptionCandidate option, List<OptionMerit> merits, boolean verdict) {
         SystemFile changed = option.set().system();
-        Trials judging = option.settled() ? trials : trials.screening(symptoms);
-        boolean recommended = option.isProved() && draft.options().isEmpty();
+        Trials judging = option.settled() && (verdict || !option.isProved()) ? trials : trials.screening(symptoms);
+        boolean recommended = verdict && option.isProved() && draft.options().isEmpty();
         List<RowTrial> after = trials.each(
                 changed.failures(),
                 row -> recommended && row.isJudged()

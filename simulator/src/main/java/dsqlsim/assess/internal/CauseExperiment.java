@@ -81,7 +81,7 @@ record CauseExperiment(
                 .filter(each -> setting == null
                         || RecoveryPhase.CONTENTION.is(each.kind())
                         || RecoveryPhase.READ_ONLY_CONNECTION.is(each.kind()))
-                .orElse(setting == null ? FindingCause.unexplained(symptom) : setting.cause());
+                .orElse(setting == null ? FindingCause.measured(symptom) : setting.cause());
     }
 
     /** Returns the clause that names the changes, with its comma. */
@@ -96,6 +96,10 @@ record CauseExperiment(
 
     /** Returns sentences with the measurement that explains the symptom, and then the effect of the change. The fix has the figures. */
     String mechanism() {
+        if (symptom.isUnverified()) {
+            return "The objective is not verified: " + symptom.effect().unknown() + ". " + condition()
+                    + (removesSymptom() ? "it is met." : "the harm falls.");
+        }
         if (symptom.losesData()) {
             return condition() + "the data at risk falls"
                     + (removesSymptom() ? " to within the objective." : ", but is still too much.");

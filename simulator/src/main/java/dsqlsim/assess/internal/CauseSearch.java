@@ -128,7 +128,7 @@ final class CauseSearch {
             confirmed = firstRemoval(symptom, moves);
         }
         if (confirmed.isEmpty()) {
-            add(FindingCause.unexplained(symptom), symptom, List.of());
+            add(FindingCause.measured(symptom), symptom, List.of());
             return;
         }
         // A known finding does not get a symptom that its own change cannot remove, if another finding can take it.
@@ -139,6 +139,14 @@ final class CauseSearch {
                     || group.experiments().stream()
                             .anyMatch(other -> other.changes().size() > 1)) {
                 owners.putIfAbsent(each.cause(), each);
+            } else {
+                findings.put(
+                        each.cause(),
+                        group.with(new SymptomGroup(
+                                each.cause(),
+                                List.of(),
+                                List.of(),
+                                List.of(symptom.trial().row().name()))));
             }
         }
         (owners.isEmpty() ? confirmed.subList(0, 1) : owners.values())

@@ -139,6 +139,6 @@ public final class FailureCell {
                 new TargetTrial(system, row, target, List.of(), null, measured, new RunShare(1, 0, 1, null));
         return Symptom.of(trial).stream()
                 .findFirst()
-                .map(each -> FindingCause.observedOrUnexplained(each).title());
+                .map(each -> FindingCause.ofRun(each).title());
     }
 }

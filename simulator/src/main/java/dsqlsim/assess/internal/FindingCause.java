@@ -27,33 +27,36 @@ record FindingCause(String kind, String title) {
     static final String CONTENTION = "contention";
     private static final String UNCONFIRMED = "unconfirmed";
 
-    /** Returns the measurement that stands for a symptom before any experiment. It names no cause. */
+    /** Returns the measurement that stands for a symptom without a successful experiment. It names no cause. */
     static FindingCause measured(Symptom symptom) {
         if (symptom.part() == ObjectivePart.PLACEMENT) {
             return observed(symptom).orElseThrow();
+        }
+        if (symptom.isUnverified()) {
+            return new FindingCause("not-verified", "The run cannot verify the objective");
         }
         if (symptom.losesData()) {
             return new FindingCause(
                     UNCONFIRMED,
                     symptom.effect().rpo() == null ? "The data is not recovered" : "Acknowledged commits can be lost");
         }
-        return symptom.isUnverified()
-                ? unexplained(symptom)
-                : RecoveryPhase.of(symptom.evidence().cause())
+        String phase = symptom.effect().parts().entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse(symptom.evidence().cause());
+        return new FindingCause(
+                UNCONFIRMED,
+                RecoveryPhase.of(phase)
                         .filter(each -> !Symptom.UNSPECIFIC.contains(each))
-                        .map(each -> new FindingCause(each.id(), "The longest part of the downtime is " + each.label()))
-                        .orElse(new FindingCause(UNCONFIRMED, "Requests are not served while the failure lasts"));
+                        .map(each -> "The longest part of the downtime is " + each.label())
+                        .orElse(
+                                symptom.effect().rto() == null
+                                        ? "Full service does not return"
+                                        : "Full service returns too late"));
     }
 
-    static FindingCause observedOrUnexplained(Symptom symptom) {
-        return observed(symptom).orElse(unexplained(symptom));
-    }
-
-    static FindingCause unexplained(Symptom symptom) {
-        return symptom.isUnverified()
-                ? new FindingCause("not-verified", "The run cannot verify the objective")
-                : new FindingCause(
-                        UNCONFIRMED, "The " + (symptom.losesData() ? "data loss" : "downtime") + " is unexplained");
+    static FindingCause ofRun(Symptom symptom) {
+        return observed(symptom).orElse(measured(symptom));
     }
 
     /** Returns the cause that the symptom's own run shows; empty if it shows only that requests were not served. */

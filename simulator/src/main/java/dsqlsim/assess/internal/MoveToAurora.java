@@ -18,8 +18,9 @@ final class MoveToAurora implements Remedy {
                 ChangeEffort.MIGRATION,
                 (file, system) -> Refit.leaveRds(file));
         return RdsInstance.isIn(symptom.system().scenario()) && !symptom.losesData()
-                ? List.of(change.withCaveat(
-                        "The migration itself is not simulated. A standby becomes a reader, and the instances were assumed to cost the same."))
+                ? List.of(
+                        change.withCaveat(
+                                "The migration itself is not simulated. A standby becomes a reader, and the instances were assumed to cost the same."))
                 : List.of();
     }
 }

@@ -161,7 +161,21 @@ final class OptionSearch {
                 break;
             }
         }
-        return choice(winners(1));
+        OptionChoice choice = choice(winners(1));
+        Optional<OptionCandidate> lucky = choice.options.keySet().stream()
+                .filter(each -> choice.hasPassingOption() && !each.settled && passedByLuck(each.set.system()))
+                .findFirst();
+        lucky.ifPresent(this::settle);
+        return lucky.isEmpty() ? choice : screened();
+    }
+
+    /** Gives the runs of a verdict to each fixed target that still needs half of its RTO. Returns true if one then misses. */
+    private boolean passedByLuck(SystemFile changed) {
+        return symptoms.stream()
+                .flatMap(each -> new Retest(screening, changed).of(each).stream())
+                .anyMatch(each -> 2 * each.measured().outage().seconds()
+                                > each.row().rtoSeconds()
+                        && !trials.candidate(changed, each.row(), each.target()).databasePasses());
     }
 
     /** Searches from every start within a distance that can still lead, the smallest change first. */
@@ -201,17 +215,21 @@ final class OptionSearch {
             if (!choice.hasPassingOption() || leader.settled) {
                 return choice;
             }
-            candidates.remove(leader);
-            ChangeSet tested =
-                    new RemedyCombination(trials, system, symptoms, leader.set.changes()).search(missed::contains);
-            tested.remaining().stream().filter(missed::contains).forEach(tolerated::add);
-            if (!tested.remaining().isEmpty() || !tested.changes().equals(leader.set.changes())) {
-                refuted.add(leader.set.system().text());
-            }
-            candidates.removeIf(
-                    each -> each.set.system().text().equals(tested.system().text()));
-            add(tested, true);
+            settle(leader);
         }
+    }
+
+    private void settle(OptionCandidate leader) {
+        candidates.remove(leader);
+        ChangeSet tested =
+                new RemedyCombination(trials, system, symptoms, leader.set.changes()).search(missed::contains);
+        tested.remaining().stream().filter(missed::contains).forEach(tolerated::add);
+        if (!tested.remaining().isEmpty() || !tested.changes().equals(leader.set.changes())) {
+            refuted.add(leader.set.system().text());
+        }
+        candidates.removeIf(
+                each -> each.set.system().text().equals(tested.system().text()));
+        add(tested, true);
     }
 
     boolean wasRefuted(SystemFile changed) {

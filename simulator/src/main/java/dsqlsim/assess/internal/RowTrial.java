@@ -128,11 +128,17 @@ record RowTrial(
         return new RowTrial(targets, application, state, trials.range(worst()), facts);
     }
 
-    /** Runs a row for its verdict and figures alone. */
+    /** Runs a row for its verdict and figures. Its facts are not varied. */
     static RowTrial plain(Trials trials, SystemFile system, FailureRow row) {
         List<TargetTrial> targets = trials.row(system, row);
         return new RowTrial(
-                targets, application(trials, targets), RowState.of(trials, targets, false), null, List.of());
+                targets,
+                application(trials, targets),
+                RowState.of(trials, targets, false),
+                null,
+                UserFact.behind(TargetTrial.worst(targets)).stream()
+                        .map(each -> new TestedFact(each, null, null))
+                        .toList());
     }
 
     /** The database can be down for longest in another target than the service. It is never down for longer than the service. */

@@ -19,7 +19,7 @@ final class StandbyServer implements Remedy {
                 "Run an asynchronous standby in another zone", ChangeEffort.CONFIGURATION, ID, "async");
         SystemChange sync = SystemChange.ofSetting(
                         "Run a synchronous standby in another zone", ChangeEffort.CONFIGURATION, ID, "sync")
-                .withCaveat("In strict mode, commits wait while no standby is left.");
+                .withCaveat("Unless sync-strict is off, commits wait while no standby is left.");
         SystemChange second = SystemChange.ofSetting(
                 "Run a second standby in a third zone", ChangeEffort.CONFIGURATION, "self-managed.standbys", "2");
         Settings settings = symptom.system().settings();

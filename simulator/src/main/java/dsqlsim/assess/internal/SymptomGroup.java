@@ -17,8 +17,14 @@ import java.util.stream.Stream;
  *
  * @param symptoms the worst first
  * @param experiments those that confirm the cause; empty if none has
+ * @param sharedRows the rows of other findings that also need the change of this one
  */
-record SymptomGroup(FindingCause cause, List<Symptom> symptoms, List<CauseExperiment> experiments) {
+record SymptomGroup(
+        FindingCause cause, List<Symptom> symptoms, List<CauseExperiment> experiments, List<String> sharedRows) {
+    SymptomGroup(FindingCause cause, List<Symptom> symptoms, List<CauseExperiment> experiments) {
+        this(cause, symptoms, experiments, List.of());
+    }
+
     /** Data loss comes first, because it cannot be undone. Misses come before objectives that were not verified. */
     static final Comparator<Symptom> WORST_FIRST = Comparator.comparing(
                     (Symptom each) -> each.trial().measured().verdict() == Verdict.UNKNOWN)
@@ -62,7 +68,8 @@ record SymptomGroup(FindingCause cause, List<Symptom> symptoms, List<CauseExperi
                         .toList(),
                 Stream.concat(experiments.stream(), other.experiments.stream())
                         .sorted(Comparator.comparing(CauseExperiment::symptom, WORST_FIRST))
-                        .toList());
+                        .toList(),
+                Stream.concat(sharedRows.stream(), other.sharedRows.stream()).toList());
     }
 
     /** Returns the mechanism of each cause, for downtime and for data loss; null without an experiment. {@code tested} are the remedies. */
@@ -96,8 +103,9 @@ record SymptomGroup(FindingCause cause, List<Symptom> symptoms, List<CauseExperi
     List<String> failures() {
         return worst().system().failures().stream()
                 .map(FailureRow::name)
-                .filter(name -> symptoms.stream()
-                        .anyMatch(each -> each.trial().row().name().equals(name)))
+                .filter(name -> sharedRows.contains(name)
+                        || symptoms.stream()
+                                .anyMatch(each -> each.trial().row().name().equals(name)))
                 .toList();
     }
 

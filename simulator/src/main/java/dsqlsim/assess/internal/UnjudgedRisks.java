@@ -17,7 +17,7 @@ final class UnjudgedRisks {
 
     /** Returns the risks without further runs. */
     static List<UnjudgedRisk> of(List<RowTrial> column) {
-        return SymptomGroup.by(FindingCause::observedOrUnexplained, large(column)).stream()
+        return SymptomGroup.by(FindingCause::ofRun, large(column)).stream()
                 .map(group -> risk(group, null, null))
                 .toList();
     }
@@ -25,7 +25,7 @@ final class UnjudgedRisks {
     static List<UnjudgedRisk> withRemedies(Trials trials, List<RowTrial> column, RemedySearch judged) {
         List<Symptom> large = large(column);
         return trials.each(
-                SymptomGroup.by(FindingCause::observedOrUnexplained, large),
+                SymptomGroup.by(FindingCause::ofRun, large),
                 group -> withRemedy(trials.screening(large), group, judged));
     }
 

@@ -99,7 +99,7 @@ public final class Assessments {
     /** Returns the findings of a system, the most harmful first, without the ranges, margins and options of an assessment. */
     static List<SymptomGroup> findings(Trials trials, SystemFile system) {
         return SymptomGroup.by(
-                FindingCause::observedOrUnexplained,
+                FindingCause::ofRun,
                 system.judgedFailures().stream()
                         .flatMap(row -> trials.row(system, row).stream())
                         .flatMap(each -> Symptom.of(each).stream())

@@ -78,11 +78,7 @@ class ConfirmedAdviceTest {
                 SystemChange.ofSetting("Relax", ChangeEffort.CONFIGURATION, "self-managed.standby", "async");
 
         RemedyTrial trial = new RemedySearch(trials, system, symptoms)
-                .test(
-                        SymptomGroup.by(FindingCause::observedOrUnexplained, symptoms)
-                                .get(0),
-                        List.of(async),
-                        false)
+                .test(SymptomGroup.by(FindingCause::ofRun, symptoms).get(0), List.of(async), false)
                 .orElseThrow();
 
         assertThat(trial.fixes()).isFalse();

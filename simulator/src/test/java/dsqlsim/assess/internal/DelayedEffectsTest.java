@@ -36,7 +36,7 @@ class DelayedEffectsTest {
     private static String kindOfMiss(TargetTrial trial) {
         assertThat(trial.measured().verdict()).isEqualTo(Verdict.MISSED);
         assertThat(Assessments.verdictOfRun(trial.scenarioText())).isEqualTo(Verdict.MISSED);
-        return SymptomGroup.by(FindingCause::observedOrUnexplained, Symptom.of(trial))
+        return SymptomGroup.by(FindingCause::ofRun, Symptom.of(trial))
                 .get(0)
                 .cause()
                 .kind();

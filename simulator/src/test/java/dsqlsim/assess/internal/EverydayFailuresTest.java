@@ -89,7 +89,7 @@ class EverydayFailuresTest {
         assertThat(external.measured().verdict()).isEqualTo(Verdict.MET);
         assertThat(unplaced.measured().verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(unplaced.share().reason()).isEqualTo(EffectDetail.UNPLACED);
-        assertThat(SymptomGroup.by(FindingCause::observedOrUnexplained, Symptom.of(unplaced)))
+        assertThat(SymptomGroup.by(FindingCause::ofRun, Symptom.of(unplaced)))
                 .extracting(each -> each.cause().kind())
                 .containsExactly("application-not-stated");
     }
@@ -117,8 +117,7 @@ class EverydayFailuresTest {
         List<TargetTrial> restarts = trials.row(system, Assessments.row(system, "restart"));
         assertThat(TargetTrial.worst(restarts).measured().verdict()).isEqualTo(Verdict.MISSED);
 
-        SymptomGroup finding = SymptomGroup.by(
-                        FindingCause::observedOrUnexplained, Symptom.of(TargetTrial.worst(restarts)))
+        SymptomGroup finding = SymptomGroup.by(FindingCause::ofRun, Symptom.of(TargetTrial.worst(restarts)))
                 .get(0);
         assertThat(finding.cause().kind()).isEqualTo("read-only-connection");
         RemedyTrial remedy = new RemedySearch(trials, system, finding.symptoms())

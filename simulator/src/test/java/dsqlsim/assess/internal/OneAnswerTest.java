@@ -15,6 +15,7 @@ import dsqlsim.run.ShortRun;
 import dsqlsim.run.Tasks;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,8 +31,11 @@ class OneAnswerTest {
             """;
 
     private static AssessmentResult assess(String text, String row, AssessmentStage stage) {
-        AssessmentRequest request = new AssessmentRequest(
-                Assessments.read(text, Assessments.FEW_RUNS), 1, List.of(), -1, -1, stage, List.of(row));
+        return assess(Assessments.read(text, Assessments.FEW_RUNS), stage, row);
+    }
+
+    private static AssessmentResult assess(Scenario scenario, AssessmentStage stage, String... rows) {
+        AssessmentRequest request = new AssessmentRequest(scenario, 1, List.of(), -1, -1, stage, List.of(rows));
         AssessmentResult result = new Assessor(request, CellRun::simulate, Tasks.IN_TURN, new AssessmentListener() {})
                 .run()
                 .result();
@@ -85,7 +89,7 @@ class OneAnswerTest {
                 objectives: {zone: {rto: 5m}}
                 """, "zone", AssessmentStage.MATRIX);
         assertThat(AnswerChecks.open(AssessmentReport.markdown(result)))
-                .contains("until the repair ('jobs' only; other workloads: ");
+                .contains("until the repair (workload 'jobs'; the others: ");
         assertThat(result.cells().get(0).target()).startsWith("us-east-1c");
         assertThat(result.cells().get(0).effect().detail().application().database())
                 .isGreaterThan(5);
@@ -100,10 +104,47 @@ class OneAnswerTest {
                 objectives: {region: {rto: 2m}}
                 """, "region", AssessmentStage.MATRIX);
         SettledState state = result.cells().get(0).effect().detail().settled();
+        assertThat(result.findings().get(0).title()).startsWith("The longest part of the downtime is");
         assertThat(state.status()).isEqualTo(SettledStatus.SETTLED);
         assertThat(state.workloads().get(0).after().commitP50())
                 .isGreaterThan(2 * state.workloads().get(0).before().commitP50());
         assertThat(AnswerChecks.open(AssessmentReport.markdown(result)))
                 .contains("After 'Region lost', the database alone is back in", "a commit takes", "The abort rate is");
+    }
+
+    @Test
+    @Tag("long")
+    void theAdvisedFixSurvivesTheLastStage() {
+        Scenario scenario = Assessments.read("""
+                dsqlsim: 1
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload: [{arrivals: 4/s, timeout: 5s, transactions: {writes: 1}, application: external}]
+                settings: {rds.multi-az-instance: on, aurora.readers: 0}
+                objectives: {infrastructure: {rto: 50s}}
+                """);
+        assertThat(Stream.of(AssessmentStage.ADVICE, AssessmentStage.END)
+                        .map(stage -> assess(scenario, stage, "instance")
+                                .recommendation()
+                                .changes())
+                        .distinct())
+                .hasSize(1);
+    }
+
+    @Test
+    @Tag("long")
+    void aRowThatNeedsTwoChangesIsListedUnderBothFindings() {
+        Scenario scenario = Assessments.read("""
+                dsqlsim: 1
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], shards: 1}
+                workload:
+                  - {name: web, arrivals: 3/s, timeout: 2s, transactions: {writes: 1}, application: {standby: us-east-2, capacity: 30%, scale-up: 5m}}
+                  - {name: mail, arrivals: 2/s, timeout: 2s, transactions: {writes: 1}, application: external}
+                objectives: {region: {rto: 4m}}
+                """, Assessments.FEW_RUNS);
+        AssessmentResult result = assess(scenario, AssessmentStage.ADVICE, "region", "app-outage");
+        assertThat(result.findings())
+                .hasSize(2)
+                .allMatch(each -> each.failures().contains("region"));
+        assertThat(AnswerChecks.open(AssessmentReport.markdown(result))).contains("a commit of 'web' takes");
     }
 }

@@ -16,7 +16,7 @@ class ShopRegionTest {
         TargetTrial trial = Assessments.firstTarget(shop, "region");
 
         assertThat(trial.measured().verdict()).isEqualTo(Verdict.MISSED);
-        assertThat(SymptomGroup.by(FindingCause::observedOrUnexplained, Symptom.of(trial)))
+        assertThat(SymptomGroup.by(FindingCause::ofRun, Symptom.of(trial)))
                 .extracting(each -> each.cause().kind())
                 .containsExactly("contention");
     }
