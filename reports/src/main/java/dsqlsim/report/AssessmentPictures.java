@@ -3,25 +3,13 @@ package dsqlsim.report;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.ClientGroup;
 import dsqlsim.report.AssessmentResult.DesignPart;
-import dsqlsim.report.AssessmentResult.FailureEffect;
-import dsqlsim.report.AssessmentResult.ServiceCurve;
 import dsqlsim.report.AssessmentResult.TransactionType;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The drawings of an assessment: service over time, and the regions with their clients. */
+/** Draws the regions of an assessed system with their clients. */
 final class AssessmentPictures {
-    private static final double CURVE_WIDTH = 330;
-    private static final double CURVE_HEIGHT = 112;
-    private static final double LEFT = 42;
-    private static final double RIGHT = CURVE_WIDTH - 6;
-    private static final double TOP = 24;
-    private static final double BOTTOM = CURVE_HEIGHT - 20;
-    private static final double ENDED_LABEL_WIDTH = 85;
-
-    private static final String BEFORE = "As it is";
-    private static final String AFTER = "One run with the remedy";
 
     private static final double COLUMN = 190;
     private static final double BOX = 160;
@@ -32,73 +20,6 @@ final class AssessmentPictures {
     private static final int LABEL_LENGTH = 24;
 
     private AssessmentPictures() {}
-
-    /** Returns the service during a failure, beside the same after a remedy if {@code after} is not null. Both have one time axis. */
-    static String curves(FailureEffect before, FailureEffect after) {
-        ServiceCurve one = before.service();
-        ServiceCurve other = after == null ? one : after.service();
-        double from = Math.min(one.from(), other.from());
-        double to = Math.max(end(one), end(other));
-        return pair(curve(BEFORE, before, from, to), after == null ? "" : curve(AFTER, after, from, to));
-    }
-
-    private static String pair(String before, String after) {
-        return "<div class=\"curves\">" + before + after + "</div>";
-    }
-
-    private static double end(ServiceCurve curve) {
-        return curve.from() + curve.step() * Math.max(1, curve.served().size());
-    }
-
-    private static String curve(String title, FailureEffect effect, double from, double to) {
-        ServiceCurve curve = effect.service();
-        double perSecond = (RIGHT - LEFT) / (to - from);
-        double width = curve.step() * perSecond;
-        double start = LEFT + (curve.from() - from) * perSecond;
-        StringBuilder served = new StringBuilder();
-        StringBuilder unserved = new StringBuilder();
-        for (int i = 0; i < curve.served().size(); i++) {
-            Double share = curve.served().get(i);
-            if (share != null) {
-                double y = BOTTOM - share * (BOTTOM - TOP);
-                bar(served, start + i * width, width, y, BOTTOM);
-                bar(unserved, start + i * width, width, TOP, y);
-            }
-        }
-        double ended = LEFT + (end(curve) - from) * perSecond;
-        boolean staysDown = effect.detail().permanent() && effect.back() == null;
-        if (staysDown && ended < RIGHT) {
-            bar(unserved, ended, RIGHT - ended, TOP, BOTTOM);
-        }
-        double failure = LEFT - from * perSecond;
-        Svg svg = new Svg()
-                .text("title", "start", LEFT, 14, title)
-                .rect("frame", LEFT, TOP, RIGHT - LEFT, BOTTOM - TOP)
-                .path("served", served.toString())
-                .path("unserved", unserved.toString())
-                .line("failure", failure, TOP - 4, failure, BOTTOM + 4)
-                .text("axis", "end", LEFT - 4, TOP + 8, "100 %")
-                .text("axis", "end", LEFT - 4, BOTTOM, "0")
-                .text("axis", "middle", failure, CURVE_HEIGHT - 4, "failure")
-                .text("axis", "end", RIGHT, CURVE_HEIGHT - 4, "+" + AssessmentWords.time(Math.rint(to)));
-        if (!staysDown && RIGHT - ended > ENDED_LABEL_WIDTH) {
-            svg.text("axis", "start", ended + 5, (TOP + BOTTOM) / 2 + 4, "end of the run");
-        }
-        return svg.picture("curve", CURVE_WIDTH, CURVE_HEIGHT, title + ": " + AssessmentWords.effect(effect));
-    }
-
-    private static void bar(StringBuilder path, double x, double width, double top, double bottom) {
-        if (bottom > top) {
-            path.append('M').append(tenths(x)).append(' ').append(tenths(top));
-            path.append('H').append(tenths(x + width)).append('V').append(tenths(bottom));
-            path.append('H').append(tenths(x)).append('Z');
-        }
-    }
-
-    private static String tenths(double value) {
-        long tenths = Math.round(value * 10);
-        return tenths / 10 + "." + tenths % 10;
-    }
 
     /** Returns one column for each region. Its rows are the traffic switch, the application, the database, the backups and the operator. */
     static String regions(AssessedArchitecture system) {

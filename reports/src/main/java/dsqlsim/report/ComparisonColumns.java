@@ -122,7 +122,9 @@ final class ComparisonColumns {
                 .filter(region -> ran.stream().anyMatch(each -> commit(each, region) != null))
                 .forEach(region -> columns.add(new SummaryColumn(
                         "Commit p50, " + region + " clients", each -> milliseconds(commit(each, region)))));
-        if (ran.stream().anyMatch(each -> !each.commitP50Struck().isEmpty())) {
+        // The states before and after have this figure, except in older files.
+        if (ran.stream().allMatch(each -> each.findingsOrNone().settled() == null)
+                && ran.stream().anyMatch(each -> !each.commitP50Struck().isEmpty())) {
             columns.add(new SummaryColumn(
                     "Commit p50 during fault",
                     each -> milliseconds(each.commitP50Struck().values().stream()
@@ -404,18 +406,19 @@ final class ComparisonColumns {
 
     /** Names the prices of all architectures, or of each one if their price regions differ. */
     private String priceBasis() {
-        Map<String, String> bases = new LinkedHashMap<>();
+        Map<String, Set<String>> bases = new LinkedHashMap<>();
         for (RunResult each : comparison.results()) {
             if (each.cost() != null) {
-                bases.put(each.run().architecture(), each.cost().priceBasis());
+                bases.computeIfAbsent(each.cost().priceBasis(), absent -> new LinkedHashSet<>())
+                        .add(each.run().architecture());
             }
         }
-        Set<String> distinct = new LinkedHashSet<>(bases.values());
+        Set<String> distinct = bases.keySet();
         if (distinct.size() < 2) {
             return distinct.isEmpty() ? "list prices" : distinct.iterator().next();
         }
         List<String> each = new ArrayList<>();
-        bases.forEach((architecture, basis) -> each.add(basis + " for " + architecture));
+        bases.forEach((basis, names) -> each.add(basis + " for " + Story.listed(List.copyOf(names))));
         return String.join("; ", each);
     }
 }

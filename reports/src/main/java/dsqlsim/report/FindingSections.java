@@ -3,7 +3,6 @@ package dsqlsim.report;
 import dsqlsim.report.AssessmentResult.AssessmentFinding;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.TestedRemedy;
-import dsqlsim.report.ComposedReport.Picture;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
@@ -27,17 +26,6 @@ final class FindingSections {
         for (AssessmentFinding each : result.findings()) {
             List<ReportBlock> blocks = new ArrayList<>(List.of(new ReportText(explanation(result, each))));
             List<TestedRemedy> listed = listed(each);
-            FailureEffect after = each.remedies().stream()
-                    .filter(TestedRemedy::fixes)
-                    .findFirst()
-                    .map(TestedRemedy::effect)
-                    .orElse(null);
-            if (each.objective().equals("rto") && !isUnplaced(each)) {
-                blocks.add(new Picture(
-                        "Requests served in this case",
-                        List.of(),
-                        () -> AssessmentPictures.curves(each.effect(), after)));
-            }
             if (!listed.isEmpty()) {
                 blocks.add(table(result, each, listed));
             }

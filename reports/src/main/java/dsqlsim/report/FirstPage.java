@@ -164,11 +164,12 @@ final class FirstPage {
         return result.own().transactions().stream()
                 .filter(each -> each.failed() != null && each.failed() > OFTEN)
                 .max(Comparator.comparing(TransactionType::failed))
-                .map(each -> new ReportText(Tone.UNSURE, "CHECK")
-                        .then(
-                                Tone.PLAIN,
-                                Figures.share(each.failed()) + " of the '" + each.name()
-                                        + "' transactions fail even in normal operation. They are no downtime."));
+                .map(
+                        each -> new ReportText(Tone.UNSURE, "CHECK")
+                                .then(
+                                        Tone.PLAIN,
+                                        Figures.share(each.failed()) + " of the '" + each.name()
+                                                + "' transactions fail even in normal operation. That does not count as downtime."));
     }
 
     /** Returns true for an entry of {@link AssessmentResult#notTested} that reports an ignored setting. */

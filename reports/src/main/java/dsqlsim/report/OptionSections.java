@@ -79,7 +79,8 @@ final class OptionSections {
                     .then(Tone.PLAIN, first));
             Stream<String> state = cells().stream()
                     .filter(each -> changesDatabase(option) && FailureNames.is(each.failure(), "region"))
-                    .flatMap(each -> StateReport.sentence(each, "With the fix, after", result).stream());
+                    .flatMap(each -> StateReport.sentence(each, "With the fix, after", result).stream())
+                    .map(each -> each.replaceAll(" \\(before: [^)]*\\)", ""));
             Stream.concat(state, option.caveats().stream())
                     .reduce((one, other) -> one + " " + other)
                     .ifPresent(each -> blocks.add(new ReportText(each)));
