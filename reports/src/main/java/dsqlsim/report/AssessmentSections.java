@@ -281,13 +281,7 @@ final class AssessmentSections {
     }
 
     private Section notTested() {
-        return new Section(
-                "not-tested",
-                "Not tested",
-                "",
-                List.of(points(result.notTested().stream()
-                        .filter(each -> !FirstPage.isWarning(each))
-                        .toList())));
+        return new Section("not-tested", "Not tested", List.of(points(result.notTested())));
     }
 
     static Points points(List<String> sentences) {
@@ -300,7 +294,7 @@ final class AssessmentSections {
 
     /** Returns at most so many lines. The last of them counts those that are left out. */
     static List<ReportText> firstOf(List<ReportText> lines, int most, String nouns) {
-        String rest = "The document's details have " + (lines.size() - most + 1) + " more " + nouns + ".";
+        String rest = "The document also lists " + (lines.size() - most + 1) + " " + nouns + ".";
         return lines.size() <= most
                 ? lines
                 : Stream.concat(lines.stream().limit(most - 1L), Stream.of(new ReportText(Tone.SOFT, rest)))

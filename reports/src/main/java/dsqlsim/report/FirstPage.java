@@ -145,7 +145,7 @@ final class FirstPage {
                 .reduce((one, other) -> one + " " + other)
                 .orElse("The abort rate in normal operation is "
                         + AssessmentWords.abortRate(result.own().transactions()) + ".");
-        return new Section("downtime", "", List.of(picture, new ReportText((state + " " + cost()).strip())));
+        return new Section("downtime", "", List.of(picture, new ReportText(state), new ReportText(cost())));
     }
 
     /** Returns the rules behind the verdicts; fewer for an older result. */
@@ -172,15 +172,14 @@ final class FirstPage {
                                                 + "' transactions fail even in normal operation. That does not count as downtime."));
     }
 
-    /** Returns true for an entry of {@link AssessmentResult#notTested} that reports an ignored setting. */
-    static boolean isWarning(String notTested) {
-        return notTested.startsWith("Warning: ");
-    }
-
     /** Returns the assumptions that can change a verdict. */
     Section assumed(int room) {
-        List<ReportBlock> blocks = new ArrayList<>();
-        result.notTested().stream().filter(FirstPage::isWarning).forEach(each -> blocks.add(new ReportText(each)));
+        List<ReportText> warnings = result.notTested().stream()
+                .filter(each -> each.startsWith("Warning: "))
+                .map(ReportText::new)
+                .toList();
+        List<ReportBlock> blocks =
+                new ArrayList<>(AssessmentSections.firstOf(warnings, room, "settings without an effect"));
         normalFailures(result).ifPresent(blocks::add);
         Map<String, Set<String>> needs = new LinkedHashMap<>();
         addNeeds(needs, AssessmentWords.assumedMisses(result), List.of(), "");

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Builds a comparison from the runs of several architectures. */
 final class Composition {
@@ -74,13 +75,12 @@ final class Composition {
             }
         }
         if (designs.isEmpty()) {
-            throw (all.get(0).failed()
-                            ? all.get(0)
-                            : verdicts.stream()
-                                    .map(StrikeVerdict::failed)
-                                    .filter(Objects::nonNull)
-                                    .findFirst()
-                                    .orElseThrow())
+            throw Stream.concat(
+                            all.stream().filter(DesignRun::failed),
+                            verdicts.stream().map(StrikeVerdict::failed))
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElseThrow()
                     .thrown();
         }
         Set<String> assumed = new LinkedHashSet<>(scenario.caveats());

@@ -103,7 +103,11 @@ class AssessmentCoverageTest {
         List<SymptomGroup> findings = Assessments.findings(trials, system);
         ChangeSet remedy = Assessments.lightChanges(trials, system, findings);
 
-        assertThat(findings.get(0).cause().kind()).isEqualTo("repoint");
+        assertThat(CauseSearch.findings(trials, findings.get(0).symptoms())
+                        .get(0)
+                        .cause()
+                        .kind())
+                .isEqualTo("repoint");
         assertThat(remedy.remaining()).isEmpty();
         assertThat(remedy.changes())
                 .extracting(SystemChange::text)
