@@ -4,6 +4,7 @@ import dsqlsim.report.AssessmentAdvice.UnjudgedRisk;
 import dsqlsim.report.AssessmentResult.AssessmentCover;
 import dsqlsim.report.AssessmentResult.AssessmentFinding;
 import dsqlsim.report.AssessmentResult.DecidingFact;
+import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.ParameterMargin;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
@@ -101,12 +102,15 @@ final class FirstPage {
         if (finding.mechanism() == null) {
             return rows + ". " + FindingSections.explanation(result, finding);
         }
-        String part = AssessmentWords.workloadsDown(finding.effect())
+        FailureEffect effect = finding.effect();
+        String part = AssessmentWords.workloadsDown(effect)
                 .filter(each -> finding.objective().equals("rto"))
                 .map(each -> " (" + each.substring(0, each.lastIndexOf(';')) + ")")
                 .orElse("");
         // A mechanism begins with its measurements. Its experiment follows, which can use another change than the fix.
-        return (rows + part + ". " + AssessmentWords.units(finding.mechanism().split("(In '[^']*', i|I)f you ", 2)[0]))
+        String some = AssessmentWords.isOpen(effect) && effect.back() != null ? ": " + effect.degradation() : "";
+        return (rows + part + some + ". "
+                        + AssessmentWords.units(finding.mechanism().split("(In '[^']*', i|I)f you ", 2)[0]))
                 .strip();
     }
 

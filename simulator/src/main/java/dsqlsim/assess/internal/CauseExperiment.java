@@ -152,15 +152,15 @@ record CauseExperiment(
         Double was = state.before().commitP50();
         Double is = state.after().commitP50();
         String commits = was != null && is != null && is > RISE * was
-                ? "commits take " + Figures.duration(is) + " instead of " + Figures.duration(was) + ", so "
+                ? "commits take " + (pool ? Figures.duration(is) + " instead of " + Figures.duration(was) : "longer")
+                        + ", so "
                 : "";
         return "After the failure, " + commits
                 + (pool
                         ? "the load needs "
                                 + Figures.counted((long) Math.ceil(state.after().connections()), "connection")
                                 + " and has " + poolOf(state)
-                        : "the abort rate rises to " + "about "
-                                + Math.round(100 * state.after().abortRate()) + " %")
+                        : "more transactions conflict")
                 + ". ";
     }
 
