@@ -1,0 +1,25 @@
+# seed: 31001983
+# features: {"application":"hosted","architecture":"dsql-multi-region","fault":"random","loop":"crowd","mix":"mixed","pool":"hikaricp","retry":"default","routing":"own","timeout":"attempt","users":"remote","workloads":"two"}
+# draws: ["45s","5s","15","","","impair: {between: [[us-east-1], [us-east-2]], delay: 0ms}"]
+dsqlsim: 1
+duration: 120s
+warmup: 8s
+seed: 31001983
+isolation: snapshot
+topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], shards: 1, partitions: 2}
+settings: {operator.decision-time: 70s, application.zonal-shift: 15s, backup.start-window: 1h, adjudicator.promise-interval: 200ms, membership.stable-time: 10s, lifecycle.peer-time: 0s, routing.dns-ttl: 10s,
+  route53.interval: 10s, application.accelerator-delay: 30s,
+  aurora.instance-creation: 5s, aurora.blue-green-time: 4s, aurora-global.blue-green-time: 4s,
+  aurora-global.failover-time: 5s, aurora-global.switchover-time: 2s, aurora-global.rebuild-time: 5s, aurora-global.repoint: 3s,
+  backup.duration: 1s, backup.restore-time: 2s, backup.repoint: 1s, backup.copy-time: 0s,
+  self-managed.backup-phase: 0s, self-managed.backup-duration: 1s, self-managed.backup-failure: 0%,
+  self-managed.check-every: 1s, self-managed.detect: 10s, self-managed.decide: 5s, self-managed.provision: 1s,
+  self-managed.promote-time: 1s, self-managed.validate: 1s, self-managed.repoint: 1s,
+  backup.data-size: 1MB, application.keep-alive: 10s}
+tables: {orders: {key: [1..2000]}, audit: {}}
+workload:
+  - {name: app, region: us-east-2, clients: {count: 63, think: 10s}, transactions: [{name: browse, weight: 2, reads: 2, work: 300ms}, {name: order, weight: 2, reads: 1, writes: 1, work: 300ms}], keys: {table: orders, space: 2000, distribution: hotspot, hot-share: 10%, hot-keys: 100}, connections: {pool: 4}, client: hikaricp, timeout: 2s, application: {standby: none}}
+  - {name: jobs, region: us-east-2, arrivals: 2/s, transactions: {writes: 1}, keys: {table: orders, space: 2000}, timeout: 2s}
+# fault:
+faults:
+  - {id: first, at: 20000ms, for: 5s, random: {kinds: [crash, pause, partition], mtbf: 4s, mttr: 4s, budget: survivable}}
