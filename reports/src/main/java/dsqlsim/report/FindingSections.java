@@ -24,12 +24,8 @@ final class FindingSections {
     static Section all(AssessmentResult result) {
         List<ReportBlock> all = new ArrayList<>();
         for (AssessmentFinding each : result.findings()) {
-            List<ReportBlock> blocks = new ArrayList<>(List.of(new ReportText(explanation(result, each))));
-            List<TestedRemedy> listed = listed(each);
-            if (!listed.isEmpty()) {
-                blocks.add(table(result, each, listed));
-            }
-
+            List<ReportBlock> blocks =
+                    List.of(new ReportText(explanation(result, each)), table(result, each, listed(each)));
             all.add(new Section(
                     "finding-" + each.number(),
                     each.number() + ". " + each.title(),
@@ -52,10 +48,11 @@ final class FindingSections {
 
     /** Returns a finding and its remedies as plain text. */
     static String text(AssessmentResult result, AssessmentFinding finding) {
-        List<TestedRemedy> listed = listed(finding);
+
         List<String> sentences = new ArrayList<>(List.of(finding.title() + ".", explanation(result, finding)));
-        listed.forEach(each -> sentences.add(
-                (each.fixes() ? "Remedy: " : "") + each.change() + ": " + outcome(result, finding, each) + "."));
+        listed(finding)
+                .forEach(each -> sentences.add((each.fixes() ? "Remedy: " : "") + each.change() + ": "
+                        + outcome(result, finding, each) + "."));
 
         return String.join(" ", sentences);
     }

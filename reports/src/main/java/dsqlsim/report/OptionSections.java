@@ -73,7 +73,7 @@ final class OptionSections {
                     .filter(each -> !each.startsWith("The database costs "))
                     .toList();
             String first = sentences(worse.subList(0, Math.min(2, worse.size())))
-                    + (worse.size() > 2 ? " 'The options in detail' lists " + (worse.size() - 2) + " more." : "");
+                    + (worse.size() > 2 ? " The document also lists " + (worse.size() - 2) + " more." : "");
             blocks.add(labelled("Database cost:", cost(option) + ".")
                     .then(Tone.STRONG, "Side effects:")
                     .then(Tone.PLAIN, first));
@@ -209,8 +209,8 @@ final class OptionSections {
                             ? " Further options are in the folder 'remedies', and in the JSON file under advice.options."
                             : "")));
             option.edits().stream().skip(2L * AssessmentSections.ROOM - 1).forEach(each -> blocks.add(edit(each)));
-            if (!worse(option).isEmpty()) {
-                blocks.add(labelled("All that gets worse:", sentences(worse(option))));
+            if (worse(option).size() > 2) {
+                blocks.add(labelled("All side effects:", sentences(worse(option))));
             }
             cells().stream()
                     .filter(each -> each.range() != null || !each.assumed().isEmpty())

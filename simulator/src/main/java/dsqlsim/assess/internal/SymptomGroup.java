@@ -54,10 +54,6 @@ record SymptomGroup(
         return List.copyOf(known.values());
     }
 
-    SymptomGroup named(FindingCause other) {
-        return new SymptomGroup(other, symptoms, experiments);
-    }
-
     /** Returns the symptoms and experiments of both groups. The title names both causes if they differ. */
     SymptomGroup with(SymptomGroup other) {
         boolean same = cause.equals(other.cause);

@@ -77,7 +77,7 @@ final class UnjudgedRisks {
                             ? !worst.isWorseIn(after.get().measured())
                             : judged.sideEffects(after.get().system()).broken() == null)) {
                 return risk(
-                        group.named(experiment.get().cause()),
+                        new SymptomGroup(experiment.get().cause(), group.symptoms(), List.of()),
                         change.text(),
                         after.get().measured().effect());
             }
