@@ -64,7 +64,7 @@ final class DrillSections {
 
     private static String range(CellDrill drill) {
         if (drill.low() == null) {
-            return "no recovery";
+            return "no recovery within the run";
         }
         if (drill.low().equals(drill.high())) {
             return AssessmentWords.time(drill.low());

@@ -49,7 +49,7 @@ final class AssessmentScope {
                         + " not on the load.");
         sentences.add(EverydayFailures.sizes(own.settings()));
         sentences.add(
-                "The worst run of each miss continues until service returns, or until nothing is pending that could bring it back. It ends after "
+                "The worst run of each finding continues until service returns, or until nothing is pending that could bring it back. It ends after "
                         + Figures.count(FailureRun.FOLLOWING_TRANSACTIONS)
                         + " transactions or 60 days at the latest, and then gives a lower bound ('at least').");
         if (systems.stream().anyMatch(each -> each.is(Family.DSQL))) {
