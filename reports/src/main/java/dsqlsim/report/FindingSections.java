@@ -19,6 +19,9 @@ final class FindingSections {
     /** A change that does not fix a finding is listed if it reduces the outage or the loss to this share. */
     private static final double HELPS = 0.9;
 
+    /** A move to another architecture is an option, and only the first option is offered. */
+    private static final String MOVE = "(Migrate|Run the database only).*";
+
     private FindingSections() {}
 
     static Section all(AssessmentResult result) {
@@ -69,7 +72,8 @@ final class FindingSections {
     /** Returns the changes that fix or reduce a finding. */
     private static List<TestedRemedy> listed(AssessmentFinding finding) {
         return finding.remedies().stream()
-                .filter(each -> !isLargerFix(finding, each))
+                .filter(each -> !isLargerFix(finding, each)
+                        && (each.recommended() || !each.change().matches(MOVE)))
                 .filter(each -> each.fixes()
                         || !each.worse().isEmpty()
                         || each.breaks() != null
@@ -127,7 +131,9 @@ final class FindingSections {
                         "Change that was tested",
                         each -> new ReportText(each.change()).then(Tone.SOFT, String.join(". ", each.settings())))
                 .name("This finding", each -> outcome(result, finding, each))
-                .figure("Monthly database cost", each -> AssessmentWords.costChange(each.costChange(), cost))
+                .figure(
+                        "Monthly database cost",
+                        each -> AssessmentWords.costChange(each.recommended() ? null : each.costChange(), cost))
                 .figure("Commit latency", each -> AssessmentWords.latencyChange(each.latencyChange()))
                 .table("Tested remedies")
                 .asRecords();

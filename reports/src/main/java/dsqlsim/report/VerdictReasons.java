@@ -19,7 +19,11 @@ final class VerdictReasons {
         reasons.addAll(uncovered(result));
         reasons.addAll(expectations(result));
         if (reasons.isEmpty() && result.verdict() != RunVerdict.MET) {
-            result.warnings().forEach(each -> reasons.add(Story.capitalized(each) + "."));
+            // Only a warning reports that another replication failed.
+            List<String> ofRuns = result.warnings().stream()
+                    .filter(each -> each.matches(".*replication(s| \\d+) (missed|violated).*"))
+                    .toList();
+            (ofRuns.isEmpty() ? result.warnings() : ofRuns).forEach(each -> reasons.add(Story.capitalized(each) + "."));
         }
         return reasons;
     }

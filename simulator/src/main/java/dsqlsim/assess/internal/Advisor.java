@@ -58,7 +58,7 @@ final class Advisor {
                 trials.normal(system).assumedCost());
     }
 
-    /** Returns the first option if it fixes a finding, and the single changes. Fixes that keep the topology come first. */
+    /** Returns the options that fix a finding, and the single changes. Fixes that keep the topology come first. */
     private List<RemedyTrial> remediesOf(SymptomGroup finding, OptionChoice choice) {
         List<RemedyTrial> single = new ArrayList<>(singles.get(findings.indexOf(finding)));
         if (!choice.hasPassingOption() && single.stream().noneMatch(RemedyTrial::fixes)) {
@@ -72,10 +72,9 @@ final class Advisor {
 
         List<RemedyTrial> all = new ArrayList<>();
         choice.options().keySet().stream()
-                .findFirst()
-                .flatMap(option -> remedies.test(finding, option.set().changes(), option.isProved()))
+                .flatMap(option -> remedies.test(finding, option.set().changes(), option.isProved()).stream())
                 .filter(RemedyTrial::fixes)
-                .ifPresent(all::add);
+                .forEach(all::add);
         for (RemedyTrial each : single) {
             if (all.stream().noneMatch(known -> known.texts().equals(each.texts()))) {
                 all.add(each);

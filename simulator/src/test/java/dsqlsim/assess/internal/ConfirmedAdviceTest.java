@@ -111,7 +111,7 @@ class ConfirmedAdviceTest {
         assertThat(result.recommendation().verdict()).isEqualTo(Verdict.MET);
         assertThat(result.recommendation().changes()).singleElement().asString().contains("sync-strict: off");
         assertThat(result.advice().considered())
-                .anyMatch(each -> each.contains("not searched") && each.contains("--architectures aurora-multi-az"));
+                .anyMatch(each -> each.contains("not searched") && each.contains("Aurora Multi-AZ"));
         assertThat(result.advice().options().stream().skip(1))
                 .isNotEmpty()
                 .allMatch(each -> each.screened()
