@@ -187,20 +187,17 @@ final class AssessmentSections {
         if (result.architectures().size() == 1 && result.own().annualDowntime() == null) {
             return new Section("alternatives", "", List.of());
         }
-        Map<String, AssessedArchitecture> rows = new LinkedHashMap<>();
-        for (AssessedArchitecture each : result.architectures()) {
-            rows.put(each.name(), each);
-        }
-        TableOf<String> table = new TableOf<>(List.copyOf(rows.keySet()))
-                .name("Architecture", name -> name)
+
+        TableOf<AssessedArchitecture> table = new TableOf<>(result.architectures())
+                .name("Architecture", AssessedArchitecture::name)
                 .name(
                         "Objectives",
-                        name -> label(rows.get(name).verdict()),
-                        name -> PassStatus.of(rows.get(name).verdict()).tone())
-                .figure("Monthly cost", name -> Figures.value(rows.get(name).cost(), "USD"))
-                .duration("Commit latency p50", name -> rows.get(name).commitP50());
-        if (rows.values().stream().anyMatch(each -> each.annualDowntime() != null)) {
-            table.figure("Annual downtime (95 % bounds)", name -> downtime(rows.get(name)));
+                        each -> label(each.verdict()),
+                        each -> PassStatus.of(each.verdict()).tone())
+                .figure("Monthly cost", each -> Figures.value(each.cost(), "USD"))
+                .duration("Commit latency p50", each -> each.commitP50());
+        if (result.architectures().stream().anyMatch(each -> each.annualDowntime() != null)) {
+            table.figure("Annual downtime (95 % bounds)", each -> downtime(each));
         }
         List<ReportText> changes = new ArrayList<>();
         result.architectures()
