@@ -8,6 +8,7 @@ import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullOnly;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -68,7 +69,7 @@ class ShareOfFailuresTest implements AnswerProperty {
 
     /** About 8 % of the transactions conflict in normal operation, and about 10 % without one zone. */
     @Test
-    @Tag("campaign")
+    @FullOnly
     void theUsualFailuresOfAHotRowProlongNoOutage() throws Exception {
         String text = """
                 dsqlsim: 1
