@@ -112,7 +112,7 @@ final class FindingSections {
                     + (remedy.breaks() == null ? "causes an outage that does not end" : "misses " + remedy.breaks())
                     + worse;
         }
-        // The table of failures has the figures of a fix. The standbys of an application are told apart by theirs.
+        // The table of failures has the figures of a fix. Each alternative standby needs its own figures.
         String figures = !remedy.fixes() || (isUnplaced(finding) && !remedy.recommended())
                 ? "; " + AssessmentWords.effect(remedy.effect())
                 : "";
