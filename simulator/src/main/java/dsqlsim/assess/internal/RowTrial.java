@@ -141,7 +141,7 @@ record RowTrial(
                         .toList());
     }
 
-    /** The database can be down for longest in another target than the service. It is never down for longer than the service. */
+    /** The database can be down for longest in another target than the service. It is never down for longer than the service. Its figure is unknown if that of such a target is. */
     private static ServiceRecovery application(Trials trials, List<TargetTrial> targets) {
         ServiceRecovery worst = application(trials, TargetTrial.worst(targets));
         for (TargetTrial each : targets) {
@@ -150,7 +150,7 @@ record RowTrial(
                     && each.measured().outage().seconds() > worst.database()) {
                 ServiceRecovery other = application(trials, each);
                 if (other != null
-                        && other.databaseUnknown() == null
+                        && (other.databaseUnknown() == null || !trials.isScreening())
                         && (other.database() == null || other.database() > worst.database())) {
                     worst = withDatabase(worst, other);
                 }
