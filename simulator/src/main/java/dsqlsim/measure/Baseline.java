@@ -18,6 +18,7 @@ final class Baseline {
     private long firstStart;
     private long lastStart;
     private long ended;
+    private long conflicts;
     private long median;
 
     void started(long start) {
@@ -38,6 +39,11 @@ final class Baseline {
             }
             kinds[kind].record(nanos);
         }
+    }
+
+    /** Counts a request that failed with a conflict. */
+    void conflicted() {
+        conflicts++;
     }
 
     /** Ends the baseline at the first fault. */
@@ -98,6 +104,12 @@ final class Baseline {
             served += kinds[kind] == null ? 0 : kinds[kind].upTo(limits.limitNanos(kind));
         }
         return ended < FEWEST ? Sample.EMPTY : new Sample(ended, ended - served);
+    }
+
+    /** Returns the same sample, in which a request that failed with a conflict counts as served. */
+    Sample sampleWithoutConflicts(LatencyLimits limits) {
+        Sample whole = sample(limits);
+        return new Sample(whole.requests(), Math.max(0, whole.unserved() - conflicts));
     }
 
     /** The latency up to which a request is on time: its usual latency plus a margin, and at least three times its usual latency. */

@@ -439,7 +439,7 @@ final class FaultExperiments {
         private boolean isContention(MeasuredSeries series, ServiceOutage outage) {
             long to = Math.min(outage.to(), run.runEnd());
             return run.evidence()
-                            .waits(series)
+                            .waits(series, outage)
                             .slices(outage.from(), to, 1, 1)
                             .get(0)
                             .state()

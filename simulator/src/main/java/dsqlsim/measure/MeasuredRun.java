@@ -23,7 +23,7 @@ record MeasuredRun(
         IntUnaryOperator regionOfNode,
         LoadScale scale) {
 
-    WaitEvidence waits(MeasuredSeries series) {
-        return new WaitEvidence(series.waits(), queues);
+    WaitEvidence waits(MeasuredSeries series, ServiceOutage outage) {
+        return new WaitEvidence(series.waits(), queues, outage.hasUsualConflicts());
     }
 }

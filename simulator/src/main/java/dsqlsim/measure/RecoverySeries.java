@@ -89,6 +89,16 @@ final class RecoverySeries {
         }
     }
 
+    /** Notes that the request that started at a time failed with a conflict. */
+    void conflicted(long start, boolean measured) {
+        if (windows == null && measured) {
+            before.conflicted();
+        }
+        for (Measurement measurement : measurements) {
+            measurement.outages.grid().conflicted(start);
+        }
+    }
+
     /** The request that started at a time spent most of its time in a backlog for a connection. */
     void queued(long start) {
         log.markQueued(start);
@@ -195,7 +205,7 @@ final class RecoverySeries {
         ServiceProfile profile =
                 new ServiceProfile(requests.grid(), windows, normal, rules, end, requests.badWindows(normal));
         // A pool decides when it connects, so a share of its attempts means little.
-        List<ServiceOutage> shares = id.carriesConnections() ? List.of() : new LastingShares(profile).find();
+        List<ServiceOutage> shares = id.carriesConnections() ? List.of() : lastingShares(profile, requests.limits);
         return new MeasuredSeries(
                 id,
                 true,
@@ -206,12 +216,37 @@ final class RecoverySeries {
                 waits);
     }
 
+    /** Finds the lasting partial failures. The usual variation of conflicts must not hide other failures, so those are also searched alone. */
+    private List<ServiceOutage> lastingShares(ServiceProfile all, LatencyLimits limits) {
+        List<ServiceOutage> shares = new ArrayList<>(new LastingShares(all).find());
+        Sample normal = all.normal();
+        Sample others = usual.source(id, before, normal, limits).sampleWithoutConflicts(limits);
+        if (normal.withUsualVariation().equals(normal) || normal.equals(others)) {
+            return shares;
+        }
+        double tolerated = 1 - all.rules().servedShare();
+        ServiceProfile alone = new ServiceProfile(
+                all.grid().withoutConflicts(), windows, others, all.rules(), all.runEnd(), all.exact());
+        for (ServiceOutage each : new LastingShares(alone).find()) {
+            Sample whole = all.grid().sample(each.period());
+            if (each.unserved() - others.share() > tolerated && whole.share() - normal.share() > tolerated) {
+                shares.add(new ServiceOutage(
+                        each.from(),
+                        each.to(),
+                        each.lastEvidence(),
+                        whole,
+                        ServiceOutage.Detector.SHARE_WITHOUT_CONFLICTS));
+            }
+        }
+        return shares;
+    }
+
     /** Returns true if a period would be an outage without usual failures, and the requests before the fault are too few to decide it. */
     private boolean dependsOnUsualShare(RequestJudge requests, FaultEntry rules, long end) {
         Sample own = requests.normal();
         ServiceProfile flawless = new ServiceProfile(
                 requests.grid(), windows, Sample.EMPTY, rules, end, requests.badWindows(Sample.EMPTY));
-        WaitEvidence evidence = new WaitEvidence(waits, Map.of());
+        WaitEvidence evidence = new WaitEvidence(waits, Map.of(), /* ignoresConflicts= */ false);
         List<ServiceOutage> found = new ArrayList<>(flawless.exact());
         found.addAll(new LastingShares(flawless).find());
         Period rest = new Period(found.stream().mapToLong(ServiceOutage::to).reduce(windows.next(0), Math::max), end);

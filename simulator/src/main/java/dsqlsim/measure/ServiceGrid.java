@@ -15,6 +15,7 @@ final class ServiceGrid {
         long requests;
         long unserved;
         long failed;
+        long conflicts;
         /** The first and last time at which a request was seen to be unserved. */
         long first = Long.MAX_VALUE;
 
@@ -33,6 +34,7 @@ final class ServiceGrid {
             requests += other.requests;
             unserved += other.unserved;
             failed += other.failed;
+            conflicts += other.conflicts;
             first = Math.min(first, other.first);
             last = Math.max(last, other.last);
             waits += other.waits;
@@ -93,6 +95,11 @@ final class ServiceGrid {
         }
     }
 
+    /** Counts a request that failed with a conflict. It is also counted as unserved. */
+    void conflicted(long start) {
+        at(start).conflicts++;
+    }
+
     void finish(long end) {
         at(Math.max(origin, end - 1));
         long carried = 0;
@@ -127,6 +134,22 @@ final class ServiceGrid {
             cell.first = Math.min(cell.first, Math.max(period.from(), from(i)));
             cell.last = Math.max(cell.last, Math.min(period.to(), from(i + 1)));
             copy.cells[i] = cell;
+        }
+        return copy;
+    }
+
+    /** Returns a copy in which conflicts count as served, and which counts requests instead of client time. The grid must be finished. */
+    ServiceGrid withoutConflicts() {
+        ServiceGrid copy = new ServiceGrid(origin, 0, usualRate);
+        copy.width = width;
+        for (int i = 0; i < size; i++) {
+            CellCounts cell = copy.at(from(i));
+            cell.requests = cells[i].requests;
+            if (cells[i].unserved > cells[i].conflicts) {
+                cell.unserved = cells[i].unserved - cells[i].conflicts;
+                cell.first = cells[i].first;
+                cell.last = cells[i].last;
+            }
         }
         return copy;
     }

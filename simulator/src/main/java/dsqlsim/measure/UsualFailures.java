@@ -47,6 +47,12 @@ final class UsualFailures {
         return usual.differsFrom(independent) || usual.requests() <= own.requests() ? own : usual;
     }
 
+    /** Returns the baseline from which the usual requests of a series were taken. */
+    Baseline source(SeriesId series, Baseline own, Sample usual, LatencyLimits limits) {
+        Baseline longer = baselines == null ? own : baselines.get(series.index());
+        return longer.sample(limits).equals(usual) ? longer : own;
+    }
+
     private List<Baseline> baselines() {
         if (baselines == null) {
             synchronized (MEASURED) {

@@ -96,6 +96,29 @@ class ShareOfFailuresTest implements AnswerProperty {
         property.checkAll(UserSystem.sequence(Campaign.size(1, 40)));
     }
 
+    /** About 7 % of the transactions conflict in normal operation. The fault's errors alone would miss the objective. */
+    @Test
+    @Tag("campaign")
+    void usualConflictsHideNoOtherFailures() throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: 60s
+                topology: {architecture: dsql-single-region, regions: [us-east-1], shards: 1}
+                workload: [{name: app, arrivals: 100/s, retry: none, transactions: {writes: 1}, keys: {space: 10}}]
+                faults: [{id: first, at: 10s, conflict: {share: 3%}}]
+                objectives: {application: {rto: 20s}}
+                """;
+        AnswerProperty property = system -> {
+            String seed = "seed=" + system.seed;
+            RunResult failing = new LoggedRun(text, seed).result;
+            assertThat(failing.faults().get(0).failingBefore()).isBetween(0.05, 0.12);
+            assertThat(PassStatus.of(failing)).isEqualTo(PassStatus.FAIL);
+            assertThat(PassStatus.of(new LoggedRun(text, seed, "faults.first.conflict.share=0.1%").result))
+                    .isEqualTo(PassStatus.PASS);
+        };
+        property.checkAll(UserSystem.sequence(Campaign.size(1, 20)));
+    }
+
     private static RunResult run(long seed, String... overrides) throws InvalidScenario {
         return new LoggedRun(SYSTEM + "seed: " + seed, overrides).result;
     }
