@@ -4,6 +4,7 @@ import dsqlsim.explore.Totals.Finding;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
+import dsqlsim.run.ModelId;
 import dsqlsim.scenario.InvalidScenario;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,8 +33,8 @@ public final class KillTable {
             A bug is detected when a check fails that passes without the bug. Parentheses show the runs that each seed needed.
             [Testing strategy](TESTING.md#planted-bugs) describes the method.
 
-            | bug | detected by | found with | median runs | smallest scenario |
-            |---|---|---|---|---|
+            | bug | detected by | found with | median runs | smallest scenario | model |
+            |---|---|---|---|---|---|
             """;
 
     private final Path file;
@@ -109,13 +110,14 @@ public final class KillTable {
         }
         return String.format(
                 Locale.ROOT,
-                "| `%s` | %s | %d of %d seeds | %s | %s |",
+                "| `%s` | %s | %d of %d seeds | %s | %s | %s |",
                 bug.label(),
                 smallest == null ? "not found" : smallest.caughtBy(),
                 findings.size(),
                 seeds,
                 median(needed),
-                smallest == null ? "-" : smallest.size());
+                smallest == null ? "-" : smallest.size(),
+                ModelId.current());
     }
 
     private String median(int[] needed) {

@@ -1,0 +1,34 @@
+package dsqlsim.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.ledger.PlantedBug;
+import dsqlsim.run.ModelId;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class KillTableTest {
+    @Test
+    void aNewRowNamesItsModelAndOlderRowsAreKept(@TempDir Path folder) throws Exception {
+        List<String> older = Stream.of(PlantedBug.values())
+                .filter(bug -> bug != PlantedBug.NONE && bug != PlantedBug.ACK_BEFORE_QUORUM)
+                .map(bug -> "| `" + bug.label() + "` | not found | 0 of 1 seeds | more than 1 | - |")
+                .toList();
+        Path file = Files.write(folder.resolve("table.md"), older);
+
+        new KillTable(file, null, 41, 1, 1, 1).write(bug -> {});
+
+        assertThat(Files.readAllLines(file))
+                .containsAll(older)
+                .filteredOn(line -> line.endsWith(" | " + ModelId.current() + " |"))
+                .singleElement()
+                .asString()
+                .startsWith("| `ack-before-quorum` |");
+    }
+}
