@@ -4,6 +4,7 @@ import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,15 +17,13 @@ final class AssumedParameters {
     private AssumedParameters() {}
 
     static Optional<String> of(RunResult result, RecoveryTime time) {
-        Map<String, String> timers =
-                time.downtime() == null ? Map.of() : time.downtime().timers();
+        Map<String, String> timers = timers(result, time);
         return of(result, time.parts(), timers, time.seconds(), "the RTO");
     }
 
     /** Returns the length of an outage's phases that an assumed parameter governs. */
     static double seconds(RunResult result, RecoveryTime time) {
-        Map<String, String> timers =
-                time.downtime() == null ? Map.of() : time.downtime().timers();
+        Map<String, String> timers = timers(result, time);
         double sum = 0;
         for (Map.Entry<String, Double> phase : time.parts().entrySet()) {
             if (RecoveryPhase.of(phase.getKey())
@@ -64,5 +63,31 @@ final class AssumedParameters {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the timer of each phase. A client's own limit on dead connections replaces the network's. */
+    static Map<String, String> timers(RunResult result, RecoveryTime time) {
+        if (time.downtime() == null) {
+            return Map.of();
+        }
+        Map<String, String> timers = new LinkedHashMap<>(time.downtime().timers());
+        OutageEvidence evidence = time.downtime().evidence();
+        OutageEvidence.DecidingWait wait = evidence == null ? null : evidence.waitedFor();
+        if (wait != null && wait.setting() != null && RecoveryPhase.DEAD_CONNECTION.is(wait.phase())) {
+            boolean ofNetwork = wait.setting().endsWith(".dead-after")
+                    && result.assumptions().stream()
+                            .anyMatch(each ->
+                                    RecoveryPhase.DEAD_CONNECTION.parameters().contains(each.id())
+                                            && each.value().equals(wait.value()));
+            if (!ofNetwork) {
+                timers.put(wait.phase(), wait.setting());
+            }
+        }
+        return timers;
+    }
+
+    /** Returns advice to measure a parameter, unless it times the eviction of a DSQL region. Users cannot cause an eviction. */
+    static String ifMeasurable(String parameter, String advice) {
+        return parameter.startsWith("membership.") ? "No drill can measure it." : advice;
     }
 }

@@ -174,7 +174,9 @@ public final class ComparisonSummary {
                 .filter(this::restsOnAssumption)
                 .min(Comparator.comparing((WorstCase each) -> !isOwn(each)).thenComparing(each -> !each.equals(best)))
                 .map(each -> " The assumed " + each.range().restsOn().get(0) + " decides the verdict on " + name(each)
-                        + ". Measure it with 'dsqlsim drill' before you choose.")
+                        + ". "
+                        + AssumedParameters.ifMeasurable(
+                                each.range().restsOn().get(0), "Measure it with 'dsqlsim drill' before you choose."))
                 .orElse("");
     }
 
@@ -298,8 +300,7 @@ public final class ComparisonSummary {
         }
         RunResult result = comparison.hardest(design);
         Map<String, String> timers = WorstOutage.of(result, result.faults())
-                .map(each -> each.time().downtime())
-                .map(Downtime::timers)
+                .map(each -> AssumedParameters.timers(result, each.time()))
                 .orElse(Map.of());
         return AssumedParameters.of(result, design.parts(), timers, design.rto(), "the RTO of " + name(design));
     }

@@ -77,9 +77,11 @@ public final class Gist {
             }
             for (FaultResult.RecoveryRange range : ranges) {
                 if (!range.restsOn().isEmpty() && (range.high() == null || range.high() > limit)) {
-                    return " The assumed " + range.restsOn().get(0)
-                            + " decides the verdict on the RTO. To settle it, cause '" + fault.id()
-                            + "' on the real system while 'dsqlsim drill' measures.";
+                    return " The assumed " + range.restsOn().get(0) + " decides the verdict on the RTO. "
+                            + AssumedParameters.ifMeasurable(
+                                    range.restsOn().get(0),
+                                    "To settle it, cause '" + fault.id()
+                                            + "' on the real system while 'dsqlsim drill' measures.");
                 }
             }
         }
