@@ -54,6 +54,19 @@ final class LastingShares {
         return found;
     }
 
+    /** Returns the periods of a profile without conflicts that the objective does not tolerate, each with its requests in {@code all}. */
+    List<ServiceOutage> findBesideConflicts(ServiceGrid all) {
+        return find().stream()
+                .filter(each -> !profile.tolerates(each.sample()))
+                .map(each -> new ServiceOutage(
+                        each.from(),
+                        each.to(),
+                        each.lastEvidence(),
+                        all.sample(each.period()),
+                        Detector.SHARE_WITHOUT_CONFLICTS))
+                .toList();
+    }
+
     /**
      * Returns the requests of a period without an outage if they may hide one. The whole period is tested, because a search always finds a
      * part of it with more failures than usual.
@@ -63,9 +76,7 @@ final class LastingShares {
     Optional<Sample> undecided(Period period, boolean afterRecovery) {
         Cells cells = new Cells(grid.index(period.from()) + 1, grid.index(period.to()));
         Sample sample = grid.sample(cells.first(), cells.last());
-        boolean tooMany = profile.compare(sample) != ServiceProfile.ShareAnswer.NOT_WORSE
-                && sample.share() - profile.normal().share()
-                        > 1 - profile.rules().servedShare();
+        boolean tooMany = profile.compare(sample) != ServiceProfile.ShareAnswer.NOT_WORSE && !profile.tolerates(sample);
         boolean usuallyServed = profile.normal().share() <= 1 - profile.rules().servedShare();
         return period.nanos() >= RULES.lastingNanos()
                         && tooMany

@@ -24,6 +24,6 @@ record MeasuredRun(
         LoadScale scale) {
 
     WaitEvidence waits(MeasuredSeries series, ServiceOutage outage) {
-        return new WaitEvidence(series.waits(), queues, outage.hasUsualConflicts());
+        return new WaitEvidence(series.waits(), queues, series.hasUsualConflicts(outage));
     }
 }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -192,7 +193,7 @@ final class RecoverySeries {
             ServiceProfile none =
                     new ServiceProfile(new ServiceGrid(0, 0, 0), windows, Sample.EMPTY, rules, end, List.of());
             SeriesOutages found = new SeriesOutages(none, List.of(), List.of());
-            return new MeasuredSeries(id, false, found, 0, List.of(), firstRequests, waits);
+            return new MeasuredSeries(id, false, found, 0, List.of(), firstRequests, waits, Optional.empty());
         }
         Measurement measurement = measurement(rules);
         RequestJudge requests = measurement.outages;
@@ -205,7 +206,10 @@ final class RecoverySeries {
         ServiceProfile profile =
                 new ServiceProfile(requests.grid(), windows, normal, rules, end, requests.badWindows(normal));
         // A pool decides when it connects, so a share of its attempts means little.
-        List<ServiceOutage> shares = id.carriesConnections() ? List.of() : lastingShares(profile, requests.limits);
+        List<ServiceOutage> shares =
+                new ArrayList<>(id.carriesConnections() ? List.of() : new LastingShares(profile).find());
+        Optional<ServiceProfile> others = withoutConflicts(profile, requests.limits);
+        others.ifPresent(each -> shares.addAll(new LastingShares(each).findBesideConflicts(profile.grid())));
         return new MeasuredSeries(
                 id,
                 true,
@@ -213,32 +217,21 @@ final class RecoverySeries {
                 requests.limitNanos(),
                 measurement.times.slower(before.p95()),
                 firstRequests,
-                waits);
+                waits,
+                others);
     }
 
-    /** Finds the lasting partial failures. The usual variation of conflicts must not hide other failures, so those are also searched alone. */
-    private List<ServiceOutage> lastingShares(ServiceProfile all, LatencyLimits limits) {
-        List<ServiceOutage> shares = new ArrayList<>(new LastingShares(all).find());
+    /** Returns the profile of the failures other than conflicts, if the usual variation of conflicts could hide them. */
+    private Optional<ServiceProfile> withoutConflicts(ServiceProfile all, LatencyLimits limits) {
         Sample normal = all.normal();
+        if (normal.mostlyUnserved() || normal.withUsualVariation().equals(normal)) {
+            return Optional.empty();
+        }
         Sample others = usual.source(id, before, normal, limits).sampleWithoutConflicts(limits);
-        if (normal.withUsualVariation().equals(normal) || normal.equals(others)) {
-            return shares;
-        }
-        double tolerated = 1 - all.rules().servedShare();
-        ServiceProfile alone = new ServiceProfile(
-                all.grid().withoutConflicts(), windows, others, all.rules(), all.runEnd(), all.exact());
-        for (ServiceOutage each : new LastingShares(alone).find()) {
-            Sample whole = all.grid().sample(each.period());
-            if (each.unserved() - others.share() > tolerated && whole.share() - normal.share() > tolerated) {
-                shares.add(new ServiceOutage(
-                        each.from(),
-                        each.to(),
-                        each.lastEvidence(),
-                        whole,
-                        ServiceOutage.Detector.SHARE_WITHOUT_CONFLICTS));
-            }
-        }
-        return shares;
+        return others.equals(normal)
+                ? Optional.empty()
+                : Optional.of(new ServiceProfile(
+                        all.grid().withoutConflicts(), windows, others, all.rules(), all.runEnd(), all.exact()));
     }
 
     /** Returns true if a period would be an outage without usual failures, and the requests before the fault are too few to decide it. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The outages of one series. {@link #join} defines them from the periods of the three {@linkplain Detector detectors}.
+ * The outages of one series. {@link #join} defines them from the periods of the {@linkplain Detector detectors}.
  *
  * @param profile counts the requests of each stall among the outages as unserved
  * @param outages the periods in which less than the required share was served. They are ordered, disjoint and inside the run.
@@ -43,8 +43,7 @@ record SeriesOutages(ServiceProfile profile, List<ServiceOutage> outages, List<S
         List<ServiceOutage> counted = new ArrayList<>(profile.exact());
         List<ServiceOutage> tolerated = new ArrayList<>();
         for (ServiceOutage share : shares) {
-            if (share.unserved() - profile.normal().share()
-                    > 1 - profile.rules().servedShare()) {
+            if (share.detectors().contains(Detector.SHARE_WITHOUT_CONFLICTS) || !profile.tolerates(share.sample())) {
                 counted.add(share);
             } else {
                 tolerated.add(share);

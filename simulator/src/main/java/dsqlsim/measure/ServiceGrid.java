@@ -264,6 +264,16 @@ final class ServiceGrid {
         return unserved == 0 ? 0 : (double) failed / unserved;
     }
 
+    /** Returns the conflicts of a period, among the requests that met no other failure. */
+    Sample conflicts(Period period) {
+        Sample sum = Sample.EMPTY;
+        for (int i = index(period.from()); i <= index(period.to()); i++) {
+            CellCounts cell = cells[i];
+            sum = sum.plus(new Sample(cell.requests - cell.unserved + cell.conflicts, cell.conflicts));
+        }
+        return sum;
+    }
+
     private CellCounts at(long time) {
         long offset = Math.max(0, time - origin);
         while (offset / width >= CELLS_MAX) {

@@ -48,11 +48,6 @@ record ServiceOutage(long from, long to, long lastEvidence, Sample sample, Set<D
                                 || detectors.contains(Detector.SHARE_WITHOUT_CONFLICTS)));
     }
 
-    /** Returns true if only failures other than conflicts make this period an outage. */
-    boolean hasUsualConflicts() {
-        return detectors.equals(Set.of(Detector.SHARE_WITHOUT_CONFLICTS));
-    }
-
     Period period() {
         return new Period(from, to);
     }

@@ -57,9 +57,12 @@ record ServiceProfile(
         if (sample.worseThan(normal.withUsualVariation())) {
             return ShareAnswer.WORSE;
         }
-        return sample.share() - normal.share() > 1 - rules.servedShare()
-                ? ShareAnswer.UNDECIDED
-                : ShareAnswer.NOT_WORSE;
+        return tolerates(sample) ? ShareAnswer.NOT_WORSE : ShareAnswer.UNDECIDED;
+    }
+
+    /** Returns true if the objective tolerates the failures of some requests beyond the usual ones. */
+    boolean tolerates(Sample sample) {
+        return sample.share() - normal.share() <= 1 - rules.servedShare();
     }
 
     /** Returns the profile in which every request of a stall is unserved. */

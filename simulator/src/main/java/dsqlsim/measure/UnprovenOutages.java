@@ -59,6 +59,8 @@ record UnprovenOutages(RunOutages run, int fault) {
         return decisive && series.id().carriesTransactions()
                 ? new LastingShares(series.profile())
                         .undecided(new Period(from, to), reacted)
+                        .or(() -> series.withoutConflicts()
+                                .flatMap(each -> new LastingShares(each).undecided(new Period(from, to), reacted)))
                         .map(each -> new Doubt(DoubtKind.UNDECIDED_SHARE, series.id(), each.share()))
                 : Optional.empty();
     }

@@ -113,10 +113,34 @@ class ShareOfFailuresTest implements AnswerProperty {
             RunResult failing = new LoggedRun(text, seed).result;
             assertThat(failing.faults().get(0).failingBefore()).isBetween(0.05, 0.12);
             assertThat(PassStatus.of(failing)).isEqualTo(PassStatus.FAIL);
+            String rare = text.replace("100/s", "30/s").replace("3%", "2%");
+            if (PassStatus.of(new LoggedRun(rare, seed, "workload.app.keys.space=1000000").result) == PassStatus.FAIL) {
+                assertThat(PassStatus.of(new LoggedRun(rare, seed, "workload.app.keys.space=3").result))
+                        .as("a fault that fails without the hot row")
+                        .isNotEqualTo(PassStatus.PASS);
+            }
             assertThat(PassStatus.of(new LoggedRun(text, seed, "faults.first.conflict.share=0.1%").result))
                     .isEqualTo(PassStatus.PASS);
         };
         property.checkAll(UserSystem.sequence(Campaign.size(1, 20)));
+    }
+
+    @Test
+    void usualConflictsAreNotTheCauseOfOtherFailures() throws InvalidScenario {
+        String text = """
+                dsqlsim: 1
+                duration: 70s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                settings: {engine.isolation: repeatable-read}
+                workload: [{arrivals: 100/s, timeout: 100ms, retry: none, transactions: {writes: 1, work: 5ms}, keys: {space: 10}}]
+                faults: [{at: 15s, for: 300ms, every: 5s, pause: {role: writer}}]
+                """;
+        FaultResult fault = new LoggedRun(text).result.faults().get(0);
+        assertThat(fault.failingBefore()).isGreaterThan(0.05);
+        assertThat(fault.rto())
+                .flatExtracting(each -> each.parts().keySet())
+                .contains("fault")
+                .doesNotContain("contention");
     }
 
     private static RunResult run(long seed, String... overrides) throws InvalidScenario {
