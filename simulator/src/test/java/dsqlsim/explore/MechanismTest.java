@@ -61,6 +61,7 @@ class MechanismTest {
                 "wide-clock-bounds",
                 "partition-splits",
                 "late-partition-maps",
+                "lost-membership-news",
                 "late-vote",
                 "shard-splits",
                 "split-record-dropped",
