@@ -33,6 +33,12 @@ class FoundSystemsTest {
     }
 
     @Test
+    @Tag("long")
+    void onlyTheSeedsMoveAnOutage() throws Exception {
+        new RangeCoverageTest().checkStored("range-of-seeds-alone");
+    }
+
+    @Test
     void aFaultFallsBetweenTwoBursts() throws Exception {
         new CommandsAgreeTest().checkStored("between-bursts");
     }

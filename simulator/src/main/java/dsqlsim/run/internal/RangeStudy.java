@@ -131,9 +131,9 @@ public final class RangeStudy {
         boolean noOutage = high == 0 && Collections.max(seeds) == 0;
         // The length of a backlog varies with the seed, and no parameter covers it.
         boolean backlog = RecoveryPhase.CATCH_UP.secondsIn(typical.parts()) > 2 * MINOR_SHARE * typical.seconds();
-        if (noOutage
-                || backlog
-                || (seedsDiffer() && 2 * (Collections.max(seeds) - Collections.min(seeds)) > high - low)) {
+        // If no parameter moved the outage, the range so far is only the allowance for the seeds.
+        boolean bySeeds = named.isEmpty() || 2 * (Collections.max(seeds) - Collections.min(seeds)) > high - low;
+        if (noOutage || backlog || (seedsDiffer() && bySeeds)) {
             addSeeds(2 * BRIEF_SEEDS);
         }
         coverSeeds();
