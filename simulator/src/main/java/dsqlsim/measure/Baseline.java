@@ -20,6 +20,7 @@ final class Baseline {
     private long ended;
     private long conflicts;
     private long median;
+    private long slowestNanos;
 
     void started(long start) {
         if (started++ == 0) {
@@ -30,6 +31,7 @@ final class Baseline {
 
     void ended(int kind, long nanos, boolean succeeded) {
         ended++;
+        slowestNanos = Math.max(slowestNanos, nanos);
         if (succeeded) {
             if (kind >= kinds.length) {
                 kinds = Arrays.copyOf(kinds, kind + 1);
@@ -110,6 +112,11 @@ final class Baseline {
     Sample sampleWithoutConflicts(LatencyLimits limits) {
         Sample whole = sample(limits);
         return new Sample(whole.requests(), Math.max(0, whole.unserved() - conflicts));
+    }
+
+    /** Returns an upper bound on the mean number of clients that wait for the unserved requests of a sample (Little's law). */
+    double mostWaitingClients(Sample sample) {
+        return sample.share() * rate() * slowestNanos / 1e9;
     }
 
     /** The latency up to which a request is on time: its usual latency plus a margin, and at least three times its usual latency. */

@@ -90,13 +90,13 @@ final class RecoverySeries {
         }
     }
 
-    /** Notes that the request that started at a time failed with a conflict. */
-    void conflicted(long start, boolean measured) {
+    /** Notes that a request failed with a conflict. */
+    void conflicted(long start, long end, boolean measured) {
         if (windows == null && measured) {
             before.conflicted();
         }
         for (Measurement measurement : measurements) {
-            measurement.outages.grid().conflicted(start);
+            measurement.outages.grid().conflicted(start, end);
         }
     }
 
@@ -227,11 +227,19 @@ final class RecoverySeries {
         if (normal.mostlyUnserved() || normal.withUsualVariation().equals(normal)) {
             return Optional.empty();
         }
-        Sample others = usual.source(id, before, normal, limits).sampleWithoutConflicts(limits);
+        Baseline source = usual.source(id, before, normal, limits);
+        Sample others = source.sampleWithoutConflicts(limits);
+        // The usual share counts requests. Client time is comparable with it only if few clients usually wait.
+        boolean byClientTime = source.mostWaitingClients(others) < RULES.reportedShare() * id.clients();
         return others.equals(normal)
                 ? Optional.empty()
                 : Optional.of(new ServiceProfile(
-                        all.grid().withoutConflicts(), windows, others, all.rules(), all.runEnd(), all.exact()));
+                        all.grid().withoutConflicts(all.runEnd(), byClientTime),
+                        windows,
+                        others,
+                        all.rules(),
+                        all.runEnd(),
+                        all.exact()));
     }
 
     /** Returns true if a period would be an outage without usual failures, and the requests before the fault are too few to decide it. */

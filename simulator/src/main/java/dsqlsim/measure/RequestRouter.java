@@ -201,9 +201,9 @@ final class RequestRouter {
     /** A transaction ends with this attempt. */
     void finished(Attempt last, boolean succeeded) {
         if (!idle() && ContentionCounts.isBlamed(last)) {
-            origins[index(last.region, last.plan)].conflicted(last.offeredAt, measured(last.offeredAt));
+            origins[index(last.region, last.plan)].conflicted(last.offeredAt, last.endedAt, measured(last.offeredAt));
             for (RecoverySeries each : subsetsOf(last.plan)) {
-                each.conflicted(last.offeredAt, measured(last.offeredAt));
+                each.conflicted(last.offeredAt, last.endedAt, measured(last.offeredAt));
             }
         }
         if (!injected) {

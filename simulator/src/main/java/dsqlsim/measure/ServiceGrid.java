@@ -24,6 +24,10 @@ final class ServiceGrid {
         long waits;
 
         long waitTimes;
+        /** The part of {@link #waits} and {@link #waitTimes} that belongs to conflicts. */
+        long conflictWaits;
+
+        long conflictWaitTimes;
         /** The mean number of waiting clients; set by {@link #finish}. */
         double waiting;
 
@@ -39,6 +43,8 @@ final class ServiceGrid {
             last = Math.max(last, other.last);
             waits += other.waits;
             waitTimes += other.waitTimes;
+            conflictWaits += other.conflictWaits;
+            conflictWaitTimes += other.conflictWaitTimes;
         }
     }
 
@@ -96,8 +102,14 @@ final class ServiceGrid {
     }
 
     /** Counts a request that failed with a conflict. It is also counted as unserved. */
-    void conflicted(long start) {
+    void conflicted(long start, long end) {
         at(start).conflicts++;
+        if (clients > 0) {
+            at(start).conflictWaits++;
+            at(start).conflictWaitTimes += start;
+            at(end).conflictWaits--;
+            at(end).conflictWaitTimes -= end;
+        }
     }
 
     void finish(long end) {
@@ -138,19 +150,28 @@ final class ServiceGrid {
         return copy;
     }
 
-    /** Returns a copy in which conflicts count as served, and which counts requests instead of client time. The grid must be finished. */
-    ServiceGrid withoutConflicts() {
-        ServiceGrid copy = new ServiceGrid(origin, 0, usualRate);
+    /**
+     * Returns a copy in which conflicts count as served. The grid must be finished.
+     *
+     * @param byClientTime false to count the requests of a closed loop like those of an open loop
+     */
+    ServiceGrid withoutConflicts(long end, boolean byClientTime) {
+        ServiceGrid copy = new ServiceGrid(origin, byClientTime ? clients : 0, usualRate);
         copy.width = width;
         for (int i = 0; i < size; i++) {
             CellCounts cell = copy.at(from(i));
             cell.requests = cells[i].requests;
-            if (cells[i].unserved > cells[i].conflicts) {
-                cell.unserved = cells[i].unserved - cells[i].conflicts;
+            cell.unserved = Math.max(0, cells[i].unserved - cells[i].conflicts);
+            if (copy.clients > 0) {
+                cell.waits = cells[i].waits - cells[i].conflictWaits;
+                cell.waitTimes = cells[i].waitTimes - cells[i].conflictWaitTimes;
+            }
+            if (cell.unserved > 0 || cell.waits != 0) {
                 cell.first = cells[i].first;
                 cell.last = cells[i].last;
             }
         }
+        copy.finish(end);
         return copy;
     }
 

@@ -1,6 +1,7 @@
 package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.OpenQuestions.RtoDoubt;
@@ -11,6 +12,8 @@ import dsqlsim.testing.Campaign;
 import dsqlsim.testing.FullOnly;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,7 +101,7 @@ class ShareOfFailuresTest implements AnswerProperty {
 
     /** About 7 % of the transactions conflict in normal operation. The fault's errors alone would miss the objective. */
     @Test
-    @Tag("campaign")
+    @FullOnly
     void usualConflictsHideNoOtherFailures() throws Exception {
         String text = """
                 dsqlsim: 1
@@ -123,6 +126,36 @@ class ShareOfFailuresTest implements AnswerProperty {
                     .isEqualTo(PassStatus.PASS);
         };
         property.checkAll(UserSystem.sequence(Campaign.size(1, 20)));
+    }
+
+    /** About 7 % of the transactions conflict in normal operation. One hung client fails one request, but is 3 % of the client time. */
+    @Test
+    @Tag("campaign")
+    void usualConflictsHideNoHungClient() throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: 45s
+                topology: {architecture: dsql-single-region, regions: [us-east-1], shards: 1}
+                settings: {adjudicator.promise-interval: 200ms}
+                workload: [{name: app, clients: {count: 30, think: exponential(1s)}, timeout: 25s, retry: none, transactions: {writes: 1}, keys: {space: 50}}]
+                faults: [{at: 10s, pause: {role: query-processor, share: 5%}, disruption: application}]
+                objectives: {application: {rto: 10s}}
+                """;
+        Set<PassStatus> seen = ConcurrentHashMap.newKeySet();
+        AnswerProperty property = system -> {
+            String seed = "seed=" + system.seed;
+            RunResult hot = new LoggedRun(text, seed).result;
+            RunResult cold = new LoggedRun(text, seed, "workload.app.keys.space=1000000").result;
+            assertThat(hot.faults().get(0).failingBefore()).isBetween(0.03, 0.12);
+            assertThat(PassStatus.of(hot)).isEqualTo(PassStatus.of(cold));
+            seen.add(PassStatus.of(cold));
+            assertThat(hot.faults().get(0).downtime().seconds())
+                    .isCloseTo(cold.faults().get(0).downtime().seconds(), within(3.0));
+            assertThat(PassStatus.of(new LoggedRun(text, seed, "faults=[{at: 10s, conflict: {share: 0.01%}}]").result))
+                    .isEqualTo(PassStatus.PASS);
+        };
+        property.checkAll(UserSystem.sequence(Campaign.size(1, 20)));
+        assertThat(seen).contains(PassStatus.FAIL);
     }
 
     @Test

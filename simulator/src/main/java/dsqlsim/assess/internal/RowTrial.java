@@ -141,7 +141,10 @@ record RowTrial(
                         .toList());
     }
 
-    /** The database can be down for longest in another target than the service. It is never down for longer than the service. Its figure is unknown if that of such a target is. */
+    /**
+     * Returns the worst service recovery, with the longest database downtime of any target. A target's service downtime bounds its database
+     * downtime, so only targets above the current maximum are examined. If such a target has no database figure, the row has none.
+     */
     private static ServiceRecovery application(Trials trials, List<TargetTrial> targets) {
         ServiceRecovery worst = application(trials, TargetTrial.worst(targets));
         for (TargetTrial each : targets) {
