@@ -37,6 +37,10 @@ final class LastingShares {
 
     /** Returns the periods after the first fault, in order. The objective may tolerate their share. */
     List<ServiceOutage> find() {
+        return find(/* briefHangs= */ true);
+    }
+
+    private List<ServiceOutage> find(boolean briefHangs) {
         List<ServiceOutage> found = new ArrayList<>();
         ShareSearch search = new ShareSearch(
                 grid,
@@ -47,7 +51,7 @@ final class LastingShares {
         for (Cells each : search.within(grid.index(windows.next(0)), grid.size() - 1)) {
             Sample sample = grid.sample(each.first(), each.last());
             boolean significant = profile.compare(sample) == ServiceProfile.ShareAnswer.WORSE;
-            if (significant && (isLasting(each) || isHang(each) || isTail(each, sample))) {
+            if (significant && (isLasting(each) || (briefHangs && isHang(each)) || isTail(each, sample))) {
                 found.add(extended(each, sample));
             }
         }
@@ -56,7 +60,8 @@ final class LastingShares {
 
     /** Returns the periods of a profile without conflicts that the objective does not tolerate, each with its requests in {@code all}. */
     List<ServiceOutage> findBesideConflicts(ServiceGrid all) {
-        return find().stream()
+        // Conflicts in the first and last cell blur the edges, which would distort a brief period.
+        return find(/* briefHangs= */ false).stream()
                 .filter(each -> !profile.tolerates(each.sample()))
                 .map(each -> new ServiceOutage(
                         each.from(),
