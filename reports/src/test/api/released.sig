@@ -68,6 +68,7 @@ fld public final static java.lang.String ENDPOINT_UNHEALTHY = "endpoint-unhealth
 fld public final static java.lang.String EVICTION_DECIDED = "eviction-decided"
 fld public final static java.lang.String EVICTION_LEARNED = "eviction-learned"
 fld public final static java.lang.String EVICTION_PROPOSED = "eviction-proposed"
+fld public final static java.lang.String EVICTION_RACE = "eviction-race"
 fld public final static java.lang.String FAILOVER_DONE = "failover-done"
 fld public final static java.lang.String FAILOVER_ORDERED = "failover-ordered"
 fld public final static java.lang.String FAILOVER_STARTED = "failover-started"
@@ -103,7 +104,9 @@ fld public final static java.lang.String REBUILD_STARTED = "rebuild-started"
 fld public final static java.lang.String REBUILT = "rebuilt"
 fld public final static java.lang.String REGION_CAUGHT_UP = "region-caught-up"
 fld public final static java.lang.String REGION_DEGRADED = "region-degraded"
+fld public final static java.lang.String REGION_KEPT = "region-kept"
 fld public final static java.lang.String REPAIR_ABANDONED = "repair-abandoned"
+fld public final static java.lang.String REPLACEMENT_STARTED = "replacement-started"
 fld public final static java.lang.String REPLICA_ABANDONED = "replica-abandoned"
 fld public final static java.lang.String REPLICA_ADDED = "replica-added"
 fld public final static java.lang.String REPLICA_REPLACED = "replica-replaced"
@@ -410,6 +413,8 @@ hfds failures,imported,name,parameter,stated,value
 CLSS public final static dsqlsim.report.AssessmentResult$DesignPart
  outer dsqlsim.report.AssessmentResult
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,boolean)
+meth public boolean unbilled()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -418,7 +423,7 @@ meth public java.lang.String label()
 meth public java.lang.String region()
 meth public java.lang.String text()
 supr java.lang.Record
-hfds kind,label,region,text
+hfds kind,label,region,text,unbilled
 
 CLSS public final static dsqlsim.report.AssessmentResult$FailureEffect
  outer dsqlsim.report.AssessmentResult
@@ -591,6 +596,7 @@ cons public init(dsqlsim.report.RpoExposure,dsqlsim.report.ServiceReturn)
 cons public init(dsqlsim.report.RpoExposure,dsqlsim.report.ServiceReturn,dsqlsim.report.RunShare)
 cons public init(dsqlsim.report.RpoExposure,dsqlsim.report.ServiceReturn,dsqlsim.report.RunShare,dsqlsim.report.Extent,dsqlsim.report.Extent,dsqlsim.report.SettledState)
 fld public final static dsqlsim.report.CaseFindings NONE
+meth public dsqlsim.report.CaseFindings withWorstState(java.util.List<dsqlsim.report.SettledState>)
 meth public dsqlsim.report.Extent dataLoss()
 meth public dsqlsim.report.Extent downtime()
 meth public dsqlsim.report.RpoExposure exposure()
@@ -714,10 +720,12 @@ hfds fault,reason
 CLSS public final static dsqlsim.report.Comparison$ComparisonRow
  outer dsqlsim.report.Comparison
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<dsqlsim.report.Comparison$ComparisonRow$Cell>,java.lang.String)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<dsqlsim.report.Comparison$ComparisonRow$Cell>,java.lang.String,java.lang.String)
 innr public final static Cell
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.String basis()
 meth public java.lang.String better()
 meth public java.lang.String name()
 meth public java.lang.String title()
@@ -725,7 +733,7 @@ meth public java.lang.String unit()
 meth public java.lang.String why()
 meth public java.util.List<dsqlsim.report.Comparison$ComparisonRow$Cell> cells()
 supr java.lang.Record
-hfds better,cells,name,title,unit,why
+hfds basis,better,cells,name,title,unit,why
 
 CLSS public final static dsqlsim.report.Comparison$ComparisonRow$Cell
  outer dsqlsim.report.Comparison$ComparisonRow
@@ -800,11 +808,12 @@ supr java.lang.Object
 hfds designs,differences,format,leftOut,load,objectives,primary,promises,repeat,reproduce,results,scenario,seed,table,version,warnings,workloadFingerprint,worst
 
 CLSS public final dsqlsim.report.ComparisonReport
+meth public static dsqlsim.report.ComposedReport brief(dsqlsim.report.Comparison)
 meth public static dsqlsim.report.ComposedReport certainty(dsqlsim.report.Comparison)
 meth public static dsqlsim.report.ComposedReport headline(dsqlsim.report.Comparison)
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Comparison)
 supr java.lang.Object
-hfds DIFFERENCES_SHOWN,REASONS_SHOWN,columns,comparison,designs,repeated,summary
+hfds SCREEN_COLUMNS,SCREEN_LINES,columns,comparison,designs,repeated,summary
 hcls DesignError
 
 CLSS public final dsqlsim.report.ComparisonSummary
@@ -1124,6 +1133,7 @@ hfds abortRate,aborted,attempts,committed,gaveUp,name,workload
 
 CLSS public final dsqlsim.report.CostEstimate
 cons public init(java.lang.String,double,java.lang.String,double,java.util.List<dsqlsim.report.CostEstimate$Item>)
+cons public init(java.lang.String,double,java.lang.String,double,java.util.List<dsqlsim.report.CostEstimate$Item>,java.lang.Boolean)
 fld public final static java.lang.String ASSUMED = ", at an assumed price"
 innr public final static Item
 meth public double assumedAmount()
@@ -1132,11 +1142,12 @@ meth public double total()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.Boolean backupPlan()
 meth public java.lang.String basis()
 meth public java.lang.String currency()
 meth public java.util.List<dsqlsim.report.CostEstimate$Item> items()
 supr java.lang.Record
-hfds basis,currency,items,month,total
+hfds backupPlan,basis,currency,items,month,total
 
 CLSS public final static dsqlsim.report.CostEstimate$Item
  outer dsqlsim.report.CostEstimate
@@ -1368,6 +1379,7 @@ CLSS public final dsqlsim.report.EffectDetail
 cons public init(boolean,dsqlsim.report.ServiceRecovery,java.lang.Double,dsqlsim.report.EffectDetail$TransactionToll,java.lang.Long)
 cons public init(boolean,dsqlsim.report.ServiceRecovery,java.lang.Double,dsqlsim.report.EffectDetail$TransactionToll,java.lang.Long,java.lang.Double,boolean,dsqlsim.report.EffectDetail$RunExtremes)
 cons public init(boolean,dsqlsim.report.ServiceRecovery,java.lang.Double,dsqlsim.report.EffectDetail$TransactionToll,java.lang.Long,java.lang.Double,boolean,dsqlsim.report.EffectDetail$RunExtremes,dsqlsim.report.Extent,dsqlsim.report.Extent,dsqlsim.report.SettledState)
+cons public init(boolean,dsqlsim.report.ServiceRecovery,java.lang.Double,dsqlsim.report.EffectDetail$TransactionToll,java.lang.Long,java.lang.Double,boolean,dsqlsim.report.EffectDetail$RunExtremes,dsqlsim.report.Extent,dsqlsim.report.Extent,dsqlsim.report.SettledState,java.util.Map<java.lang.String,dsqlsim.report.Extent>)
 fld public final static dsqlsim.report.EffectDetail NONE
 fld public final static java.lang.String UNPLACED = "the file does not say where the application runs"
 innr public final static RunExtremes
@@ -1390,8 +1402,9 @@ meth public final java.lang.String toString()
 meth public java.lang.Double abortRate()
 meth public java.lang.Double failback()
 meth public java.lang.Long scale()
+meth public java.util.Map<java.lang.String,dsqlsim.report.Extent> workloads()
 supr java.lang.Record
-hfds abortRate,afterMistake,application,dataLoss,downtime,extremes,failback,permanent,scale,settled,transactions
+hfds abortRate,afterMistake,application,dataLoss,downtime,extremes,failback,permanent,scale,settled,transactions,workloads
 
 CLSS public final static dsqlsim.report.EffectDetail$RunExtremes
  outer dsqlsim.report.EffectDetail
@@ -1582,13 +1595,18 @@ CLSS public final dsqlsim.report.FaultDetail
 cons public init(dsqlsim.report.RpoExposure,java.lang.String,dsqlsim.report.FaultDetail$FailingLoad)
 cons public init(dsqlsim.report.RpoExposure,java.lang.String,dsqlsim.report.FaultDetail$FailingLoad,dsqlsim.report.ServiceRecovery)
 cons public init(dsqlsim.report.RpoExposure,java.lang.String,dsqlsim.report.FaultDetail$FailingLoad,dsqlsim.report.ServiceRecovery,dsqlsim.report.SettledState,dsqlsim.report.Extent,dsqlsim.report.Extent)
+cons public init(dsqlsim.report.RpoExposure,java.lang.String,dsqlsim.report.FaultDetail$FailingLoad,dsqlsim.report.ServiceRecovery,dsqlsim.report.SettledState,dsqlsim.report.Extent,dsqlsim.report.Extent,dsqlsim.report.OpenQuestions,java.util.Map<java.lang.String,java.lang.String>)
 fld public final static dsqlsim.report.FaultDetail NONE
 innr public final static FailingLoad
 meth public dsqlsim.report.Extent dataLoss()
 meth public dsqlsim.report.Extent downtime()
 meth public dsqlsim.report.FaultDetail withApplication(dsqlsim.report.ServiceRecovery)
+meth public dsqlsim.report.FaultDetail withDetector(java.util.Map<java.lang.String,java.lang.String>)
+meth public dsqlsim.report.FaultDetail withOpen(dsqlsim.report.OpenQuestions)
 meth public dsqlsim.report.FaultDetail withSettled(dsqlsim.report.SettledState)
 meth public dsqlsim.report.FaultDetail$FailingLoad failingLoad()
+meth public dsqlsim.report.OpenQuestions open()
+meth public dsqlsim.report.OpenQuestions questions()
 meth public dsqlsim.report.RpoExposure exposure()
 meth public dsqlsim.report.ServiceRecovery application()
 meth public dsqlsim.report.SettledState settled()
@@ -1598,8 +1616,9 @@ meth public final java.lang.String toString()
 meth public java.lang.String notCompleted()
 meth public java.lang.String whyUnverified()
 meth public java.lang.String whyUnverifiedBriefly()
+meth public java.util.Map<java.lang.String,java.lang.String> detector()
 supr java.lang.Record
-hfds application,dataLoss,downtime,exposure,failingLoad,notCompleted,settled
+hfds application,dataLoss,detector,downtime,exposure,failingLoad,notCompleted,open,settled
 
 CLSS public final static dsqlsim.report.FaultDetail$FailingLoad
  outer dsqlsim.report.FaultDetail
@@ -1753,6 +1772,7 @@ cons public init(java.lang.String,java.lang.String,java.lang.Double,java.lang.Do
 meth public boolean recovered()
 meth public dsqlsim.report.Downtime downtime()
 meth public dsqlsim.report.FaultResult$RecoveryRange range()
+meth public dsqlsim.report.FaultResult$RecoveryTime explainedBy(dsqlsim.report.OutageEvidence)
 meth public dsqlsim.report.FaultResult$RecoveryTime ranging(dsqlsim.report.FaultResult$RecoveryRange)
 meth public dsqlsim.report.FaultResult$Slower slower()
 meth public final boolean equals(java.lang.Object)
@@ -1982,6 +2002,7 @@ hcls Ending,JUnitCase
 
 CLSS public final dsqlsim.report.Judge
 meth public static dsqlsim.report.ExpectationResult unverified(dsqlsim.report.ExpectationResult,java.lang.String)
+meth public static dsqlsim.report.FaultResult beforeDeadline(dsqlsim.report.FaultResult,boolean)
 meth public static dsqlsim.report.FaultResult neverRecovers(dsqlsim.report.FaultResult)
 meth public static dsqlsim.report.FaultResult qualified(dsqlsim.report.FaultResult)
 meth public static dsqlsim.report.FaultResult unaudited(dsqlsim.report.FaultResult)
@@ -2010,7 +2031,7 @@ hfds WORST_FIRST
 CLSS public final dsqlsim.report.MarkdownReport
 meth public static java.lang.String render(dsqlsim.report.ComposedReport)
 supr java.lang.Object
-hfds text
+hfds folds,text
 
 CLSS public final dsqlsim.report.MeasuredRange
 cons public init(double,double)
@@ -2079,8 +2100,49 @@ meth public java.lang.String pointInTimeSetting()
 supr java.lang.Record
 hfds backupEvery,dataBytes,from,ordered,point,pointInTimeSetting,repointed
 
+CLSS public final dsqlsim.report.OpenQuestions
+cons public init(java.util.List<dsqlsim.report.OpenQuestions$PendingChange>,dsqlsim.report.OpenQuestions$RtoDoubt,java.lang.Double)
+fld public final static dsqlsim.report.OpenQuestions NONE
+innr public final static !enum RtoDoubt
+innr public final static PendingChange
+meth public dsqlsim.report.OpenQuestions awaiting(java.util.List<dsqlsim.report.OpenQuestions$PendingChange>)
+meth public dsqlsim.report.OpenQuestions$RtoDoubt doubt()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double chanceQueue()
+meth public java.util.List<dsqlsim.report.OpenQuestions$PendingChange> pending()
+meth public java.util.Optional<dsqlsim.report.OpenQuestions$PendingChange> threat()
+supr java.lang.Record
+hfds chanceQueue,doubt,pending
+
+CLSS public final static dsqlsim.report.OpenQuestions$PendingChange
+ outer dsqlsim.report.OpenQuestions
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.Double,java.lang.Long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double due()
+meth public java.lang.Long duration()
+meth public java.lang.String clause()
+meth public java.lang.String kind()
+meth public java.lang.String setting()
+meth public java.lang.String text()
+supr java.lang.Record
+hfds due,duration,kind,setting,text
+
+CLSS public final static !enum dsqlsim.report.OpenQuestions$RtoDoubt
+ outer dsqlsim.report.OpenQuestions
+fld public final static dsqlsim.report.OpenQuestions$RtoDoubt OTHER
+fld public final static dsqlsim.report.OpenQuestions$RtoDoubt TOO_SHORT
+fld public final static dsqlsim.report.OpenQuestions$RtoDoubt UNDECIDED_SHARE
+meth public static dsqlsim.report.OpenQuestions$RtoDoubt valueOf(java.lang.String)
+meth public static dsqlsim.report.OpenQuestions$RtoDoubt[] values()
+supr java.lang.Enum<dsqlsim.report.OpenQuestions$RtoDoubt>
+
 CLSS public final dsqlsim.report.OutageEvidence
 cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String)
+cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.OutageEvidence$DecidingWait)
 fld public final static java.lang.String CONNECTION_LIMIT = "connection limit"
 fld public final static java.lang.String FAILOVER_ROUTING = "failover-routing"
 fld public final static java.lang.String POOL = "connection pool"
@@ -2088,15 +2150,31 @@ fld public final static java.lang.String RECONNECT = "reconnect"
 fld public final static java.lang.String REGIONAL_FAILOVER = "regional-failover"
 fld public final static java.lang.String RETRY = "retry"
 fld public final static java.lang.String SECOND_REGION = "second-region"
+innr public final static DecidingWait
+meth public dsqlsim.report.OutageEvidence$DecidingWait waitedFor()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String cause()
 meth public java.util.List<java.lang.String> remedies()
 meth public java.util.List<java.lang.String> without()
+meth public java.util.Map<java.lang.String,java.lang.Double> soFar()
 meth public java.util.Map<java.lang.String,java.lang.String> subjects()
 supr java.lang.Record
-hfds cause,remedies,subjects,without
+hfds cause,remedies,soFar,subjects,waitedFor,without
+
+CLSS public final static dsqlsim.report.OutageEvidence$DecidingWait
+ outer dsqlsim.report.OutageEvidence
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String condition()
+meth public java.lang.String phase()
+meth public java.lang.String setting()
+meth public java.lang.String value()
+supr java.lang.Record
+hfds condition,phase,setting,value
 
 CLSS public final dsqlsim.report.OutageParts
 meth public static java.lang.String label(java.lang.String)
@@ -2159,6 +2237,7 @@ hfds name,style
 CLSS public final dsqlsim.report.Replications
 cons public init(int,java.util.List<dsqlsim.report.Replications$Scalar>)
 cons public init(int,java.util.List<dsqlsim.report.Replications$Scalar>,java.util.List<dsqlsim.report.Replications$WorstRun>)
+cons public init(int,java.util.List<dsqlsim.report.Replications$Scalar>,java.util.List<dsqlsim.report.Replications$WorstRun>,java.util.Map<java.lang.String,dsqlsim.report.SettledState>)
 fld public final static dsqlsim.report.Replications ONE
 fld public final static int SAMPLES_MAX = 10000
 innr public final static Interval
@@ -2172,8 +2251,9 @@ meth public int count()
 meth public java.util.List<dsqlsim.report.Replications$Scalar> scalars()
 meth public java.util.List<dsqlsim.report.Replications$Scalar> varied()
 meth public java.util.List<dsqlsim.report.Replications$WorstRun> worst()
+meth public java.util.Map<java.lang.String,dsqlsim.report.SettledState> settled()
 supr java.lang.Record
-hfds count,scalars,worst
+hfds count,scalars,settled,worst
 
 CLSS public final static dsqlsim.report.Replications$Interval
  outer dsqlsim.report.Replications
@@ -3018,20 +3098,24 @@ hfds after,degradation
 
 CLSS public final dsqlsim.report.SettledState
 cons public init(dsqlsim.report.SettledState$SettledStatus,double,double,java.util.List<dsqlsim.report.SettledState$StateChange>)
+cons public init(dsqlsim.report.SettledState$SettledStatus,double,double,java.util.List<dsqlsim.report.SettledState$StateChange>,java.lang.Integer)
 innr public final static !enum SettledStatus
 innr public final static StateChange
 innr public final static StateFigures
 meth public double from()
 meth public double to()
 meth public dsqlsim.report.SettledState withAbortsOf(java.util.List<dsqlsim.report.SettledState>)
+meth public dsqlsim.report.SettledState withAbortsOf(java.util.List<dsqlsim.report.SettledState>,java.util.List<dsqlsim.report.SettledState>)
 meth public dsqlsim.report.SettledState$SettledStatus status()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.Integer runs()
 meth public java.util.List<dsqlsim.report.SettledState$StateChange> workloads()
 meth public java.util.Optional<dsqlsim.report.SettledState$StateChange> of(java.lang.String)
+meth public static java.util.Map<java.lang.String,dsqlsim.report.SettledState> byFault(java.util.List<dsqlsim.report.FaultResult>)
 supr java.lang.Record
-hfds from,status,to,workloads
+hfds from,runs,status,to,workloads
 
 CLSS public final static !enum dsqlsim.report.SettledState$SettledStatus
  outer dsqlsim.report.SettledState
@@ -3055,6 +3139,7 @@ meth public dsqlsim.report.SettledState$StateFigures before()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public int abortTrend()
 meth public java.lang.Integer pool()
 meth public java.lang.String workload()
 supr java.lang.Record
@@ -3063,6 +3148,7 @@ hfds after,before,pool,workload
 CLSS public final static dsqlsim.report.SettledState$StateFigures
  outer dsqlsim.report.SettledState
 cons public init(long,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double)
+cons public init(long,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.List<java.lang.Double>,java.lang.Double)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -3070,10 +3156,12 @@ meth public java.lang.Double abortRate()
 meth public java.lang.Double commitP50()
 meth public java.lang.Double commitP99()
 meth public java.lang.Double connections()
+meth public java.lang.Double effectiveAttempts()
 meth public java.lang.Double served()
+meth public java.util.List<java.lang.Double> abortRateInterval()
 meth public long attempts()
 supr java.lang.Record
-hfds abortRate,attempts,commitP50,commitP99,connections,served
+hfds abortRate,abortRateInterval,attempts,commitP50,commitP99,connections,effectiveAttempts,served
 
 CLSS public final dsqlsim.report.StatedObjective
 cons public init(java.lang.String,java.lang.Double,java.lang.Double)

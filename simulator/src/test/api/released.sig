@@ -258,6 +258,7 @@ supr dsqlsim.kernel.Event
 hfds FIRST_INTERVAL_NANOS,KIND,LONGEST_INTERVAL_NANOS,broken,client,host,intervalNanos,remainingNanos,world
 
 CLSS public abstract interface dsqlsim.architecture.Deployment
+fld public final static java.lang.String CAVEAT = "the abort rate and the commit latency can be too low: "
 fld public final static java.lang.String NO_SUCH_ACTION = "this architecture has no such action"
 innr public final static Belief
 innr public final static Footprint
@@ -276,17 +277,20 @@ meth public dsqlsim.architecture.Deployment$Waiting waiting()
 meth public dsqlsim.architecture.Outlook outlook(long)
 meth public java.util.List<dsqlsim.architecture.Deployment$Belief> beliefs()
 meth public java.util.List<java.lang.Long> backupTimes()
+meth public java.util.List<java.lang.String> caveats()
 meth public java.util.List<java.lang.String> stoppedForGood()
 meth public java.util.Optional<dsqlsim.architecture.Deployment$UnsafeCommits> unsafeCommits()
 meth public java.util.Optional<dsqlsim.architecture.Maintenance> maintenance()
 meth public java.util.Optional<dsqlsim.architecture.Outlook$BackupAge> restoredBackupAge()
 meth public java.util.Optional<java.lang.String> operate(java.lang.String,java.util.Map<java.lang.String,java.lang.String>)
 meth public java.util.Optional<java.lang.String> waitsUntil(dsqlsim.world.Node,dsqlsim.txn.Attempt)
+meth public java.util.OptionalLong volumeLostAtNanos()
 meth public long backlogLimitNanos()
 meth public long takeovers()
 meth public void announceReboot(dsqlsim.world.Node)
 meth public void audit()
 meth public void noteLostLeaders()
+meth public void onRestored()
 
 CLSS public final static dsqlsim.architecture.Deployment$Belief
  outer dsqlsim.architecture.Deployment
@@ -419,6 +423,8 @@ meth public boolean drillRefuses(dsqlsim.architecture.Connection)
 meth public boolean invalidatesCatalog(long,int,int)
 meth public boolean refuses(long,int)
 meth public boolean refusesConnections()
+meth public boolean rejectsCommits()
+meth public double refusedShare(int)
 meth public dsqlsim.txn.Outcome conflict(long)
 meth public int catalogVersion()
 meth public int removals()
@@ -1044,6 +1050,7 @@ meth protected final void abandonTransactions()
 meth protected final void drop(dsqlsim.engine.SqlSession)
 meth protected final void dropAll()
 meth protected final void install(dsqlsim.engine.Redo)
+meth protected final void loseSessions()
 meth protected final void refuseWrite(dsqlsim.engine.SqlSession,boolean)
 meth protected final void resetForgottenSessions()
 meth protected final void send(dsqlsim.engine.SqlMessages$SqlReply,dsqlsim.world.Node,long)
@@ -1111,6 +1118,7 @@ CLSS public abstract interface static dsqlsim.engine.SqlGateway$Directory
  outer dsqlsim.engine.SqlGateway
 meth public abstract dsqlsim.engine.Instance forConnection(dsqlsim.architecture.Connection,dsqlsim.architecture.ClientSites$ClientSite)
 meth public abstract dsqlsim.engine.Instance forReading(dsqlsim.architecture.Connection,dsqlsim.architecture.ClientSites$ClientSite)
+meth public boolean needsReader()
 meth public long retryAfterNanos(dsqlsim.engine.Instance,int)
 
 CLSS public final dsqlsim.engine.SqlMessages
@@ -1196,6 +1204,7 @@ fld public final static java.lang.String ENDPOINT_UNHEALTHY = "endpoint-unhealth
 fld public final static java.lang.String EVICTION_DECIDED = "eviction-decided"
 fld public final static java.lang.String EVICTION_LEARNED = "eviction-learned"
 fld public final static java.lang.String EVICTION_PROPOSED = "eviction-proposed"
+fld public final static java.lang.String EVICTION_RACE = "eviction-race"
 fld public final static java.lang.String FAILOVER_DONE = "failover-done"
 fld public final static java.lang.String FAILOVER_ORDERED = "failover-ordered"
 fld public final static java.lang.String FAILOVER_STARTED = "failover-started"
@@ -1231,7 +1240,9 @@ fld public final static java.lang.String REBUILD_STARTED = "rebuild-started"
 fld public final static java.lang.String REBUILT = "rebuilt"
 fld public final static java.lang.String REGION_CAUGHT_UP = "region-caught-up"
 fld public final static java.lang.String REGION_DEGRADED = "region-degraded"
+fld public final static java.lang.String REGION_KEPT = "region-kept"
 fld public final static java.lang.String REPAIR_ABANDONED = "repair-abandoned"
+fld public final static java.lang.String REPLACEMENT_STARTED = "replacement-started"
 fld public final static java.lang.String REPLICA_ABANDONED = "replica-abandoned"
 fld public final static java.lang.String REPLICA_ADDED = "replica-added"
 fld public final static java.lang.String REPLICA_REPLACED = "replica-replaced"
@@ -1569,16 +1580,31 @@ CLSS abstract interface dsqlsim.expression.package-info
 
 CLSS public abstract interface dsqlsim.fault.Action
 innr public abstract interface static Healing
+innr public final static !enum FaultEffect
 innr public final static InjectionStep
 meth public abstract dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
 meth public abstract dsqlsim.fault.Disruption disruption()
 meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
 meth public dsqlsim.fault.Action sampled(dsqlsim.ledger.Settings,long)
+meth public dsqlsim.fault.Action$FaultEffect effect()
 meth public java.lang.String describe()
 meth public java.lang.String workload()
 meth public java.util.List<dsqlsim.fault.Action$InjectionStep> steps(dsqlsim.architecture.Topology,dsqlsim.ledger.Settings,long,long)
 meth public java.util.List<dsqlsim.fault.Target> targets()
 meth public java.util.Optional<java.lang.String> withoutDuration()
+
+CLSS public final static !enum dsqlsim.fault.Action$FaultEffect
+ outer dsqlsim.fault.Action
+fld public final static dsqlsim.fault.Action$FaultEffect BACKLOG
+fld public final static dsqlsim.fault.Action$FaultEffect CONSTANT
+fld public final static dsqlsim.fault.Action$FaultEffect DELAYED
+fld public final static dsqlsim.fault.Action$FaultEffect RANDOM
+fld public final static dsqlsim.fault.Action$FaultEffect SLOWDOWN
+meth public boolean canBeHidden()
+meth public boolean fluctuates()
+meth public static dsqlsim.fault.Action$FaultEffect valueOf(java.lang.String)
+meth public static dsqlsim.fault.Action$FaultEffect[] values()
+supr java.lang.Enum<dsqlsim.fault.Action$FaultEffect>
 
 CLSS public abstract interface static dsqlsim.fault.Action$Healing
  outer dsqlsim.fault.Action
@@ -1697,6 +1723,7 @@ CLSS public final dsqlsim.fault.Conflict
 cons public init(double,dsqlsim.txn.Outcome)
 intf dsqlsim.fault.Action
 meth public double share()
+meth public dsqlsim.fault.Action$FaultEffect effect()
 meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
 meth public dsqlsim.fault.Disruption disruption()
 meth public dsqlsim.txn.Outcome outcome()
@@ -1715,6 +1742,7 @@ meth public boolean isDrill()
 meth public double share()
 meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
 meth public dsqlsim.fault.Action sampled(dsqlsim.ledger.Settings,long)
+meth public dsqlsim.fault.Action$FaultEffect effect()
 meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
 meth public dsqlsim.fault.Disruption disruption()
 meth public final boolean equals(java.lang.Object)
@@ -1732,6 +1760,7 @@ CLSS public final dsqlsim.fault.Crash
 cons public init(java.util.List<dsqlsim.fault.Target>)
 intf dsqlsim.fault.Action
 meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$FaultEffect effect()
 meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
 meth public dsqlsim.fault.Disruption disruption()
 meth public final boolean equals(java.lang.Object)
@@ -1747,6 +1776,7 @@ innr public final static !enum DiskTrouble
 intf dsqlsim.fault.Action
 meth public double factor()
 meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$FaultEffect effect()
 meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
 meth public dsqlsim.fault.DiskFault$DiskTrouble wrong()
 meth public dsqlsim.fault.Disruption disruption()
@@ -1872,6 +1902,7 @@ cons public init(java.lang.String,double,int)
 cons public init(java.lang.String,double,int,java.lang.String)
 intf dsqlsim.fault.Action
 meth public double share()
+meth public dsqlsim.fault.Action$FaultEffect effect()
 meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
 meth public dsqlsim.fault.Disruption disruption()
 meth public final boolean equals(java.lang.Object)
@@ -1889,6 +1920,7 @@ cons public init(java.util.List<dsqlsim.fault.Target>,java.util.List<dsqlsim.fau
 innr public final static Impairment
 intf dsqlsim.fault.Action
 meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$FaultEffect effect()
 meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
 meth public dsqlsim.fault.Disruption disruption()
 meth public dsqlsim.fault.Impair$Impairment impairment()
@@ -1922,6 +1954,7 @@ CLSS public final dsqlsim.fault.Load
 cons public init(java.lang.String,double)
 intf dsqlsim.fault.Action
 meth public double factor()
+meth public dsqlsim.fault.Action$FaultEffect effect()
 meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
 meth public dsqlsim.fault.Disruption disruption()
 meth public final boolean equals(java.lang.Object)
@@ -1935,6 +1968,7 @@ hfds KIND,factor,workload
 CLSS public abstract interface dsqlsim.fault.MaintenanceAction
 intf dsqlsim.fault.Action
 meth public abstract java.util.Optional<java.lang.String> start(dsqlsim.architecture.Maintenance,long,dsqlsim.architecture.Maintenance$Listener)
+meth public dsqlsim.fault.Action$FaultEffect effect()
 meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
 meth public dsqlsim.fault.Disruption disruption()
 meth public long leadNanos()
@@ -1959,6 +1993,7 @@ CLSS public final dsqlsim.fault.Operate
 cons public init(java.lang.String,dsqlsim.fault.Target,long)
 intf dsqlsim.fault.Action
 meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$FaultEffect effect()
 meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
 meth public dsqlsim.fault.Disruption disruption()
 meth public dsqlsim.fault.Target to()
@@ -1975,6 +2010,7 @@ CLSS public final dsqlsim.fault.Outage
 cons public init(java.util.List<dsqlsim.fault.Target>)
 intf dsqlsim.fault.Action
 meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$FaultEffect effect()
 meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
 meth public dsqlsim.fault.Disruption disruption()
 meth public final boolean equals(java.lang.Object)
@@ -1992,6 +2028,7 @@ intf dsqlsim.fault.Action
 meth public boolean clients()
 meth public boolean clientsOnly()
 meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$FaultEffect effect()
 meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
 meth public dsqlsim.fault.Disruption disruption()
 meth public dsqlsim.fault.Partition$Direction direction()
@@ -2163,6 +2200,7 @@ cons public init(java.util.List<dsqlsim.fault.Target>,double)
 intf dsqlsim.fault.Action
 meth public double factor()
 meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$FaultEffect effect()
 meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
 meth public dsqlsim.fault.Disruption disruption()
 meth public final boolean equals(java.lang.Object)
@@ -3161,6 +3199,7 @@ CLSS public final dsqlsim.measure.Measures
 cons public init(dsqlsim.measure.Recorder,java.util.List<dsqlsim.report.SafetyResult>,java.lang.Double)
 meth public java.lang.Double value(java.lang.String,java.util.List<java.lang.String>,java.lang.String)
 meth public java.lang.String verdict(java.lang.String)
+meth public java.util.Optional<java.util.List<java.lang.Double>> abortRateInterval(java.util.List<java.lang.String>,java.lang.String)
 supr java.lang.Object
 hfds cost,recorder,safety,tallies
 hcls PhaseClients
@@ -3889,6 +3928,8 @@ hfds failures,imported,name,parameter,stated,value
 CLSS public final static dsqlsim.report.AssessmentResult$DesignPart
  outer dsqlsim.report.AssessmentResult
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,boolean)
+meth public boolean unbilled()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -3897,7 +3938,7 @@ meth public java.lang.String label()
 meth public java.lang.String region()
 meth public java.lang.String text()
 supr java.lang.Record
-hfds kind,label,region,text
+hfds kind,label,region,text,unbilled
 
 CLSS public final static dsqlsim.report.AssessmentResult$FailureEffect
  outer dsqlsim.report.AssessmentResult
@@ -4070,6 +4111,7 @@ cons public init(dsqlsim.report.RpoExposure,dsqlsim.report.ServiceReturn)
 cons public init(dsqlsim.report.RpoExposure,dsqlsim.report.ServiceReturn,dsqlsim.report.RunShare)
 cons public init(dsqlsim.report.RpoExposure,dsqlsim.report.ServiceReturn,dsqlsim.report.RunShare,dsqlsim.report.Extent,dsqlsim.report.Extent,dsqlsim.report.SettledState)
 fld public final static dsqlsim.report.CaseFindings NONE
+meth public dsqlsim.report.CaseFindings withWorstState(java.util.List<dsqlsim.report.SettledState>)
 meth public dsqlsim.report.Extent dataLoss()
 meth public dsqlsim.report.Extent downtime()
 meth public dsqlsim.report.RpoExposure exposure()
@@ -4193,10 +4235,12 @@ hfds fault,reason
 CLSS public final static dsqlsim.report.Comparison$ComparisonRow
  outer dsqlsim.report.Comparison
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<dsqlsim.report.Comparison$ComparisonRow$Cell>,java.lang.String)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<dsqlsim.report.Comparison$ComparisonRow$Cell>,java.lang.String,java.lang.String)
 innr public final static Cell
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.String basis()
 meth public java.lang.String better()
 meth public java.lang.String name()
 meth public java.lang.String title()
@@ -4204,7 +4248,7 @@ meth public java.lang.String unit()
 meth public java.lang.String why()
 meth public java.util.List<dsqlsim.report.Comparison$ComparisonRow$Cell> cells()
 supr java.lang.Record
-hfds better,cells,name,title,unit,why
+hfds basis,better,cells,name,title,unit,why
 
 CLSS public final static dsqlsim.report.Comparison$ComparisonRow$Cell
  outer dsqlsim.report.Comparison$ComparisonRow
@@ -4279,11 +4323,12 @@ supr java.lang.Object
 hfds designs,differences,format,leftOut,load,objectives,primary,promises,repeat,reproduce,results,scenario,seed,table,version,warnings,workloadFingerprint,worst
 
 CLSS public final dsqlsim.report.ComparisonReport
+meth public static dsqlsim.report.ComposedReport brief(dsqlsim.report.Comparison)
 meth public static dsqlsim.report.ComposedReport certainty(dsqlsim.report.Comparison)
 meth public static dsqlsim.report.ComposedReport headline(dsqlsim.report.Comparison)
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Comparison)
 supr java.lang.Object
-hfds DIFFERENCES_SHOWN,REASONS_SHOWN,columns,comparison,designs,repeated,summary
+hfds SCREEN_COLUMNS,SCREEN_LINES,columns,comparison,designs,repeated,summary
 hcls DesignError
 
 CLSS public final dsqlsim.report.ComparisonSummary
@@ -4603,6 +4648,7 @@ hfds abortRate,aborted,attempts,committed,gaveUp,name,workload
 
 CLSS public final dsqlsim.report.CostEstimate
 cons public init(java.lang.String,double,java.lang.String,double,java.util.List<dsqlsim.report.CostEstimate$Item>)
+cons public init(java.lang.String,double,java.lang.String,double,java.util.List<dsqlsim.report.CostEstimate$Item>,java.lang.Boolean)
 fld public final static java.lang.String ASSUMED = ", at an assumed price"
 innr public final static Item
 meth public double assumedAmount()
@@ -4611,11 +4657,12 @@ meth public double total()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.Boolean backupPlan()
 meth public java.lang.String basis()
 meth public java.lang.String currency()
 meth public java.util.List<dsqlsim.report.CostEstimate$Item> items()
 supr java.lang.Record
-hfds basis,currency,items,month,total
+hfds backupPlan,basis,currency,items,month,total
 
 CLSS public final static dsqlsim.report.CostEstimate$Item
  outer dsqlsim.report.CostEstimate
@@ -4847,6 +4894,7 @@ CLSS public final dsqlsim.report.EffectDetail
 cons public init(boolean,dsqlsim.report.ServiceRecovery,java.lang.Double,dsqlsim.report.EffectDetail$TransactionToll,java.lang.Long)
 cons public init(boolean,dsqlsim.report.ServiceRecovery,java.lang.Double,dsqlsim.report.EffectDetail$TransactionToll,java.lang.Long,java.lang.Double,boolean,dsqlsim.report.EffectDetail$RunExtremes)
 cons public init(boolean,dsqlsim.report.ServiceRecovery,java.lang.Double,dsqlsim.report.EffectDetail$TransactionToll,java.lang.Long,java.lang.Double,boolean,dsqlsim.report.EffectDetail$RunExtremes,dsqlsim.report.Extent,dsqlsim.report.Extent,dsqlsim.report.SettledState)
+cons public init(boolean,dsqlsim.report.ServiceRecovery,java.lang.Double,dsqlsim.report.EffectDetail$TransactionToll,java.lang.Long,java.lang.Double,boolean,dsqlsim.report.EffectDetail$RunExtremes,dsqlsim.report.Extent,dsqlsim.report.Extent,dsqlsim.report.SettledState,java.util.Map<java.lang.String,dsqlsim.report.Extent>)
 fld public final static dsqlsim.report.EffectDetail NONE
 fld public final static java.lang.String UNPLACED = "the file does not say where the application runs"
 innr public final static RunExtremes
@@ -4869,8 +4917,9 @@ meth public final java.lang.String toString()
 meth public java.lang.Double abortRate()
 meth public java.lang.Double failback()
 meth public java.lang.Long scale()
+meth public java.util.Map<java.lang.String,dsqlsim.report.Extent> workloads()
 supr java.lang.Record
-hfds abortRate,afterMistake,application,dataLoss,downtime,extremes,failback,permanent,scale,settled,transactions
+hfds abortRate,afterMistake,application,dataLoss,downtime,extremes,failback,permanent,scale,settled,transactions,workloads
 
 CLSS public final static dsqlsim.report.EffectDetail$RunExtremes
  outer dsqlsim.report.EffectDetail
@@ -5061,13 +5110,18 @@ CLSS public final dsqlsim.report.FaultDetail
 cons public init(dsqlsim.report.RpoExposure,java.lang.String,dsqlsim.report.FaultDetail$FailingLoad)
 cons public init(dsqlsim.report.RpoExposure,java.lang.String,dsqlsim.report.FaultDetail$FailingLoad,dsqlsim.report.ServiceRecovery)
 cons public init(dsqlsim.report.RpoExposure,java.lang.String,dsqlsim.report.FaultDetail$FailingLoad,dsqlsim.report.ServiceRecovery,dsqlsim.report.SettledState,dsqlsim.report.Extent,dsqlsim.report.Extent)
+cons public init(dsqlsim.report.RpoExposure,java.lang.String,dsqlsim.report.FaultDetail$FailingLoad,dsqlsim.report.ServiceRecovery,dsqlsim.report.SettledState,dsqlsim.report.Extent,dsqlsim.report.Extent,dsqlsim.report.OpenQuestions,java.util.Map<java.lang.String,java.lang.String>)
 fld public final static dsqlsim.report.FaultDetail NONE
 innr public final static FailingLoad
 meth public dsqlsim.report.Extent dataLoss()
 meth public dsqlsim.report.Extent downtime()
 meth public dsqlsim.report.FaultDetail withApplication(dsqlsim.report.ServiceRecovery)
+meth public dsqlsim.report.FaultDetail withDetector(java.util.Map<java.lang.String,java.lang.String>)
+meth public dsqlsim.report.FaultDetail withOpen(dsqlsim.report.OpenQuestions)
 meth public dsqlsim.report.FaultDetail withSettled(dsqlsim.report.SettledState)
 meth public dsqlsim.report.FaultDetail$FailingLoad failingLoad()
+meth public dsqlsim.report.OpenQuestions open()
+meth public dsqlsim.report.OpenQuestions questions()
 meth public dsqlsim.report.RpoExposure exposure()
 meth public dsqlsim.report.ServiceRecovery application()
 meth public dsqlsim.report.SettledState settled()
@@ -5077,8 +5131,9 @@ meth public final java.lang.String toString()
 meth public java.lang.String notCompleted()
 meth public java.lang.String whyUnverified()
 meth public java.lang.String whyUnverifiedBriefly()
+meth public java.util.Map<java.lang.String,java.lang.String> detector()
 supr java.lang.Record
-hfds application,dataLoss,downtime,exposure,failingLoad,notCompleted,settled
+hfds application,dataLoss,detector,downtime,exposure,failingLoad,notCompleted,open,settled
 
 CLSS public final static dsqlsim.report.FaultDetail$FailingLoad
  outer dsqlsim.report.FaultDetail
@@ -5232,6 +5287,7 @@ cons public init(java.lang.String,java.lang.String,java.lang.Double,java.lang.Do
 meth public boolean recovered()
 meth public dsqlsim.report.Downtime downtime()
 meth public dsqlsim.report.FaultResult$RecoveryRange range()
+meth public dsqlsim.report.FaultResult$RecoveryTime explainedBy(dsqlsim.report.OutageEvidence)
 meth public dsqlsim.report.FaultResult$RecoveryTime ranging(dsqlsim.report.FaultResult$RecoveryRange)
 meth public dsqlsim.report.FaultResult$Slower slower()
 meth public final boolean equals(java.lang.Object)
@@ -5461,6 +5517,7 @@ hcls Ending,JUnitCase
 
 CLSS public final dsqlsim.report.Judge
 meth public static dsqlsim.report.ExpectationResult unverified(dsqlsim.report.ExpectationResult,java.lang.String)
+meth public static dsqlsim.report.FaultResult beforeDeadline(dsqlsim.report.FaultResult,boolean)
 meth public static dsqlsim.report.FaultResult neverRecovers(dsqlsim.report.FaultResult)
 meth public static dsqlsim.report.FaultResult qualified(dsqlsim.report.FaultResult)
 meth public static dsqlsim.report.FaultResult unaudited(dsqlsim.report.FaultResult)
@@ -5489,7 +5546,7 @@ hfds WORST_FIRST
 CLSS public final dsqlsim.report.MarkdownReport
 meth public static java.lang.String render(dsqlsim.report.ComposedReport)
 supr java.lang.Object
-hfds text
+hfds folds,text
 
 CLSS public final dsqlsim.report.MeasuredRange
 cons public init(double,double)
@@ -5558,8 +5615,49 @@ meth public java.lang.String pointInTimeSetting()
 supr java.lang.Record
 hfds backupEvery,dataBytes,from,ordered,point,pointInTimeSetting,repointed
 
+CLSS public final dsqlsim.report.OpenQuestions
+cons public init(java.util.List<dsqlsim.report.OpenQuestions$PendingChange>,dsqlsim.report.OpenQuestions$RtoDoubt,java.lang.Double)
+fld public final static dsqlsim.report.OpenQuestions NONE
+innr public final static !enum RtoDoubt
+innr public final static PendingChange
+meth public dsqlsim.report.OpenQuestions awaiting(java.util.List<dsqlsim.report.OpenQuestions$PendingChange>)
+meth public dsqlsim.report.OpenQuestions$RtoDoubt doubt()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double chanceQueue()
+meth public java.util.List<dsqlsim.report.OpenQuestions$PendingChange> pending()
+meth public java.util.Optional<dsqlsim.report.OpenQuestions$PendingChange> threat()
+supr java.lang.Record
+hfds chanceQueue,doubt,pending
+
+CLSS public final static dsqlsim.report.OpenQuestions$PendingChange
+ outer dsqlsim.report.OpenQuestions
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.Double,java.lang.Long)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double due()
+meth public java.lang.Long duration()
+meth public java.lang.String clause()
+meth public java.lang.String kind()
+meth public java.lang.String setting()
+meth public java.lang.String text()
+supr java.lang.Record
+hfds due,duration,kind,setting,text
+
+CLSS public final static !enum dsqlsim.report.OpenQuestions$RtoDoubt
+ outer dsqlsim.report.OpenQuestions
+fld public final static dsqlsim.report.OpenQuestions$RtoDoubt OTHER
+fld public final static dsqlsim.report.OpenQuestions$RtoDoubt TOO_SHORT
+fld public final static dsqlsim.report.OpenQuestions$RtoDoubt UNDECIDED_SHARE
+meth public static dsqlsim.report.OpenQuestions$RtoDoubt valueOf(java.lang.String)
+meth public static dsqlsim.report.OpenQuestions$RtoDoubt[] values()
+supr java.lang.Enum<dsqlsim.report.OpenQuestions$RtoDoubt>
+
 CLSS public final dsqlsim.report.OutageEvidence
 cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String)
+cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.OutageEvidence$DecidingWait)
 fld public final static java.lang.String CONNECTION_LIMIT = "connection limit"
 fld public final static java.lang.String FAILOVER_ROUTING = "failover-routing"
 fld public final static java.lang.String POOL = "connection pool"
@@ -5567,15 +5665,31 @@ fld public final static java.lang.String RECONNECT = "reconnect"
 fld public final static java.lang.String REGIONAL_FAILOVER = "regional-failover"
 fld public final static java.lang.String RETRY = "retry"
 fld public final static java.lang.String SECOND_REGION = "second-region"
+innr public final static DecidingWait
+meth public dsqlsim.report.OutageEvidence$DecidingWait waitedFor()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String cause()
 meth public java.util.List<java.lang.String> remedies()
 meth public java.util.List<java.lang.String> without()
+meth public java.util.Map<java.lang.String,java.lang.Double> soFar()
 meth public java.util.Map<java.lang.String,java.lang.String> subjects()
 supr java.lang.Record
-hfds cause,remedies,subjects,without
+hfds cause,remedies,soFar,subjects,waitedFor,without
+
+CLSS public final static dsqlsim.report.OutageEvidence$DecidingWait
+ outer dsqlsim.report.OutageEvidence
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String condition()
+meth public java.lang.String phase()
+meth public java.lang.String setting()
+meth public java.lang.String value()
+supr java.lang.Record
+hfds condition,phase,setting,value
 
 CLSS public final dsqlsim.report.OutageParts
 meth public static java.lang.String label(java.lang.String)
@@ -5638,6 +5752,7 @@ hfds name,style
 CLSS public final dsqlsim.report.Replications
 cons public init(int,java.util.List<dsqlsim.report.Replications$Scalar>)
 cons public init(int,java.util.List<dsqlsim.report.Replications$Scalar>,java.util.List<dsqlsim.report.Replications$WorstRun>)
+cons public init(int,java.util.List<dsqlsim.report.Replications$Scalar>,java.util.List<dsqlsim.report.Replications$WorstRun>,java.util.Map<java.lang.String,dsqlsim.report.SettledState>)
 fld public final static dsqlsim.report.Replications ONE
 fld public final static int SAMPLES_MAX = 10000
 innr public final static Interval
@@ -5651,8 +5766,9 @@ meth public int count()
 meth public java.util.List<dsqlsim.report.Replications$Scalar> scalars()
 meth public java.util.List<dsqlsim.report.Replications$Scalar> varied()
 meth public java.util.List<dsqlsim.report.Replications$WorstRun> worst()
+meth public java.util.Map<java.lang.String,dsqlsim.report.SettledState> settled()
 supr java.lang.Record
-hfds count,scalars,worst
+hfds count,scalars,settled,worst
 
 CLSS public final static dsqlsim.report.Replications$Interval
  outer dsqlsim.report.Replications
@@ -6497,20 +6613,24 @@ hfds after,degradation
 
 CLSS public final dsqlsim.report.SettledState
 cons public init(dsqlsim.report.SettledState$SettledStatus,double,double,java.util.List<dsqlsim.report.SettledState$StateChange>)
+cons public init(dsqlsim.report.SettledState$SettledStatus,double,double,java.util.List<dsqlsim.report.SettledState$StateChange>,java.lang.Integer)
 innr public final static !enum SettledStatus
 innr public final static StateChange
 innr public final static StateFigures
 meth public double from()
 meth public double to()
 meth public dsqlsim.report.SettledState withAbortsOf(java.util.List<dsqlsim.report.SettledState>)
+meth public dsqlsim.report.SettledState withAbortsOf(java.util.List<dsqlsim.report.SettledState>,java.util.List<dsqlsim.report.SettledState>)
 meth public dsqlsim.report.SettledState$SettledStatus status()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.Integer runs()
 meth public java.util.List<dsqlsim.report.SettledState$StateChange> workloads()
 meth public java.util.Optional<dsqlsim.report.SettledState$StateChange> of(java.lang.String)
+meth public static java.util.Map<java.lang.String,dsqlsim.report.SettledState> byFault(java.util.List<dsqlsim.report.FaultResult>)
 supr java.lang.Record
-hfds from,status,to,workloads
+hfds from,runs,status,to,workloads
 
 CLSS public final static !enum dsqlsim.report.SettledState$SettledStatus
  outer dsqlsim.report.SettledState
@@ -6534,6 +6654,7 @@ meth public dsqlsim.report.SettledState$StateFigures before()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public int abortTrend()
 meth public java.lang.Integer pool()
 meth public java.lang.String workload()
 supr java.lang.Record
@@ -6542,6 +6663,7 @@ hfds after,before,pool,workload
 CLSS public final static dsqlsim.report.SettledState$StateFigures
  outer dsqlsim.report.SettledState
 cons public init(long,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double)
+cons public init(long,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.List<java.lang.Double>,java.lang.Double)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -6549,10 +6671,12 @@ meth public java.lang.Double abortRate()
 meth public java.lang.Double commitP50()
 meth public java.lang.Double commitP99()
 meth public java.lang.Double connections()
+meth public java.lang.Double effectiveAttempts()
 meth public java.lang.Double served()
+meth public java.util.List<java.lang.Double> abortRateInterval()
 meth public long attempts()
 supr java.lang.Record
-hfds abortRate,attempts,commitP50,commitP99,connections,served
+hfds abortRate,abortRateInterval,attempts,commitP50,commitP99,connections,effectiveAttempts,served
 
 CLSS public final dsqlsim.report.StatedObjective
 cons public init(java.lang.String,java.lang.Double,java.lang.Double)
@@ -7150,7 +7274,7 @@ meth public void failBackupsWhileIdle(java.util.function.LongUnaryOperator)
 meth public void faultsChanged()
 meth public void noticed(java.lang.String,dsqlsim.fault.Restore)
 supr java.lang.Object
-hfds MIN_ERROR_NANOS,faultIds,faults,gate,jobs,lastRejection,lastRejectionNanos,move,openRestores,policy,regions,stopsWrites,tables,world
+hfds MIN_ERROR_NANOS,faultIds,faults,gate,jobs,lastRejection,lastRejectionNanos,move,openRestores,policy,regions,replacement,stopsWrites,tables,world
 
 CLSS abstract interface dsqlsim.restore.package-info
 
@@ -7334,7 +7458,7 @@ CLSS abstract interface dsqlsim.risk.package-info
 CLSS public final dsqlsim.run.Bill
 meth public static dsqlsim.report.CostEstimate of(dsqlsim.architecture.Deployment$Footprint,dsqlsim.measure.Usage,long,dsqlsim.ledger.Settings)
 supr java.lang.Object
-hfds GB,HOUR,IO_BYTES,MAX_RETENTION_NANOS,PROVISIONED_PRICE,PROXY_LEAST_ACU,PROXY_LEAST_VCPU,data,footprint,items,month,prices,settings,times,usage
+hfds GB,HOUR,IO_BYTES,MAX_RETENTION_NANOS,PROVISIONED_PRICE,PROXY_LEAST_ACU,PROXY_LEAST_VCPU,data,footprint,items,month,planned,prices,rds,server,settings,times,usage
 
 CLSS public final dsqlsim.run.Experiment
 innr public abstract interface static EarlyEnd
@@ -7347,7 +7471,7 @@ meth public static dsqlsim.run.Trial driven(dsqlsim.scenario.Scenario,dsqlsim.ar
 meth public static dsqlsim.run.Trial trial(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,dsqlsim.run.Options)
 meth public static long seedOf(long,int)
 supr java.lang.Object
-hfds MAX_SLICE_NANOS,SLICES,architecture,clients,deployment,faults,keyspace,listeners,operators,options,places,plan,restores,scenario,setup,simulation,stopped,surroundings,world
+hfds MAX_SLICE_NANOS,SLICES,architecture,clients,deployment,driven,faults,keyspace,listeners,obstacles,operators,options,pending,places,plan,reducedLoad,restores,scenario,setup,simulation,stopped,surroundings,world
 
 CLSS public abstract interface static dsqlsim.run.Experiment$EarlyEnd
  outer dsqlsim.run.Experiment
@@ -7528,12 +7652,14 @@ meth public abstract java.util.List<dsqlsim.report.FaultResult$ObjectiveResult> 
 meth public abstract java.util.List<dsqlsim.report.RunResult$RunVerdict> verdicts()
 meth public abstract java.util.List<dsqlsim.report.SafetyResult> check(int)
 meth public abstract long seed(int)
+meth public java.util.List<dsqlsim.report.SettledState> settled(dsqlsim.report.FaultResult)
 meth public java.util.Map<java.lang.String,dsqlsim.report.FaultResult$RecoveryTime> longestOutages(int)
 
 CLSS public final static dsqlsim.run.Repetition$Kept
  outer dsqlsim.run.Repetition
 cons public init(dsqlsim.run.Trial,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.run.Trial$Judgements,long)
 cons public init(dsqlsim.run.Trial,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.run.Trial$Judgements,long,java.util.Map<java.lang.String,dsqlsim.report.FaultResult$RecoveryTime>)
+cons public init(dsqlsim.run.Trial,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.run.Trial$Judgements,long,java.util.Map<java.lang.String,dsqlsim.report.FaultResult$RecoveryTime>,java.util.Map<java.lang.String,dsqlsim.report.SettledState>)
 meth public dsqlsim.report.RunResult$RunVerdict verdict()
 meth public dsqlsim.run.Trial first()
 meth public dsqlsim.run.Trial$Judgements judged()
@@ -7541,11 +7667,12 @@ meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.util.Map<java.lang.String,dsqlsim.report.FaultResult$RecoveryTime> longestOutages()
+meth public java.util.Map<java.lang.String,dsqlsim.report.SettledState> settled()
 meth public java.util.Map<java.lang.String,java.lang.Double> scalars()
 meth public long seed()
 meth public static dsqlsim.run.Repetition$Kept of(int,dsqlsim.run.Trial)
 supr java.lang.Record
-hfds first,judged,longestOutages,scalars,seed
+hfds first,judged,longestOutages,scalars,seed,settled
 
 CLSS public final dsqlsim.run.Reproduction
 meth public static dsqlsim.report.RunResult withCommand(dsqlsim.report.RunResult,java.lang.String)
@@ -7689,10 +7816,11 @@ meth public dsqlsim.run.Trial$Judgements judged()
 meth public java.util.List<dsqlsim.measure.UsersAway> away()
 meth public java.util.List<dsqlsim.run.Trial$Idle> idle()
 meth public java.util.Map<java.lang.String,dsqlsim.report.FaultResult$RecoveryTime> longestOutages()
+meth public java.util.Map<java.lang.String,dsqlsim.report.SettledState> settledStates()
 meth public java.util.Map<java.lang.String,java.lang.Double> scalars()
 meth public long seed()
 supr java.lang.Object
-hfds assembly,away,idle,judged,longestOutages,openLoss,result,scalars,seed
+hfds assembly,away,idle,judged,longestOutages,openLoss,pending,result,scalars,seed,settled
 
 CLSS public final static dsqlsim.run.Trial$Idle
  outer dsqlsim.run.Trial
@@ -7922,6 +8050,7 @@ meth public java.util.List<java.lang.String> assumed()
 meth public java.util.List<java.lang.String> broken()
 meth public java.util.List<java.lang.String> caveats()
 meth public java.util.Optional<dsqlsim.scenario.Scenario$Objective> objectiveOf(dsqlsim.fault.Fault)
+meth public java.util.Optional<java.lang.String> nearWitnessNote()
 meth public long durationNanos()
 meth public long seed()
 meth public long stopAttempts()
@@ -8142,6 +8271,7 @@ meth public java.util.List<dsqlsim.report.ExpectationResult> expectation(int)
 meth public java.util.List<dsqlsim.report.FaultResult$ObjectiveResult> objective(int)
 meth public java.util.List<dsqlsim.report.RunResult$RunVerdict> verdicts()
 meth public java.util.List<dsqlsim.report.SafetyResult> check(int)
+meth public java.util.List<dsqlsim.report.SettledState> settled(dsqlsim.report.FaultResult)
 meth public java.util.Map<java.lang.String,dsqlsim.report.FaultResult$RecoveryTime> longestOutages(int)
 meth public long seed(int)
 meth public static dsqlsim.report.RunResult merged(dsqlsim.study.Study,dsqlsim.study.StudyStore,dsqlsim.report.RunResult) throws java.io.IOException
@@ -8376,9 +8506,11 @@ cons public init(dsqlsim.world.World,dsqlsim.surroundings.MonitorSpec,dsqlsim.su
 fld public final static java.lang.String ROLE = "monitor"
 meth protected void onCrash()
 meth protected void onRestart()
+meth public boolean approachesAlarm(boolean)
+meth public long actsAtNanos()
 meth public void begin()
 supr dsqlsim.world.Node
-hfds alarm,evaluation,function,inquiries,metric,operator,running,runs,saidWithoutData,schedule,spec,state,watched
+hfds actsAtNanos,alarm,evaluation,function,inquiries,metric,operator,probeFailed,running,runs,saidWithoutData,schedule,spec,state,watched
 hcls MonitorKinds
 
 CLSS public final dsqlsim.surroundings.MonitorSpec
@@ -8719,6 +8851,7 @@ fld public boolean abortInjected
 fld public boolean autocommit
 fld public boolean refusedAsReadOnly
 fld public boolean validation
+fld public boolean waitedForReader
 fld public boolean wrongData
 fld public dsqlsim.txn.Outcome outcome
 fld public dsqlsim.txn.Plan plan
@@ -9264,6 +9397,7 @@ meth public int kindOf(long)
 meth public java.lang.Runnable hotKeys(java.lang.String,double,int)
 meth public java.lang.Runnable hotKeys(java.lang.String,java.lang.String,double,int)
 meth public java.lang.Runnable scaleLoad(java.lang.String,double)
+meth public java.util.List<dsqlsim.architecture.Connection> openConnections(java.lang.String)
 meth public java.util.List<java.lang.String> assumptions()
 meth public java.util.List<java.lang.String> names()
 meth public java.util.List<java.lang.String> warnings()
@@ -9707,6 +9841,7 @@ meth public long earliest()
 meth public long error()
 meth public long latest()
 meth public long untilEarliestExceeds(long)
+meth public long voidAtNanos()
 meth public void attach(dsqlsim.kernel.Simulation)
 meth public void disrupt()
 meth public void drift(double)
@@ -9856,13 +9991,17 @@ meth protected final long doneAt(dsqlsim.kernel.Station,long)
 meth protected final long doneAt(dsqlsim.kernel.Station,long,long)
 meth protected final long slowed(long)
 meth protected final void dropUnsent()
+meth protected void onHoldsChanged()
 meth public boolean awaitsDeadClient()
 meth public boolean failsWithPlace()
+meth public boolean isSilent()
 meth public boolean isSpare()
 meth public boolean outside()
 meth public boolean runsApplication()
 meth public final boolean deferred(dsqlsim.kernel.Event)
 meth public final boolean deferredByDisk(dsqlsim.kernel.Event)
+meth public final boolean diskStalled()
+meth public final boolean isReplaceable()
 meth public final boolean lostPower()
 meth public final boolean paused()
 meth public final boolean up()
@@ -9870,7 +10009,7 @@ meth public final int incarnation()
 meth public final java.lang.String toString()
 meth public final long slowedOnDisk(long)
 supr java.lang.Object
-hfds backlog,diskBacklog,diskHolds,downHolds,droppedAt,drops,incarnation,links,lostPower,pauseHolds,pausedAt,slowdowns
+hfds backlog,diskBacklog,diskHolds,downHolds,droppedAt,drops,hostHolds,incarnation,links,lostPower,moves,pauseHolds,pausedAt,slowdowns
 
 CLSS public final dsqlsim.world.Slowdown
 cons public init(double,boolean,long)
@@ -9944,6 +10083,7 @@ meth public dsqlsim.world.Node node(int)
 meth public int faultChanges()
 meth public int loadRises()
 meth public int weight(long)
+meth public java.lang.Runnable crashHost(dsqlsim.world.Node)
 meth public java.lang.Runnable onAdmission(java.util.function.Consumer<dsqlsim.world.Node>)
 meth public java.util.List<dsqlsim.world.Node> nodes()
 meth public long addedDelay(dsqlsim.world.Node,dsqlsim.world.Node)
@@ -9964,8 +10104,10 @@ meth public void install(dsqlsim.world.LinkRule)
 meth public void noFaultBefore(long)
  anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 meth public void noteLoadRise()
+meth public void onHostReplaced(java.lang.Runnable)
 meth public void pause(dsqlsim.world.Node)
 meth public void remove(dsqlsim.world.LinkRule)
+meth public void replaceHost(dsqlsim.world.Node)
 meth public void restart(dsqlsim.world.Node)
 meth public void resume(dsqlsim.world.Node)
 meth public void slow(dsqlsim.world.Node,dsqlsim.world.Slowdown)
@@ -9975,7 +10117,7 @@ meth public void unstallDisk(dsqlsim.world.Node)
 meth public void watch(dsqlsim.world.World$Traffic)
 meth public void weighAttempts(java.util.function.LongToIntFunction)
 supr java.lang.Object
-hfds alongside,bundles,clocks,delayedUntil,faultChangedAtNanos,faultChanges,geography,holds,impairs,latency,loadRises,messages,nextFault,nodes,observer,placeFaults,recyclers,rules,rulesVersion,simulation,spareBundles,stalledLinks,traffic,weights
+hfds alongside,bundles,clocks,delayedUntil,faultChangedAtNanos,faultChanges,geography,holds,hostReplaced,impairs,latency,loadRises,messages,nextFault,nodes,observer,placeFaults,recyclers,rules,rulesVersion,simulation,spareBundles,stalledLinks,traffic,weights
 
 CLSS public abstract interface static dsqlsim.world.World$Traffic
  outer dsqlsim.world.World
