@@ -242,9 +242,13 @@ public final class Lens extends MessageFollower {
 
     /** The attempts that are open at the moment, found by their id and by the journal entries that record them. */
     static final class OpenAttempts {
+        private record Position(int journal, long sequence) {}
+
         // Looked up, never iterated.
         private final Map<Long, TracedAttempt> byId = new HashMap<>();
-        private final Map<Integer, List<TracedAttempt>> byJournal = new LinkedHashMap<>();
+        // Leaders of different epochs can append at the same position.
+        // Looked up, never iterated.
+        private final Map<Position, List<TracedAttempt>> byPosition = new HashMap<>();
 
         TracedAttempt open(Attempt attempt) {
             TracedAttempt seen = new TracedAttempt(attempt);
@@ -258,19 +262,28 @@ public final class Lens extends MessageFollower {
 
         void recorded(TracedAttempt seen, TracedAttempt.Recorded entry) {
             seen.entries.add(entry);
-            byJournal.computeIfAbsent(entry.journal(), key -> new ArrayList<>()).add(seen);
+            byPosition
+                    .computeIfAbsent(new Position(entry.journal(), entry.sequence()), key -> new ArrayList<>(1))
+                    .add(seen);
         }
 
-        /** The one that ended; null if it is not known. */
+        /** Removes and returns an attempt, or returns null if it is not open. */
         TracedAttempt close(long id) {
             TracedAttempt seen = byId.remove(id);
             if (seen != null) {
-                seen.entries.forEach(each -> byJournal.get(each.journal()).remove(seen));
+                for (TracedAttempt.Recorded entry : seen.entries) {
+                    Position position = new Position(entry.journal(), entry.sequence());
+                    List<TracedAttempt> recorded = byPosition.get(position);
+                    recorded.remove(seen);
+                    if (recorded.isEmpty()) {
+                        byPosition.remove(position);
+                    }
+                }
             }
             return seen;
         }
 
-        /** Everyone that a message is about. */
+        /** Visits the open attempts that a message names, and those in its journal entries. */
         void about(Subject subject, Consumer<TracedAttempt> then) {
             for (int i = 0; i < subject.size(); i++) {
                 TracedAttempt seen = byId.get(subject.attempt(i));
@@ -278,12 +291,11 @@ public final class Lens extends MessageFollower {
                     then.accept(seen);
                 }
             }
-            List<TracedAttempt> recorded = subject.journal() < 0 ? null : byJournal.get(subject.journal());
-            if (recorded != null) {
-                for (TracedAttempt each : recorded) {
-                    if (each.in(subject.journal(), subject.firstEntry(), subject.lastEntry())) {
-                        then.accept(each);
-                    }
+            if (subject.journal() >= 0) {
+                for (long sequence = subject.firstEntry(); sequence <= subject.lastEntry(); sequence++) {
+                    byPosition
+                            .getOrDefault(new Position(subject.journal(), sequence), List.of())
+                            .forEach(then);
                 }
             }
         }

@@ -58,15 +58,6 @@ final class TracedAttempt {
                 .count();
     }
 
-    boolean in(int journal, long from, long to) {
-        for (Recorded each : entries) {
-            if (each.journal() == journal && each.sequence() >= from && each.sequence() <= to) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** One message on its way from one node to another. */
     static final class TracedMessage {
         final Node from;
