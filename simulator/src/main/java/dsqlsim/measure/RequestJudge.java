@@ -5,7 +5,6 @@ import static dsqlsim.measure.OutageRules.RULES;
 import dsqlsim.measure.Baseline.LatencyLimits;
 import dsqlsim.measure.ServiceOutage.Detector;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -73,7 +72,6 @@ final class RequestJudge {
 
     private long counted;
     private long served;
-    private long[] delays = new long[64];
 
     /** {@code listener} receives each lapse when it ends. */
     RequestJudge(
@@ -290,19 +288,31 @@ final class RequestJudge {
                 && (served * since(beforeCurrent).share() >= CONVINCING || windows.healedWithin(begun, start));
     }
 
-    /** The time at which a request would be answered if it waited as long as the required share of its window does. */
-    private long answered(long number) {
-        long until = log.start(number) + rules.windowNanos;
-        int count = 0;
-        for (long i = number; i < log.next() && log.start(i) < until; i++) {
-            if (!isUndecided(i)) {
-                delays = count == delays.length ? Arrays.copyOf(delays, 2 * count) : delays;
-                delays[count++] = delay(i);
+    /** The delays of a window that only moves forward. */
+    private final class WindowDelays {
+        private final SortedLongs delays = new SortedLongs();
+        /** The window holds the requests from this number up to, but not including, {@link #to}. */
+        private long from;
+
+        private long to;
+
+        /** The time at which a request would be answered if it waited as long as the required share of its window does. */
+        long answered(long number) {
+            for (; from < Math.min(number, to); from++) {
+                if (!isUndecided(from)) {
+                    delays.remove(delay(from));
+                }
             }
+            from = number;
+            long until = log.start(number) + rules.windowNanos;
+            for (to = Math.max(to, number); to < log.next() && log.start(to) < until; to++) {
+                if (!isUndecided(to)) {
+                    delays.add(delay(to));
+                }
+            }
+            int rank = Math.max(0, (int) Math.ceil(needed * delays.size() - 1e-9) - 1);
+            return after(number, delays.size() == 0 ? ENDLESS : Math.max(delay(number), delays.get(rank)));
         }
-        Arrays.sort(delays, 0, count);
-        int most = Math.max(0, (int) Math.ceil(needed * count - 1e-9) - 1);
-        return after(number, count == 0 ? ENDLESS : Math.max(delay(number), delays[most]));
     }
 
     private long after(long number, long delay) {
@@ -324,11 +334,13 @@ final class RequestJudge {
         return injected < 0 || brief ? start : injected;
     }
 
+    /** Returns the end of the lapse before a served request: the earliest time at which a window is answered. */
     private long end(long number) {
-        long end = Math.min(answered(number - 1), answered(number));
+        WindowDelays window = new WindowDelays();
+        long end = Math.min(window.answered(number - 1), window.answered(number));
         for (long i = number + 1; i < log.next() && log.start(i) < end; i++) {
             if (after(i, delay(i)) < end) {
-                end = Math.min(end, answered(i));
+                end = Math.min(end, window.answered(i));
             }
         }
         return end;
