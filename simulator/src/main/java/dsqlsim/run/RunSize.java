@@ -1,5 +1,6 @@
 package dsqlsim.run;
 
+import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
@@ -8,15 +9,18 @@ import dsqlsim.workload.WorkloadSpec;
 public final class RunSize {
     /** A second in which nothing happens to a shard costs as much as so many steps. */
     private static final double IDLE_STEPS = 15;
+    /** The cost of one closed timestamp of one DSQL shard, in steps. */
+    private static final double HEARTBEAT_STEPS = 0.5;
     /** A guess at how long a client waits for a transaction, in nanoseconds. */
     private static final double ANSWER_NANOS = 2e7;
 
     private RunSize() {}
 
-    /** The rows and statements of all transactions of one run. */
+    /** Returns the work of one run in steps. A step is the cost of one row or statement. */
     public static double steps(Scenario scenario) {
         double transactions = 0;
-        double steps = IDLE_STEPS * scenario.topology().shards();
+        double steps = (IDLE_STEPS + HEARTBEAT_STEPS * heartbeatsPerSecond(scenario))
+                * scenario.topology().shards();
         for (WorkloadSpec each : scenario.workloads()) {
             transactions += perSecond(each.arrivals());
             steps += perSecond(each.arrivals())
@@ -25,6 +29,14 @@ public final class RunSize {
         double seconds = scenario.durationNanos() / 1e9;
         return steps
                 * (scenario.stopAttempts() > 0 ? Math.min(seconds, scenario.stopAttempts() / transactions) : seconds);
+    }
+
+    private static double heartbeatsPerSecond(Scenario scenario) {
+        if (scenario.topology().design().family() != Family.DSQL) {
+            return 0;
+        }
+        long intervalNanos = scenario.settings().nanos("adjudicator.promise-interval");
+        return intervalNanos == 0 ? 0 : 1e9 / intervalNanos;
     }
 
     private static double perSecond(ArrivalsSpec arrivals) {

@@ -27,6 +27,15 @@ class LongRunTest {
     }
 
     @Test
+    void heartbeatsMakeAQuietHourLong() throws Exception {
+        String quiet = "workload=[{name: api, region: us-east-1, arrivals: 5/s, transactions: {writes: 1}}]";
+        assertThat(LongRun.isLong(regionLoss("duration=1h", quiet, "expect=[]")))
+                .isTrue();
+        assertThat(LongRun.isLong(regionLoss("duration=1h", quiet, "expect=[]", "adjudicator.promise-interval=0ms")))
+                .isFalse();
+    }
+
+    @Test
     @DisabledOnOs(OS.WINDOWS)
     void theLauncherIsCalledAgainUnlessAStreamWouldBeLost(@TempDir Path folder) throws Exception {
         Path launcher = Files.writeString(
