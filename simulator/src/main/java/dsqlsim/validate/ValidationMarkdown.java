@@ -150,7 +150,7 @@ public final class ValidationMarkdown {
     /** Shows in which direction the model errs for each architecture. A case's title begins with its architecture. */
     private void field() {
         page.append(
-                "\n## Field measurements\n\nMost are one or two runs by one user. The model is optimistic if its figure is over 10 % better, and pessimistic if it is over 10 % worse. `dsqlsim validate field` runs them.\n\n");
+                "\n## Field measurements\n\nMost are one or two runs by one user. The model is optimistic if its figure is over 10 % better, and pessimistic if it is over 10 % worse. The tolerances are wide, and some include a known bias, so `ok` does not mean agreement. `dsqlsim validate field` runs them.\n\n");
         line(List.of("Setup", "Measurement", "Reported", "Fitted", "Model", "Bias"), "Verdict");
         for (SortedMap<Long, ValidationRow> found : of.measured()) {
             ValidationRow row = representative(found);
