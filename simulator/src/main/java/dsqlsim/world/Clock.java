@@ -6,7 +6,7 @@ import dsqlsim.kernel.Simulation;
  * A node's clock as ClockBound shows it: an interval that contains true time unless a fault makes it lie, and a status. The true
  * offset and the bound are functions of true time between faults, so reading a clock costs no event.
  *
- * <p>Source: ClockBound's arithmetic (facts K-7): while no synchronisation comes, the bound grows by the drift bound.
+ * <p>Source: github.com/aws/clock-bound. Without synchronisation, the bound grows by the drift bound.
  */
 public final class Clock {
     /** Clocks of different nodes, with what a commit needs to a quorum, differ by less: what is remembered by time is kept for so much longer. */

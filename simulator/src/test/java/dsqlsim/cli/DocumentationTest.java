@@ -36,13 +36,16 @@ class DocumentationTest {
     private static final int README_WORDS_MAX = 850;
     private static final int GUIDE_WORDS_MAX = 1_200;
     private static final int ALL_GUIDES_WORDS_MAX = 15_000;
-    private static final int HAND_WRITTEN_WORDS_MAX = 66_000;
+    private static final int HAND_WRITTEN_WORDS_MAX = 54_500;
     private static final int CELL_WORDS_MAX = 50;
     private static final Pattern WORD = Pattern.compile("\\S+");
     private static final Pattern TEST_CLASS = Pattern.compile("`[A-Z]\\w+Test`");
 
     private static final Set<String> GENERATED_PAGES =
             Set.of("commands.md", "faults.md", "metrics.md", "parameters.md", "KILL-TABLE.md", "VALIDATION.md");
+
+    /** These pages grow with every release, or are not for users. */
+    private static final Set<String> UNLIMITED_PAGES = Set.of("CHANGELOG.md", "upgrading.md", "CONTRIBUTING.md");
 
     private final Set<List<String>> done = new LinkedHashSet<>();
 
@@ -222,12 +225,13 @@ class DocumentationTest {
     void theHandWrittenPagesStayWithinTheirWordLimit() throws IOException {
         long words = 0;
         for (Path page : handWrittenPages()) {
-            if (!page.endsWith("upgrading.md")) { // This page grows with every release.
+            if (!UNLIMITED_PAGES.contains(page.getFileName().toString())
+                    && !page.getParent().endsWith("contributors")) {
                 words += words(Files.readString(page));
             }
         }
         assertThat(words)
-                .as("words in all hand-written pages; give each subject one home, and link to it")
+                .as("words in the guides and the hand-written reference; give each subject one home, and link to it")
                 .isLessThanOrEqualTo(HAND_WRITTEN_WORDS_MAX);
     }
 

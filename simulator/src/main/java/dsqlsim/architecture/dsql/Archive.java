@@ -5,7 +5,7 @@ import dsqlsim.txn.Version;
 
 /**
  * The continuous snapshot of a region, kept in durable object storage and fed from the journals: what replacement replicas start
- * from (facts S-3). It takes the first delivery of each entry, from whichever zone.
+ * from (the DSQL paper, arxiv.org/abs/2607.13276, section 4). It takes the first delivery of each entry, from whichever zone.
  */
 final class Archive {
     private final PartitionHistory.ReplicaPosition[] partitions;
