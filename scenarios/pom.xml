@@ -5,6 +5,9 @@
   <artifactId>dsqlsim-scenarios</artifactId>
   <name>dsqlsim scenarios</name>
   <description>The experiments: YAML files to read and edit, and one test that runs every one of them.</description>
+  <properties>
+    <groups>${tests.selected}</groups>
+  </properties>
   <profiles>
     <!-- A build with maven.test.skip downloads none of these libraries. -->
     <profile>

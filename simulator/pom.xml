@@ -6,6 +6,7 @@
   <name>dsqlsim simulator</name>
   <description>The engine, the architectures, the checkers and the command line.</description>
   <properties>
+    <groups>${tests.selected}</groups>
     <!-- The tries of a jqwik property that does not state its own. -->
     <tests.tries>200</tests.tries>
     <!-- Two classes run at once in one JVM, which warms up only once. A class that uses global state needs @Isolated. -->

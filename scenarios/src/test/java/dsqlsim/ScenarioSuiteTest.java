@@ -7,6 +7,7 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architectures;
 import dsqlsim.kernel.Simulation.EventListener;
 import dsqlsim.report.ExpectationResult;
+import dsqlsim.report.HtmlReport;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
@@ -45,7 +46,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * every scenario in {@code .ci/full}, also runs twice event by event. After an intended change, {@code -Ddsqlsim.update=true} records the
  * new values.
  */
-@Tag("slow")
 class ScenarioSuiteTest {
     private static final Path FINGERPRINTS = Path.of("src/test/resources/fingerprints.txt");
     private static final Path DIGESTS = Path.of("src/test/resources/result-digests.txt");
@@ -77,18 +77,31 @@ class ScenarioSuiteTest {
             "three-peers",
             "witness-then-region");
 
+    /** This sample is in the quick suite. It leaves its reports in {@code target/reports}. */
+    @TestFactory
+    Stream<DynamicTest> oneScenarioOfEachArchitectureHolds() {
+        return Campaign.SCENARIO_SAMPLE.stream()
+                .map(name -> DynamicTest.dynamicTest(name, () -> {
+                    RunResult result = holds(name, Library.load("../scenarios/" + name + ".yaml", List.of()), true);
+                    Path page =
+                            Files.createDirectories(Path.of("target/reports")).resolve(name + ".html");
+                    Files.writeString(page, HtmlReport.render(result));
+                    assertThat(page)
+                            .content()
+                            .contains(name, "PASS", result.run().fingerprint());
+                }));
+    }
+
     @TestFactory
     @Tag("campaign")
     @Execution(ExecutionMode.CONCURRENT)
-    Stream<DynamicTest> everyScenarioHolds() {
+    Stream<DynamicTest> everyOtherScenarioHolds() {
         return Library.NAMES.stream()
-                .filter(name -> UPDATE
-                        || (Campaign.isFull()
-                                ? Campaign.includes(Campaign.SCENARIO_SAMPLE.contains(name))
-                                : !LONG.contains(name)))
+                .filter(name -> !Campaign.SCENARIO_SAMPLE.contains(name))
+                .filter(name -> UPDATE || Campaign.isFull() || !LONG.contains(name))
                 .map(name -> DynamicTest.dynamicTest(name, () -> {
                     Scenario scenario = Library.load("../scenarios/" + name + ".yaml", List.of());
-                    holds(name, scenario, Campaign.SCENARIO_SAMPLE.contains(name) || Campaign.isFull());
+                    holds(name, scenario, Campaign.isFull());
                 }));
     }
 
@@ -119,7 +132,7 @@ class ScenarioSuiteTest {
                 .containsAll(recorded(DIGESTS).keySet());
     }
 
-    private static void holds(String name, Scenario scenario, boolean verify) throws IOException {
+    private static RunResult holds(String name, Scenario scenario, boolean verify) throws IOException {
         RunResult result = trial(scenario, null).result();
         say(result);
         if (verify) {
@@ -131,6 +144,7 @@ class ScenarioSuiteTest {
         compare(FINGERPRINTS, name, result.run().fingerprint());
         compare(DIGESTS, name, digest(result));
         assertThat(result.verdict()).as(failures(result)).isEqualTo(RunVerdict.MET);
+        return result;
     }
 
     /** Hashes the result file without its version and model identifier, which change for other reasons. */

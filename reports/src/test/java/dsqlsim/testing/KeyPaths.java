@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Lists the key paths of a JSON file, such as {@code .faults[].rpo.lost}. */
+/**
+ * Lists the key paths of a JSON file, such as {@code .faults[].rpo.lost}. A list with entries also has a path that ends in {@code []}, so
+ * a comparison detects a list that became empty.
+ */
 public final class KeyPaths {
     private KeyPaths() {}
 
@@ -21,7 +24,8 @@ public final class KeyPaths {
     }
 
     private static void add(JsonNode node, String path, Set<String> keyedByData, SortedSet<String> paths) {
-        if (node.isArray()) {
+        if (node.isArray() && !node.isEmpty()) {
+            paths.add(path + "[]");
             node.forEach(each -> add(each, path + "[]", keyedByData, paths));
         }
         for (Map.Entry<String, JsonNode> each : node.properties()) {

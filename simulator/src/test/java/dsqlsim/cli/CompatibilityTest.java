@@ -57,6 +57,9 @@ class CompatibilityTest {
 
     private static Release seventh;
 
+    /** This sample holds only what its release added, so {@link #releases} omits it. */
+    private static Release eighth;
+
     @BeforeAll
     static void unpack() throws IOException {
         session = new CommandSession();
@@ -69,6 +72,7 @@ class CompatibilityTest {
         sixth = new Release(
                 Release.SIXTH, folder, CommandSession.FOLDER.getFileName().toString());
         seventh = new Release(Release.SEVENTH, folder);
+        eighth = new Release(Release.EIGHTH, folder);
         for (Release each : releases()) {
             assertThat(each.file("scenario.yaml")).hasSameBinaryContentAs(sixth.file("scenario.yaml"));
         }
@@ -111,7 +115,7 @@ class CompatibilityTest {
     }
 
     private static Release release(String commit) {
-        return releases().stream()
+        return Stream.concat(releases().stream(), Stream.of(eighth))
                 .filter(each -> each.toString().equals(commit))
                 .findFirst()
                 .orElseThrow();
@@ -208,8 +212,15 @@ class CompatibilityTest {
             String name = line.split(" ", 2)[0] + ".json";
             succeeds(line + " --json now-" + name);
             for (Release each : List.of(second, third, fourth, fifth, sixth)) {
-                keepsKeys(each, "outputs/" + name, "now-" + name);
+                keepsKeys(each, "outputs/" + name, "now-" + name, ".sets[].assumed[]");
             }
+        }
+        // AWS has documented every region that a release listed as assumed.
+        List<JsonNode> documented = JsonKeys.read(sixth.file("now-regions.json")).findValues("documented").stream()
+                .flatMap(JsonNode::valueStream)
+                .toList();
+        for (JsonNode set : JsonKeys.read(second.file("outputs/regions.json")).required("sets")) {
+            assertThat(set.required("assumed")).isSubsetOf(documented);
         }
     }
 
@@ -239,9 +250,11 @@ class CompatibilityTest {
                 "sweep"
             })
     void schemasKeepEveryListedValue(String format) throws IOException {
-        assertThat(schema(format).keySet()).containsAll(schema(seventh, format).keySet());
+        String file = "schemas/" + format + ".schema.json";
+        Release latest = Files.exists(eighth.file(file)) ? eighth : seventh;
+        assertThat(schema(format).keySet()).containsAll(schema(latest, format).keySet());
         assertThat(JsonKeys.listedValues(JsonKeys.read(sixth.file(format + ".schema.json"))))
-                .containsAll(JsonKeys.listedValues(JsonKeys.read(seventh.file("schemas/" + format + ".schema.json"))));
+                .containsAll(JsonKeys.listedValues(JsonKeys.read(latest.file(file))));
     }
 
     /** A sample file lacks some parts of a result, so the schemas are compared too. */
@@ -405,6 +418,60 @@ class CompatibilityTest {
         keepsKeys(sixth, "assess-matrix/assessment.json", "now-matrix/assessment.json");
     }
 
+    @Test
+    void addedSettingsAndEventsExist() throws IOException {
+        assertThat(Ledger.ids()).containsAll(eighth.lines("settings.txt"));
+        succeeds("check " + eighth.path("names.yaml"));
+        keysAddedToResultsAreOptional(eighth);
+    }
+
+    @Test
+    void repeatedRunsKeepTheirPooledAbortRates() throws IOException {
+        String command = "run " + eighth.path("pooled.yaml") + " --repeat 2 --json now-pooled.json";
+        succeeds(command);
+        keepsKeys(eighth, "pooled-result.json", "now-pooled.json");
+        succeeds("diff " + eighth.path("pooled-result.json") + " now-pooled.json");
+
+        Files.delete(sixth.file("now-pooled.json"));
+        Outcome stored = run(command + " --out " + eighth.path("repeated"));
+        if (stored.status() == 0) {
+            assertThat(JsonKeys.read(sixth.file("now-pooled.json")).requiredAt("/replications/settled"))
+                    .isEqualTo(JsonKeys.read(eighth.file("pooled-result.json")).at("/replications/settled"));
+        } else {
+            assertThat(words(stored)).contains("different model");
+        }
+    }
+
+    @Test
+    void storedAdviceOpensWithTheDowntimeOfEachWorkload() throws IOException {
+        Release copy = new Release(Release.EIGHTH, Files.createDirectories(sixth.file("advice")));
+        Outcome outcome = run(assess(eighth) + " --until advice --only instance --json stored-advice.json --out "
+                + copy.file("assess-advice"));
+        assertThat(outcome.status()).as(outcome.beside()).isOne();
+        assertThat(JsonKeys.read(sixth.file("stored-advice.json")).required("cells"))
+                .isEqualTo(JsonKeys.read(eighth.file("assess-advice/assessment.json"))
+                        .required("cells"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"279a7f92, 'instance,restart', assess-rows", "84e18d67, instance, assess-advice"})
+    void newAdviceKeepsEveryKeyAndList(String commit, String rows, String folder) throws IOException {
+        Release release = release(commit);
+        Outcome outcome = run(assess(release) + " --until advice --only " + rows + " --json now-advice.json --baseline "
+                + release.path(folder));
+        assertThat(outcome.status()).as(outcome.beside()).isLessThan(2);
+        // This stage gives only the first option. In the samples, it has no caveat.
+        JsonNode released = JsonKeys.read(release.file(folder + "/assessment.json"));
+        assertThat(released.at("/advice/options/0/caveats")).isEmpty();
+        assertThat(released.at("/findings/0/remedies/0/caveats")).isEmpty();
+        keepsKeys(
+                release,
+                folder + "/assessment.json",
+                "now-advice.json",
+                ".advice.options[].caveats[]",
+                ".findings[].remedies[].caveats[]");
+    }
+
     /** {@code ReleasedDrillTest} checks the keys of a new drill. */
     @Test
     void drillsOpen() throws IOException {
@@ -476,7 +543,17 @@ class CompatibilityTest {
         assertThat(run(SEARCH + seventh.path("search-finished") + " --json own-search.json")
                         .status())
                 .isOne();
-        keepsKeys(seventh, "search.json", "own-search.json");
+        // The folder never stored these lists. A new search must fill them, which aNewSearchKeepsEveryName checks.
+        assertThat(seventh.file("search-finished/exploration.json"))
+                .content()
+                .doesNotContain("assumptions", "faults", "omitted");
+        keepsKeys(
+                seventh,
+                "search.json",
+                "own-search.json",
+                ".findings[].assumptions[]",
+                ".findings[].faults[]",
+                ".omitted[]");
         SearchResult released = ResultJson.readSearch(Files.readString(seventh.file("search.json")));
         SearchResult stored = ResultJson.readSearch(Files.readString(sixth.file("own-search.json")));
         assertThat(stored.model()).isEqualTo(released.model());
@@ -561,7 +638,9 @@ class CompatibilityTest {
         "b5046f22, rds, 0",
         "b5046f22, forwarding, 0",
         "b5046f22, lease, 1",
-        "b5046f22, unrestored, 1"
+        "b5046f22, unrestored, 1",
+        "84e18d67, deadline, 1",
+        "84e18d67, rds-open, 1"
     })
     void resultsOfOtherFeaturesOpenAndKeepEveryKey(String commit, String name, int status) throws Exception {
         Release release = release(commit);
@@ -661,6 +740,7 @@ class CompatibilityTest {
         // These two releases have the same program, and it reads only scenario.yaml.
         assertThat(second.file("Client.java")).hasSameBinaryContentAs(third.file("Client.java"));
         printOk(seventh, third.path("Client.java"), "Client.java");
+        printOk(eighth, "Client.java");
         if (Campaign.isFull()) {
             printOk(sixth, "Client.java");
             printOk(fourth, "Client.java");
@@ -723,12 +803,15 @@ class CompatibilityTest {
         return JsonKeys.ofSchema(JsonKeys.read(release.file("schemas/" + format + ".schema.json")));
     }
 
-    private static void keepsKeys(Release release, String released, String current) throws IOException {
+    /** A list that the released file fills must still have entries. The caller must show why each list in {@code emptied} has none. */
+    private static void keepsKeys(Release release, String released, String current, String... emptied)
+            throws IOException {
         var missing = JsonKeys.ofDocument(release.file(released));
         assertThat(missing).isNotEmpty();
+        List.of(emptied).forEach(missing::remove);
         missing.removeAll(JsonKeys.ofDocument(sixth.file(current)));
         assertThat(missing)
-                .as("keys of %s that are no longer written", released)
+                .as("keys of %s that are no longer written, and lists ([]) that are now empty", released)
                 .isEmpty();
     }
 

@@ -19,6 +19,7 @@ final class Release {
     static final String FIFTH = "d9e2b012";
     static final String SIXTH = "279a7f92";
     static final String SEVENTH = "b5046f22";
+    static final String EIGHTH = "84e18d67";
 
     private final String commit;
     private final Path folder;

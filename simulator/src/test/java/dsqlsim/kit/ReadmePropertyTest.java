@@ -5,11 +5,9 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** The properties of README.md and JAVA-API.md. {@code DocumentationTest} checks that they have the same text. */
-@Tag("slow")
 class ReadmePropertyTest {
     private static final String MINE = "src/test/resources/dsqlsim/kit/mine.yaml";
 

@@ -53,8 +53,8 @@ final class Advisor {
                 draft.options(),
                 choice.reason(),
                 choice.considered(),
-                verdict ? AttainableObjectives.of(trials, symptoms) : List.of(),
-                verdict ? UnjudgedRisks.withRemedies(trials, column, remedies) : UnjudgedRisks.of(column),
+                AttainableObjectives.of(trials, symptoms),
+                UnjudgedRisks.withRemedies(trials, column, remedies),
                 trials.normal(system).assumedCost());
     }
 
