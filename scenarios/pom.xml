@@ -21,4 +21,8 @@
       </dependencies>
     </profile>
   </profiles>
+  <build>
+    <!-- Maven warns about a module without main classes or resources. -->
+    <resources><resource><directory>.</directory><includes><include>*.yaml</include></includes></resource></resources>
+  </build>
 </project>
