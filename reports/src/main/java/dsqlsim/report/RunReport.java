@@ -26,6 +26,7 @@ import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.StateLane.Windows;
 import dsqlsim.report.Timeline.Series;
+import dsqlsim.report.internal.PoolNotes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -117,6 +118,7 @@ public final class RunReport {
         MistakeStory.of(result).stream().limit(FAULTS_NAMED).forEach(each -> blocks.add(new ReportText(each)));
         SuspectedPart.story(result).forEach(each -> blocks.add(new ReportText(each)));
         Story.certainty(result).ifPresent(assumed -> blocks.add(new ReportText(assumed)));
+        PoolNotes.unstated(result.workloads()).forEach(each -> blocks.add(new ReportText(each)));
         if (result.run().measured() != null) {
             blocks.add(new ReportText(result.run().measured().sentences()));
         }

@@ -19,6 +19,7 @@ import java.util.Map;
  * @param errors unsuccessful attempts and transactions by cause; only causes that occurred
  * @param outageWithoutFault null (and left out) if there was none, and in the results of phases
  * @param poolByZone the connections of each zone of an application; empty for external clients, and in the results of phases
+ * @param pool null for an unlimited pool, in the results of phases and drills, and in results before 0.7.0
  */
 @JsonPropertyOrder({
     "name",
@@ -33,7 +34,8 @@ import java.util.Map;
     "latency",
     "errors",
     "outage-without-fault",
-    "pool-by-zone"
+    "pool-by-zone",
+    "pool"
 })
 public record WorkloadResult(
         @JsonProperty(required = true) String name,
@@ -58,7 +60,9 @@ public record WorkloadResult(
         OutageWithoutFault outageWithoutFault,
 
         @JsonProperty("pool-by-zone") @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        Map<String, Integer> poolByZone) {
+        Map<String, Integer> poolByZone,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) PoolSize pool) {
 
     public WorkloadResult {
         latency = Frozen.map(latency);
@@ -68,6 +72,11 @@ public record WorkloadResult(
 
     /** Returns this result with the division of its pool. */
     public WorkloadResult withPoolByZone(Map<String, Integer> shares) {
+        return withPool(pool, shares);
+    }
+
+    /** Returns this result with the size and the division of its pool. */
+    public WorkloadResult withPool(PoolSize size, Map<String, Integer> shares) {
         return new WorkloadResult(
                 name,
                 region,
@@ -81,7 +90,40 @@ public record WorkloadResult(
                 latency,
                 errors,
                 outageWithoutFault,
-                shares);
+                shares,
+                size);
+    }
+
+    /** A result without the size of its pool. */
+    public WorkloadResult(
+            String name,
+            String region,
+            Transactions transactions,
+            Attempts attempts,
+            Double abortRate,
+            Double retryAmplification,
+            Double availability,
+            Double availabilityTime,
+            Double throughput,
+            Map<String, LatencyStats> latency,
+            List<ErrorCount> errors,
+            OutageWithoutFault outageWithoutFault,
+            Map<String, Integer> poolByZone) {
+        this(
+                name,
+                region,
+                transactions,
+                attempts,
+                abortRate,
+                retryAmplification,
+                availability,
+                availabilityTime,
+                throughput,
+                latency,
+                errors,
+                outageWithoutFault,
+                poolByZone,
+                null);
     }
 
     /** A result whose pool is not divided. */

@@ -32,6 +32,8 @@ public final class Connection {
 
     /** Until this time, its sessions stand for those that a system in service already has, and cost no CPU time to open. */
     public long initialUntilNanos;
+    /** True if it stands for a connection from before the run. It does not count towards the connection rate. */
+    public boolean established;
     /** The time that the round trips after the first add to its opening; 0 until a server has accepted it. */
     public long handshakeNanos;
     /** True if a proxy next to the database opened it, so that its handshake does not travel to the client. */

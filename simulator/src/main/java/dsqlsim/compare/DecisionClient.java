@@ -12,7 +12,7 @@ final class DecisionClient {
     private DecisionClient() {}
 
     /** The keys of a client with the defaults of some libraries, or of the default client if there are none. */
-    static YamlMap keys(List<String> libraries, long timeoutNanos, long pool) {
+    static YamlMap keys(List<String> libraries, long timeoutNanos) {
         YamlMap keys = new YamlMap();
         if (libraries.isEmpty()) {
             keys.map("retry")
@@ -25,7 +25,7 @@ final class DecisionClient {
             keys.put("client", libraries);
         }
         return keys.put("timeout", time(timeoutNanos))
-                .put("connections", new YamlMap().flow().put("pool", pool));
+                .put("connections", new YamlMap().flow().put("pool", "auto"));
     }
 
     /** One note for each distinct client. Outside {@code decide}, the default client gets none. */
@@ -37,7 +37,10 @@ final class DecisionClient {
             String timeout = each.timeoutNanos() == WorkloadSpec.NONE
                     ? "no timeout"
                     : "a timeout of " + time(each.timeoutNanos());
-            String limits = timeout + " and a pool of " + each.connections().pool();
+            String limits = timeout
+                    + (each.client().poolOrigin().isFitted()
+                            ? " and a pool that fits the load"
+                            : " and a pool of " + each.connections().pool());
             if (!libraries.isEmpty()) {
                 notes.add("the results assume the client " + String.join(" + ", libraries) + ", with " + limits);
             } else if (decision) {

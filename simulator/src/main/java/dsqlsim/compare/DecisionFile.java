@@ -26,12 +26,6 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
     /** The name by which results and problems call it. */
     public static final String PATH = "decision.yaml";
 
-    /** Connections of all pools together: 80 % of the default {@code engine.max-connections}. */
-    private static final double ALL_POOLS = 4_000;
-
-    /** A generous transaction time for sizing the pools. */
-    private static final double TRANSACTION_SECONDS = 0.25;
-
     /** The default number of zones in a region. */
     private static final int ZONES = 3;
 
@@ -65,7 +59,7 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
         if (rowSize != null) {
             settings.put("cost.row-size", rowSize);
         }
-        YamlMap sections = own == null ? builtInWorkload(settings) : own.sections(regions, pool(), settings, client);
+        YamlMap sections = own == null ? builtInWorkload(settings) : own.sections(regions, settings, client);
         if (own != null && own.hasObjectives() && rto == null && rpo == null) {
             sections.list("caveats")
                     .add("The objectives in the workload file are not used. State them with --rto and --rpo.");
@@ -161,7 +155,7 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
                 .put("arrivals", rate + "/s")
                 .put("transactions", List.of(change, lookup))
                 .put("keys", new YamlMap().flow().put("space", 100_000))
-                .putAll(DecisionClient.keys(client, OwnWorkload.TIMEOUT_NANOS, pool()))
+                .putAll(DecisionClient.keys(client, OwnWorkload.TIMEOUT_NANOS))
                 .put("routing", routing(region, regions));
     }
 
@@ -170,14 +164,5 @@ public record DecisionFile(List<String> regions, double perSecond, String rto, S
         List<String> others =
                 regions.stream().filter(each -> !each.equals(home)).toList();
         return new YamlMap().flow().put("home", home).put("failover", others);
-    }
-
-    /**
-     * Returns the pool size of one region: room for one second of all arrivals. The pools together stay below the connection limit of a
-     * single instance, unless the load needs more connections in normal operation.
-     */
-    private int pool() {
-        double limit = Math.max(ALL_POOLS, perSecond * TRANSACTION_SECONDS) / regions.size();
-        return (int) Math.min(10_000, Math.max(20, Math.ceil(Math.min(perSecond, limit))));
     }
 }

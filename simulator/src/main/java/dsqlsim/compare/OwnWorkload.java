@@ -28,8 +28,6 @@ public final class OwnWorkload {
     private static final int STATEMENTS_COVERED = 10;
 
     private static final long ROUND_TRIP_NANOS = 100_000_000L;
-    private static final int POOL_MIN = 20;
-    private static final int POOL_MAX = 10_000;
 
     private static final Pattern CLIENT_ID = Pattern.compile("\\b" + Script.CLIENT_ID + "\\b");
 
@@ -112,17 +110,16 @@ public final class OwnWorkload {
     /**
      * The sections {@code tables} and {@code workload}, and those that qualify them.
      *
-     * @param pool the connections of one region for {@link #perSecond} short transactions
      * @param overrides settings that replace the scenario's own
      * @param client libraries that replace every workload's own client; empty to keep those
      */
-    YamlMap sections(List<String> regions, int pool, Map<String, String> overrides, List<String> client) {
+    YamlMap sections(List<String> regions, Map<String, String> overrides, List<String> client) {
         YamlMap sections = new YamlMap()
                 .put("tables", file.has("tables") ? file.get("tables").copy() : null);
         YamlList workloads = sections.list("workload");
         for (WorkloadSpec workload : source.workloads()) {
             for (int region = 0; region < regions.size(); region++) {
-                workload(workloads, workload, regions, region, pool, client);
+                workload(workloads, workload, regions, region, client);
             }
         }
         if (source.isolation() != Scenario.Isolation.SNAPSHOT) {
@@ -161,14 +158,8 @@ public final class OwnWorkload {
     }
 
     private void workload(
-            YamlList workloads,
-            WorkloadSpec workload,
-            List<String> regions,
-            int index,
-            int regionPool,
-            List<String> client) {
+            YamlList workloads, WorkloadSpec workload, List<String> regions, int index, List<String> client) {
         YamlMap arrivals = new YamlMap();
-        long pool;
         int firstClient = 0;
         if (load == null && workload.arrivals() instanceof ArrivalsSpec.Closed closed) {
             firstClient = clientsBefore(closed.count(), index, regions.size());
@@ -177,14 +168,11 @@ public final class OwnWorkload {
                 return;
             }
             arrivals.map("clients").flow().put("count", clients).put("think", closed.think());
-            pool = Math.min(clients, WorkloadSpec.ConnectionsSpec.POOL_MAX);
         } else {
             double share =
                     workload.arrivals() instanceof ArrivalsSpec.OpenLoop open ? open.ratePerSecond() / ownRate() : 1;
             double rate = perSecond() * share / regions.size();
             arrivals.put("arrivals", number(rate) + "/s");
-            double busy = rate * (timeoutNanos(workload) - TIMEOUT_NANOS) / 1e9;
-            pool = (long) Math.min(POOL_MAX, Math.max(POOL_MIN, Math.ceil(Math.max(regionPool * share, busy))));
         }
         String region = regions.get(index);
         YamlMap fields = new YamlMap()
@@ -199,12 +187,12 @@ public final class OwnWorkload {
         if (client.isEmpty() && !workload.client().libraries().isEmpty()) {
             CLIENT_KEYS.forEach(key -> fields.put(key, own.get(key)));
             if (!fields.map("connections").has("pool")) {
-                fields.map("connections").flow().put("pool", pool);
+                fields.map("connections").flow().put("pool", "auto");
             }
         } else {
             long timeout =
                     workload.timeoutNanos() == WorkloadSpec.NONE ? timeoutNanos(workload) : workload.timeoutNanos();
-            fields.putAll(DecisionClient.keys(client, timeout, pool));
+            fields.putAll(DecisionClient.keys(client, timeout));
         }
         workloads.add(fields.put("routing", DecisionFile.routing(region, regions)));
     }

@@ -42,16 +42,24 @@ final class PoolWaits {
 
     /** Seconds on average at the end of the run; 0 if that is less than one, or than they took when they had a connection. */
     double atTheEnd(int workload, long end) {
-        long count = 0;
-        long wait = 0;
-        long use = 0;
+        long count = sum(answered, workload, end);
+        long wait = sum(waited, workload, end);
+        long use = sum(took, workload, end);
+        return count == 0 || wait < count * SECOND_NANOS || wait < use ? 0 : wait / 1e9 / count;
+    }
+
+    double shareAtTheEnd(int workload, long end) {
+        double wait = (double) sum(waited, workload, end);
+        return wait / Math.max(1, wait + sum(took, workload, end));
+    }
+
+    private long sum(long[][] values, int workload, long end) {
+        long sum = 0;
         for (int slot = 0; slot < SECONDS; slot++) {
             if (second[workload][slot] > end / SECOND_NANOS - SECONDS) {
-                count += answered[workload][slot];
-                wait += waited[workload][slot];
-                use += took[workload][slot];
+                sum += values[workload][slot];
             }
         }
-        return count == 0 || wait < count * SECOND_NANOS || wait < use ? 0 : wait / 1e9 / count;
+        return sum;
     }
 }

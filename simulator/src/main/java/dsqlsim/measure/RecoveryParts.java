@@ -34,6 +34,7 @@ import dsqlsim.measure.WaitLog.WaitState;
 import dsqlsim.measure.internal.BlockerLog.BlockedPeriod;
 import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.internal.RecoveryPhase;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,7 @@ final class RecoveryParts {
     private final long from;
     private final Map<String, Double> parts = new LinkedHashMap<>();
     private final Map<String, String> subjects = new LinkedHashMap<>();
+    private final Map<RecoveryPhase, Map<String, Long>> queueNanos = new LinkedHashMap<>();
     /** The events since the last step. */
     private OutageMarks marks;
     /** The end of the period that is being divided. */
@@ -423,7 +425,7 @@ final class RecoveryParts {
                     part(ofClients ? latest : RecoveryPhase.RESUME, Math.min(answered, slice.to()));
                 }
                 part(name, slice.to());
-                note(name, subject);
+                note(name, subject, slice.to() - slice.from());
             }
         }
         boolean continues = reached > start && (stage == Stage.IMPAIRED || until - reached < SOON_NANOS);
@@ -489,13 +491,19 @@ final class RecoveryParts {
         return kind == null ? UNEXPLAINED : kind.equals("dns") ? DNS_FAILURE : FAULT;
     }
 
-    private void note(RecoveryPhase name, String queue) {
+    /** The subject of a phase is the queue that held its requests longest. */
+    private void note(RecoveryPhase name, String queue, long nanos) {
         if (name == CONTENTION) {
             if (waits.hotRow() >= 0) {
                 subjects.put(name.id(), rowNames.apply(waits.hotRow()));
             }
         } else if (queue != null && (name == SATURATION || name == CATCH_UP)) {
-            subjects.putIfAbsent(name.id(), queue);
+            Map<String, Long> queues = queueNanos.computeIfAbsent(name, key -> new LinkedHashMap<>());
+            queues.merge(queue, nanos, Long::sum);
+            subjects.put(
+                    name.id(),
+                    Collections.max(queues.entrySet(), Map.Entry.comparingByValue())
+                            .getKey());
         }
     }
 

@@ -215,6 +215,16 @@ public final class ResultBuilder {
         return recorder.poolWaits.atTheEnd(workload, recorder.endNanos());
     }
 
+    /** Returns the share of their latency for which a workload's last transactions waited for a connection. */
+    public double poolWaitShare(int workload) {
+        return recorder.poolWaits.shareAtTheEnd(workload, recorder.endNanos());
+    }
+
+    /** Returns the most connections that a workload's load needed in a state of the run; 0 without a measurement. */
+    public double connectionsNeeded(int workload) {
+        return new SettledStates(recorder).connectionsNeeded(workload);
+    }
+
     /** Workloads that are kept out by their own connections; {@code letIn} a second by an endpoint. */
     public List<String> unserved(DoubleSupplier letIn) {
         return recorder.unserved.found(recorder.timeline.system(), letIn, recorder.endNanos());

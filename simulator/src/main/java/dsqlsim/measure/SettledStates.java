@@ -10,6 +10,8 @@ import dsqlsim.report.SettledState.StateFigures;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.ToDoubleFunction;
 
@@ -95,6 +97,30 @@ final class SettledStates {
         return new SettledState(found.status, period.from() / 1e9, period.to() / 1e9, changes);
     }
 
+    /** Returns the most connections that a workload needed before the faults or during one of them; 0 without a measurement. */
+    double connectionsNeeded(int workload) {
+        List<List<TimeSlice>> states = new ArrayList<>();
+        states.add(within(
+                0,
+                injections.isEmpty() ? recorder.endNanos() : injections.get(0).at()));
+        Set<Integer> examined = new TreeSet<>();
+        for (Injection each : injections) {
+            if (examined.add(each.fault())) {
+                states.add(during(each).slices);
+            }
+        }
+        double most = 0;
+        for (List<TimeSlice> each : states) {
+            Double needed = figures(each, workload, true).connections();
+            most = Math.max(most, needed == null ? 0 : needed);
+        }
+        return most;
+    }
+
+    private Selection during(Injection injection) {
+        return select(injection.at(), Math.min(injection.healed(), recorder.windows.next(injection.at() + 1)));
+    }
+
     /** Examines the first occurrence of a fault, and if that ends too early, the time after its repair. Null without an injection. */
     private Selection select(int fault) {
         List<Injection> own =
@@ -103,7 +129,7 @@ final class SettledStates {
             return null;
         }
         Injection first = own.get(0);
-        Selection during = select(first.at(), Math.min(first.healed(), recorder.windows.next(first.at() + 1)));
+        Selection during = during(first);
         long repair = own.get(own.size() - 1).healed();
         if (during.status == SettledStatus.SETTLED || repair >= recorder.endNanos()) {
             return during;

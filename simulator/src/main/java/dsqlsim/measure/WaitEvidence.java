@@ -10,6 +10,9 @@ final class WaitEvidence {
     /** A queue inside the database explains slow answers if it holds this share of their time. */
     private static final double QUEUE_SHARE = 0.3;
 
+    /** A server explains a full pool if this share of the connections wait for it. A server with spare capacity has almost no queue. */
+    private static final double SERVER_SHARE = 0.05;
+
     /**
      * The evidence of one slice.
      *
@@ -88,9 +91,14 @@ final class WaitEvidence {
             double length = (bounds[i + 1] - bounds[i]) / 1e9;
             boolean moving = successes[i] > 0;
             double inDatabase = seconds[WaitState.SLOW.ordinal()][i];
+            WaitState main = main(seconds, i, working[i], moving);
             boolean held = queued[i] >= Math.max(length, QUEUE_SHARE * inDatabase);
-            slices.add(new WaitSlice(
-                    bounds[i], bounds[i + 1], main(seconds, i, working[i], moving), moving, held ? busiest[i] : null));
+            if (main == WaitState.POOL) {
+                // Among many connections, some always wait. A queue explains a full pool only if it holds a part of
+                // that pool.
+                held &= queued[i] >= working[i] * (WaitRecorder.LOCKS.equals(busiest[i]) ? QUEUE_SHARE : SERVER_SHARE);
+            }
+            slices.add(new WaitSlice(bounds[i], bounds[i + 1], main, moving, held ? busiest[i] : null));
         }
         return slices;
     }

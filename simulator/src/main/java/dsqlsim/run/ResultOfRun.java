@@ -16,7 +16,6 @@ import dsqlsim.measure.Scalars;
 import dsqlsim.report.CostEstimate;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultResult;
-import dsqlsim.report.Figures;
 import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.AssumptionUse;
@@ -35,9 +34,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.scenario.internal.UnusedSettings;
 import dsqlsim.txn.internal.Deadline;
-import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
-import dsqlsim.workload.internal.PoolDivision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +127,7 @@ final class ResultOfRun {
                         .run(summary())
                         .verdict(verdict)
                         .metrics(scalars)
-                        .workloads(withPools(workloads))
+                        .workloads(new PoolFindings(of, builder).addTo(workloads))
                         .regions(regions)
                         .waits(builder.waits())
                         .incidents(builder.incidents())
@@ -231,18 +228,6 @@ final class ResultOfRun {
                         + "', which counts as a response to it. If the action is planned, test it without that fault.");
     }
 
-    private List<WorkloadResult> withPools(List<WorkloadResult> results) {
-        List<WorkloadResult> all = new ArrayList<>(results);
-        for (int i = 0; i < scenario.workloads().size(); i++) {
-            all.set(
-                    i,
-                    all.get(i)
-                            .withPoolByZone(
-                                    PoolDivision.byZone(scenario.workloads().get(i), of.world.geography())));
-        }
-        return all;
-    }
-
     /** Warns if chance decides an expectation on the abort rate. */
     private static Optional<String> limitWithinError(Expectation expectation, Measures measures) {
         if (!expectation.metric().equals("abort-rate")) {
@@ -278,7 +263,7 @@ final class ResultOfRun {
         if (undetected.isEmpty()) {
             warnings.addAll(builder.saturationWarnings());
             if (!endsOverloaded()) {
-                warnings.addAll(smallPools());
+                warnings.addAll(new PoolFindings(of, builder).warnings());
             }
         }
         warnings.addAll(unusedObjectives(faults));
@@ -351,28 +336,6 @@ final class ResultOfRun {
     private boolean endsOverloaded() {
         ScalingResult scaling = builder.scaling();
         return scaling != null && scaling.overloads().stream().anyMatch(each -> each.to() == null);
-    }
-
-    /** A pool that is too small causes downtime for which the database is not responsible. */
-    private List<String> smallPools() {
-        List<String> found = new ArrayList<>();
-        for (int i = 0; i < scenario.workloads().size(); i++) {
-            WorkloadSpec load = scenario.workloads().get(i);
-            double waited = builder.waitForConnection(i);
-            boolean oneForEach = !load.hosted()
-                    && load.arrivals() instanceof ArrivalsSpec.Closed closed
-                    && closed.count() <= load.connections().pool()
-                    && of.world.loadRises() == 0;
-            if (waited > 0
-                    && !oneForEach
-                    && !of.clients.hangs(load.name())
-                    && of.clients.connections(load.name()) >= load.connections().pool()) {
-                found.add(load.name() + ": at the end of the run, transactions wait " + Figures.duration(waited)
-                        + " for one of the " + load.connections().pool()
-                        + " connections, which are all in use. Increase connections.pool.");
-            }
-        }
-        return found;
     }
 
     /** The entries of the ledger that a run was made of. */

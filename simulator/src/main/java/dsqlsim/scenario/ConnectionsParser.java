@@ -5,36 +5,46 @@ import static dsqlsim.scenario.WorkloadParser.endless;
 import dsqlsim.workload.PoolPolicy;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
+import dsqlsim.workload.internal.PoolOrigin.PoolSource;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
 import java.util.List;
 
 /** Reads {@code connections} of a workload. */
 final class ConnectionsParser {
+    private static final long AUTO = -1;
+
     private ConnectionsParser() {}
 
+    /** The size of a fitted pool is provisional until {@link PoolSizes} has run. */
+    record ParsedConnections(ConnectionsSpec spec, PoolSource source) {}
+
     /** Keys that are not given keep the values of {@code usual}. */
-    static ConnectionsSpec parse(Cursor yaml, ConnectionsSpec usual) {
+    static ParsedConnections parse(Cursor yaml, ParsedConnections usual) {
         return yaml.record(fields -> {
-            ConnectionsSpec spec = fields(fields, usual);
+            BorrowedNames.inConnections(fields);
+            Cursor poolField = fields.optional(
+                    "pool",
+                    "Maximum number of connections of all processes. 'auto' fits it to the load. Default: the size of the 'client' library, or auto.");
+            long pool = poolField.or(
+                    (long) usual.spec.pool(),
+                    endless(
+                            "unlimited",
+                            ConnectionsSpec.POOL_MAX,
+                            Shape.integer(1, ConnectionsSpec.POOL_MAX).orKeyword("auto", AUTO)));
+            ConnectionsSpec spec =
+                    fields(fields, pool == AUTO ? ConnectionsSpec.DEFAULT.pool() : (int) pool, usual.spec);
             if (spec.policy().keptFull() && spec.pool() == ConnectionsSpec.POOL_MAX) {
                 fields.reject("an unlimited pool cannot be kept full; set 'pool' to a number or 'fill' to on-demand");
             }
-            return spec;
+            PoolSource written = pool == AUTO ? PoolSource.FITTED : PoolSource.STATED;
+            return new ParsedConnections(spec, poolField.present() ? written : usual.source);
         });
     }
 
-    private static ConnectionsSpec fields(Cursor fields, ConnectionsSpec usual) {
-        BorrowedNames.inConnections(fields);
+    private static ConnectionsSpec fields(Cursor fields, int pool, ConnectionsSpec usual) {
         return new ConnectionsSpec(
-                fields.optional("pool", "Maximum number of connections.")
-                        .or(
-                                (long) usual.pool(),
-                                each -> each.value(endless(
-                                        "unlimited",
-                                        ConnectionsSpec.POOL_MAX,
-                                        Shape.integer(1, ConnectionsSpec.POOL_MAX))))
-                        .intValue(),
+                pool,
                 fields.optional("max-age", "Age at which a connection is replaced.")
                         .or(usual.maxAgeNanos(), endless("never", WorkloadSpec.NONE, Shape.TIME_SPAN)),
                 fields.optional(

@@ -53,10 +53,12 @@ final class InitialSize {
         this.workloads = workloads;
         target = settings.number("scaling.initial-utilization");
         if (isAutomatic()) {
-            long roundTrip = 2 * new LeaseRule(topology, settings, network, List.of()).farthestOneWay();
+            LeaseRule delays = new LeaseRule(topology, settings, network, clocks);
+            long roundTrip = 2 * delays.farthestOneWay();
+            List<WorkloadSpec> fitted = new PoolSizes(topology, workloads, settings, delays, each -> 1).workloads();
             for (int i = 0; i < workloads.size(); i++) {
                 int index = i;
-                demands.add(new WorkloadDemand(workloads.get(i), () -> samples().get(index), settings, roundTrip));
+                demands.add(new WorkloadDemand(fitted.get(i), () -> samples().get(index), settings, roundTrip));
             }
         }
     }

@@ -197,7 +197,7 @@ final class Rules {
             return farthest;
         }
 
-        private long withinRegion() {
+        long withinRegion() {
             return network.stream()
                     .filter(each -> each.kind() == LinkDelay.DelayKind.ZONE || each.kind() == LinkDelay.DelayKind.ZONES)
                     .mapToLong(each -> each.delay().median())
@@ -205,7 +205,7 @@ final class Rules {
                     .orElse(settings.distribution("network.zone").median());
         }
 
-        private long oneWay(String a, String b) {
+        long oneWay(String a, String b) {
             if (a.equals(b)) {
                 return withinRegion();
             }
@@ -228,7 +228,7 @@ final class Rules {
                     .findFirst();
         }
 
-        private long bound() {
+        long bound() {
             long widest = settings.nanos("clock.bound");
             for (ClockSpec each : clocks) {
                 if (each.bound() != null) {

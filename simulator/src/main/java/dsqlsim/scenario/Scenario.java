@@ -285,7 +285,8 @@ public record Scenario(
         InitialSize size = new InitialSize(other, theirs, its, network, clocks);
         Topology sized = size.topology();
         Settings fitted = DistantTimers.fit(its, size.forTimers(sized, faults, around.operations()), network, clocks);
-        return toBuilder().topology(sized).workloads(theirs).settings(fitted).build();
+        return PoolSizes.fit(
+                toBuilder().topology(sized).workloads(theirs).settings(fitted).build());
     }
 
     /** The same without some of its faults, and without expectations: they may speak of them. */

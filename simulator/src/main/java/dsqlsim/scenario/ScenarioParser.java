@@ -173,6 +173,9 @@ final class ScenarioParser {
         if (!topologyField.refused() && !settingsField.refused() && !networkField.refused()) {
             new Rules(scenario).check(topologyField.present() ? topologyField : yaml, settingsField);
         }
+        if (!yaml.refused() && !load.isEmpty()) {
+            scenario = PoolSizes.fit(scenario);
+        }
         if (!yaml.refused()) {
             new ScenarioLimits(scenario).check(workloadField, faultsField, settingsField);
             WorkloadRules.check(scenario, yaml);

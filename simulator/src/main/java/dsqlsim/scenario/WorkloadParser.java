@@ -5,6 +5,7 @@ import dsqlsim.kernel.Distribution;
 import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.Shapes;
+import dsqlsim.scenario.ConnectionsParser.ParsedConnections;
 import dsqlsim.scenario.RoutingParser.ParsedRouting;
 import dsqlsim.scenario.ScheduleParser.TransactionParser;
 import dsqlsim.scenario.StepsParser.StepScope;
@@ -17,6 +18,8 @@ import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
 import dsqlsim.workload.WorkloadSpec.KeysSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
+import dsqlsim.workload.internal.PoolOrigin;
+import dsqlsim.workload.internal.PoolOrigin.PoolSource;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
 import java.util.ArrayList;
@@ -92,8 +95,11 @@ final class WorkloadParser {
                 .or(WorkloadSpec.NONE, Shape.TIME_SPAN);
         long deadline = fields.optional("deadline", "Time limit per transaction, including retries. Default: none.")
                 .or(WorkloadSpec.NONE, Shape.TIME_SPAN);
-        ConnectionsSpec connections = fields.optional("connections", "The connection pool that the clients share.")
-                .or(client.connections(), each -> ConnectionsParser.parse(each, client.connections()));
+        ParsedConnections unstated = new ParsedConnections(client.connections(), poolSource(client));
+        ParsedConnections connections = fields.optional("connections", "The connection pool that the clients share.")
+                .or(unstated, each -> ConnectionsParser.parse(each, unstated));
+        PoolOrigin origin =
+                PoolOrigin.of(connections.source(), connections.spec().pool());
         ParsedRouting routing = fields.optional("routing", "The endpoints that the clients use.")
                 .or(new ParsedRouting(this.routing.usual(region), false), each -> this.routing.parse(each, region));
         ApplicationSpec application = fields.optional(
@@ -117,14 +123,23 @@ final class WorkloadParser {
                                 retry,
                                 timeout,
                                 deadline,
-                                connections,
+                                connections.spec(),
                                 routing.spec(),
                                 known,
                                 autocommit,
-                                client,
+                                new ClientSpec(client.libraries(), client.retry(), client.connections(), origin),
                                 zone,
                                 application),
                         null);
+    }
+
+    /** The preset {@code ideal} states an unlimited pool. */
+    private PoolSource poolSource(ClientSpec client) {
+        int size = client.connections().pool();
+        if (size != usualClient.connections().pool()) {
+            return PoolSource.LIBRARY;
+        }
+        return size == ConnectionsSpec.POOL_MAX ? PoolSource.STATED : PoolSource.FITTED;
     }
 
     /** The declared tables, and the one that {@code inserts} implies. */

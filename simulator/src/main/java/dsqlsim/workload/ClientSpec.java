@@ -1,18 +1,25 @@
 package dsqlsim.workload;
 
 import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
+import dsqlsim.workload.internal.PoolOrigin;
 import java.util.List;
 
 /**
  * The libraries that a workload names in {@code client}, and their defaults. The workload's own keys override these defaults.
  *
  * @param libraries each as {@code name@version}; empty for the default client
+ * @param poolOrigin the source of the workload's pool size; not a part of the supported API
  */
-public record ClientSpec(List<String> libraries, RetrySpec retry, ConnectionsSpec connections) {
+public record ClientSpec(List<String> libraries, RetrySpec retry, ConnectionsSpec connections, PoolOrigin poolOrigin) {
     /** The client of a workload that names no library. */
     public static final ClientSpec DEFAULT = new ClientSpec(List.of(), RetrySpec.DEFAULT, ConnectionsSpec.DEFAULT);
 
     public ClientSpec {
         libraries = List.copyOf(libraries);
+    }
+
+    /** A client whose workload states its pool size. */
+    public ClientSpec(List<String> libraries, RetrySpec retry, ConnectionsSpec connections) {
+        this(libraries, retry, connections, PoolOrigin.of(PoolOrigin.PoolSource.STATED, connections.pool()));
     }
 }

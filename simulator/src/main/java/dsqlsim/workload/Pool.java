@@ -315,6 +315,7 @@ final class Pool {
         slot.connection.deadAfterNanos = spec.policy().deadAfterNanos();
         slot.connection.keptWhenReadOnly = spec.policy().keepsReadOnly();
         slot.connection.initialUntilNanos = region.initialUntilNanos();
+        slot.connection.established = region.takeEstablished();
         slot.askedAt = at.now();
         slot.trial = trial;
         slot.open = false;

@@ -1,6 +1,7 @@
 package dsqlsim.workload;
 
 import dsqlsim.workload.internal.Hosting.ZoneInstances;
+import dsqlsim.workload.internal.PoolOrigin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,9 @@ import java.util.function.Function;
 /** The pools of a workload in one region: one for each zone of an application, or a single one for external clients. */
 final class RegionalPools {
     private static final long START_NANOS = 1_000_000_000L;
+
+    /** Connections with a shorter {@code max-age} are opened all the time, so all of them count towards the connection rate. */
+    private static final long LONG_LIVED_NANOS = 60 * START_NANOS;
 
     final PoolSlots slots;
     final StaleConnections stale;
@@ -23,6 +27,11 @@ final class RegionalPools {
     private int newClients;
     /** The end of the pools' initial growth, which only the start of the run causes. */
     private long initialUntilNanos;
+
+    /** The number of connections that a fitted pool may still open as if it had them before the run. */
+    private long established;
+
+    private long establishedUntilNanos;
 
     /** The most changes of the endpoint that one zone has made. */
     private int reroutes;
@@ -49,7 +58,32 @@ final class RegionalPools {
     void start() {
         newClients = at.spec().arrivals() instanceof ArrivalsSpec.Closed closed ? closed.count() : 0;
         initialUntilNanos = at.now() + START_NANOS;
+        allowEstablished();
         pools.forEach(Pool::start);
+    }
+
+    /** A system in service already has the connections of its usual load. An open loop reaches that number after its longest transaction. */
+    private void allowEstablished() {
+        PoolOrigin origin = at.spec().client().poolOrigin();
+        if (!origin.isFitted() || at.spec().connections().maxAgeNanos() < LONG_LIVED_NANOS) {
+            return;
+        }
+        if (newClients > 0) {
+            established = newClients;
+            establishedUntilNanos = Long.MAX_VALUE;
+            return;
+        }
+        // A scale model has a smaller pool than its origin.
+        established = (long) origin.needed() * at.spec().connections().pool() / origin.size();
+        for (WorkloadSpec.TransactionSpec each : at.spec().transactions()) {
+            establishedUntilNanos = Math.max(
+                    establishedUntilNanos, initialUntilNanos + each.work().quantile(0.99));
+        }
+    }
+
+    /** Returns true if the next connection stands for one from before the run. */
+    boolean takeEstablished() {
+        return at.now() < establishedUntilNanos && established-- > 0;
     }
 
     /** Returns the pool of a zone. External clients pass null. */
@@ -66,6 +100,7 @@ final class RegionalPools {
 
     void connectionFailed() {
         newClients = 0;
+        established = 0;
     }
 
     long initialUntilNanos() {

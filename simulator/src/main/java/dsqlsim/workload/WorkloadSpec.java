@@ -1,6 +1,7 @@
 package dsqlsim.workload;
 
 import dsqlsim.kernel.Distribution;
+import dsqlsim.workload.internal.PoolOrigin;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -296,6 +297,27 @@ public record WorkloadSpec(
                 application);
     }
 
+    /** Returns the same workload with another pool size. */
+    public WorkloadSpec withPool(int size, PoolOrigin origin) {
+        ClientSpec itsClient = new ClientSpec(client.libraries(), client.retry(), client.connections(), origin);
+        return new WorkloadSpec(
+                name,
+                region,
+                arrivals,
+                transactions,
+                keys,
+                retry,
+                timeoutNanos,
+                deadlineNanos,
+                connections.sized(size),
+                routing,
+                tables,
+                autocommit,
+                itsClient,
+                zone,
+                application);
+    }
+
     /** The most rows that one of its transactions touches. */
     public int rowsMax() {
         return transactions.stream().mapToInt(TransactionSpec::rows).max().orElse(0);
@@ -332,6 +354,11 @@ public record WorkloadSpec(
         /** The same pool, for transactions that wait for a connection so long. */
         public ConnectionsSpec waitingFor(long nanos) {
             return new ConnectionsSpec(pool, maxAgeNanos, maxAgeJitter, connectTimeoutNanos, nanos, policy);
+        }
+
+        /** Returns the same pool with another size. */
+        public ConnectionsSpec sized(int size) {
+            return new ConnectionsSpec(size, maxAgeNanos, maxAgeJitter, connectTimeoutNanos, waitNanos, policy);
         }
 
         /** A pool with the default policy. */

@@ -1742,6 +1742,11 @@ connections.wait:
   plausible: 250ms to 60s
   documented: "HikariCP README: connectionTimeout, 30 seconds"
 
+connections.pool-utilization:
+  note: Share of an open loop's unstated pool that is busy after a failover. The default leaves room for four attempts per transaction, and clears a backlog in a third of the outage's length.
+  share: 25%
+  plausible: 10% to 50%
+
 application.health-check:
   note: Time from the failure of a zone's application instances until the load balancer stops using them. An accelerator adds application.accelerator-delay.
   distribution: uniform(35s, 65s)

@@ -31,10 +31,19 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
     public static OutageCause of(RunResult result, RecoveryTime time) {
         DecidingWait wait = waitOf(time);
         OutageCause cause = withoutSetting(result, time);
-        return wait == null || wait.setting() == null || !cause.phase.is(wait.phase())
-                ? cause
-                : new OutageCause(
-                        cause.phase, cause.subject, cause.clause + " (" + wait.setting() + " = " + wait.value() + ")");
+        if (wait == null || wait.setting() == null || !cause.phase.is(wait.phase())) {
+            return cause;
+        }
+        String shortage = result.workloads().stream()
+                .filter(each ->
+                        each.pool() != null && wait.setting().equals("workload." + each.name() + ".connections.pool"))
+                .map(each -> PoolNotes.shortage(each.pool()))
+                .findFirst()
+                .orElse("");
+        return new OutageCause(
+                cause.phase,
+                cause.subject,
+                cause.clause + " (" + wait.setting() + " = " + wait.value() + ")" + shortage);
     }
 
     /** Returns the wait of an outage; null without an outage, and in older files. */

@@ -23,7 +23,7 @@ final class SessionRouter extends DsqlNode {
 
     private void onConnect(Connection connection, ClientSite site) {
         boolean serves = world.now() >= refusesUntil && !layout.injections.refuses(connection.id, region);
-        if (serves && !takeToken()) {
+        if (serves && !takeToken(connection)) {
             send(site, Connected.full(connection, Kinds.CONNECTED), world.now());
             return;
         }
@@ -50,8 +50,9 @@ final class SessionRouter extends DsqlNode {
         }
     }
 
-    private boolean takeToken() {
-        return layout.known.connections(region) < config.maxConnections && connects.take(world.now());
+    private boolean takeToken(Connection connection) {
+        return layout.known.connections(region) < config.maxConnections
+                && (connection.established || connects.take(world.now()));
     }
 
     @Override

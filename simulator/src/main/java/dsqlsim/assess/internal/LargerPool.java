@@ -1,40 +1,85 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.assess.internal.SystemChange.ChangeEffort;
 import dsqlsim.failure.internal.LoadEstimate;
 import dsqlsim.report.internal.RecoveryPhase;
+import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Enlarges a pool that cannot carry the load at a higher latency, or cannot work off its queue. */
 final class LargerPool implements Remedy {
     private static final int FACTOR = 4;
-    private static final int MAX_CONNECTIONS = 2_000;
 
     @Override
     public List<SystemChange> propose(Symptom symptom) {
-        int smallest = symptom.system().scenario().workloads().stream()
-                .mapToInt(each -> each.connections().pool())
-                .min()
-                .orElseThrow();
-        if (!symptom.spentOn(RecoveryPhase.SATURATION, RecoveryPhase.CATCH_UP)) {
+        if (!symptom.spentOn(RecoveryPhase.SATURATION, RecoveryPhase.CATCH_UP)
+                || (symptom.diagnosed() && LargerInstance.isSaturated(symptom))) {
             return List.of();
         }
-        if (symptom.diagnosed() && LargerInstance.isSaturated(symptom)) {
-            return List.of();
-        }
+        WorkloadSpec tightest = tightest(symptom.system());
         // A pool that holds all requests of the longest usual attempt cannot be the limit.
         double useful = LoadEstimate.rate(symptom.system().scenario())
                 * Math.max(1, 4 * symptom.evidence().usualP99());
         List<SystemChange> changes = new ArrayList<>();
-        for (int size : List.of(FACTOR * smallest, FACTOR * FACTOR * smallest)) {
-            if (size <= MAX_CONNECTIONS && size < useful * FACTOR) {
-                changes.addAll(SystemChange.ofClients(
-                        symptom,
-                        "Enlarge the pool to " + size + " connections (connections.pool: " + size + ")",
-                        workload -> workload.connections().pool() < size,
-                        workload -> SystemFile.section(workload, "connections").put("pool", size)));
+        int first = enlarged(tightest);
+        for (int size : List.of(first, FACTOR * first)) {
+            if (size < Math.max(useful, tightest.client().poolOrigin().needed()) * FACTOR) {
+                changes.addAll(to(size, symptom.system()));
+            }
+            if (size >= limit(symptom.system())) {
+                break;
             }
         }
         return changes;
+    }
+
+    /** Returns true if the estimated load after a failover fills more than half of a pool. It needs no run. */
+    static boolean isTight(SystemFile system) {
+        return utilization(tightest(system)) > 0.5;
+    }
+
+    static List<SystemChange> ifTight(SystemFile system) {
+        return isTight(system) ? to(enlarged(tightest(system)), system) : List.of();
+    }
+
+    private static WorkloadSpec tightest(SystemFile system) {
+        return system.scenario().workloads().stream()
+                .max(Comparator.comparingDouble(LargerPool::utilization))
+                .orElseThrow();
+    }
+
+    /** A closed loop with a connection for each client never waits. */
+    private static double utilization(WorkloadSpec workload) {
+        double share = (double) workload.client().poolOrigin().needed()
+                / workload.connections().pool();
+        return workload.arrivals() instanceof ArrivalsSpec.Closed && share <= 1 ? 0 : share;
+    }
+
+    private static int enlarged(WorkloadSpec workload) {
+        int needed = Math.min(workload.client().poolOrigin().needed(), WorkloadSpec.ConnectionsSpec.POOL_MAX);
+        int fitting = workload.arrivals() instanceof ArrivalsSpec.Closed ? needed : 2 * needed / 10 * 10;
+        return Math.max(FACTOR * workload.connections().pool(), fitting);
+    }
+
+    private static double limit(SystemFile system) {
+        return system.settings().number(system.is(Family.DSQL) ? "router.max-connections" : "engine.max-connections");
+    }
+
+    private static List<SystemChange> to(int wanted, SystemFile system) {
+        int size = (int) Math.min(wanted, limit(system));
+        Predicate<WorkloadSpec> smaller = workload -> workload.connections().pool() < size;
+        if (!smaller.test(tightest(system))) {
+            return List.of();
+        }
+        return List.of(SystemChange.ofWorkloads(
+                "Enlarge the pool to " + size + " connections (connections.pool: " + size + ")",
+                ChangeEffort.CLIENT,
+                smaller,
+                workload -> SystemFile.section(workload, "connections").put("pool", size)));
     }
 }

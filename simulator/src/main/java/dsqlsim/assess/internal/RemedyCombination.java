@@ -145,11 +145,21 @@ final class RemedyCombination {
             // Two changes can be useless alone, such as a failover endpoint and the timeout that triggers it.
             probe(symptom, together).ifPresent(probes::add);
         }
+        if (!symptom.losesData() && probes.stream().noneMatch(each -> symptom.isReducedIn(each.measured))) {
+            trials.each(List.copyOf(probes), each -> withLargerPool(symptom, each))
+                    .forEach(each -> each.ifPresent(probes::add));
+        }
         return probes.stream()
                 .filter(each -> symptom.isReducedIn(each.measured))
                 .min(Comparator.comparingDouble(each -> each.measured.harm(symptom.part())))
                 .map(ChangeProbe::changes)
                 .orElse(List.of());
+    }
+
+    /** A pool that is too small after the failover hides the effect of every other change. */
+    private Optional<ChangeProbe> withLargerPool(Symptom symptom, ChangeProbe alone) {
+        List<SystemChange> changes = new ArrayList<>(alone.changes);
+        return changes.addAll(LargerPool.ifTight(alone.system)) ? probe(symptom, changes) : Optional.empty();
     }
 
     private Optional<ChangeProbe> mildest(Symptom symptom, Remedy remedy) {

@@ -231,6 +231,9 @@ final class Trials {
                 request = request.loaded(); // Only the changed system has a light form.
             }
         }
+        if (request.hasSpareCapacity() && !ofRow.isEmpty() && LargerPool.isTight(place.system())) {
+            request = request.loaded(); // The first symptom can hide a pool that is too small after the failover.
+        }
         return ask(place, ofRow.isEmpty() ? RunPurpose.FIRST_LOOK : RunPurpose.SCREENING, request);
     }
 

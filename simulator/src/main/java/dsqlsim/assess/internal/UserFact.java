@@ -418,7 +418,11 @@ record UserFact(
                 if (workloads.get(i).client().libraries().isEmpty()) {
                     // A pool of the library's default size would test the size, and not the behaviour.
                     SystemFile.section(written.put("client", common), "connections")
-                            .put("pool", workloads.get(i).connections().pool());
+                            .put(
+                                    "pool",
+                                    workloads.get(i).client().poolOrigin().isFitted()
+                                            ? "auto"
+                                            : workloads.get(i).connections().pool());
                 }
             }
         });

@@ -171,17 +171,7 @@ public record SmallerLoad(LoadScale scale, Map<String, Integer> folds, double ro
         }
         ConnectionsSpec pool = real.connections();
         return real.withLoad(
-                arrivals,
-                mix,
-                folded(real),
-                retry,
-                new ConnectionsSpec(
-                        (int) Math.round(pool.pool() / smaller.connections()),
-                        pool.maxAgeNanos(),
-                        pool.maxAgeJitter(),
-                        pool.connectTimeoutNanos(),
-                        pool.waitNanos(),
-                        pool.policy()));
+                arrivals, mix, folded(real), retry, pool.sized((int) Math.round(pool.pool() / smaller.connections())));
     }
 
     /** The key space keeps its size, because the size of the data decides costs and restores. Zipf keys cannot be folded. */

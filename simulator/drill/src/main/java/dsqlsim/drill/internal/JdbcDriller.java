@@ -73,7 +73,7 @@ public final class JdbcDriller implements Driller {
             }
         }
         warnings.addAll(room.warnings);
-        DrillRequest request = PoolFit.fit(given, stated, room, warnings);
+        DrillRequest request = PoolFit.withinOwnLimit(PoolFit.fit(given, stated, room, warnings), warnings);
         DrillPlan plan = new DrillPlan(request);
         plan.requireFewConnections();
         endpoints.limit.lowerTo(plan.sessions());

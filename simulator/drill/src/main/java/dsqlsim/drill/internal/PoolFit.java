@@ -33,6 +33,19 @@ final class PoolFit {
         written = file.list("workload").maps();
     }
 
+    /** Returns a request whose fitted pools stay within the drill's own limit. It adds a warning if it lowers one. */
+    static DrillRequest withinOwnLimit(DrillRequest request, Set<String> warnings) throws DrillException {
+        PoolFit pools = new PoolFit(request.scenario(), DrillPlan.MOST_CONNECTIONS);
+        List<String> chosen = pools.lowered(pools::isFitted);
+        if (chosen.isEmpty()) {
+            return request;
+        }
+        warnings.add(
+                "The scenario states no pool, and a drill opens at most " + Figures.count(DrillPlan.MOST_CONNECTIONS)
+                        + " connections. The drill chose " + String.join(", ", chosen) + ".");
+        return request.withScenario(pools.with(chosen));
+    }
+
     /** Returns a request whose pools fit, or throws. It adds a warning if it lowers a pool or accepts a lock-out. */
     static DrillRequest fit(DrillRequest request, DrillPlan plan, ServerRoom room, Set<String> warnings)
             throws DrillException {
@@ -64,9 +77,13 @@ final class PoolFit {
 
     /** A client library with a pool of its own states that pool. */
     private boolean isUnstated(int workload) {
-        boolean isDefault =
-                pool(workload) == ConnectionsSpec.DEFAULT.pool() || pool(workload) == ConnectionsSpec.POOL_MAX;
-        return isDefault && !(written.get(workload).get("connections") instanceof YamlMap map && map.has("pool"));
+        boolean ofPreset = pool(workload) == ConnectionsSpec.POOL_MAX
+                && !(written.get(workload).get("connections") instanceof YamlMap map && map.has("pool"));
+        return ofPreset || isFitted(workload);
+    }
+
+    private boolean isFitted(int workload) {
+        return scenario.workloads().get(workload).client().poolOrigin().isFitted();
     }
 
     private int pool(int workload) {

@@ -1,0 +1,75 @@
+package dsqlsim.run;
+
+import dsqlsim.measure.ResultBuilder;
+import dsqlsim.report.Figures;
+import dsqlsim.report.PoolSize;
+import dsqlsim.report.WorkloadResult;
+import dsqlsim.report.internal.PoolNotes;
+import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.internal.PoolDivision;
+import dsqlsim.workload.internal.PoolOrigin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The connection pools of a finished run: their sizes, and whether they were too small. */
+record PoolFindings(Experiment run, ResultBuilder measured) {
+    /** Closed-loop clients that spend less of their latency in the queue lose little throughput. */
+    private static final double NOTABLE_WAIT_SHARE = 0.1;
+
+    List<WorkloadResult> addTo(List<WorkloadResult> results) {
+        List<WorkloadResult> all = new ArrayList<>(results);
+        for (int i = 0; i < run.scenario.workloads().size(); i++) {
+            WorkloadSpec load = run.scenario.workloads().get(i);
+            boolean unlimited = load.connections().pool() == WorkloadSpec.ConnectionsSpec.POOL_MAX;
+            all.set(
+                    i,
+                    all.get(i).withPool(unlimited ? null : size(i), PoolDivision.byZone(load, run.world.geography())));
+        }
+        return all;
+    }
+
+    private PoolSize size(int workload) {
+        WorkloadSpec load = run.scenario.workloads().get(workload);
+        PoolOrigin origin = load.client().poolOrigin();
+        var scales = run.scenario.settings().scale().workloads();
+        double scale = workload < scales.size() ? scales.get(workload).connections() : 1;
+        int needed = load.arrivals() instanceof ArrivalsSpec.Closed
+                ? origin.needed()
+                : (int) Math.ceil(measured.connectionsNeeded(workload));
+        return new PoolSize(
+                (int) Math.round(load.connections().pool() * scale),
+                origin.source().name().toLowerCase(Locale.ROOT),
+                needed > 0 ? (Integer) needed : null,
+                origin.limit());
+    }
+
+    /** A pool that is too small causes downtime for which the database is not responsible. In a closed loop, it also hides conflicts. */
+    List<String> warnings() {
+        List<String> found = new ArrayList<>();
+        for (int i = 0; i < run.scenario.workloads().size(); i++) {
+            WorkloadSpec load = run.scenario.workloads().get(i);
+            int size = load.connections().pool();
+            if (run.clients.hangs(load.name()) || run.clients.connections(load.name()) < size) {
+                continue;
+            }
+            PoolSize pool = size(i);
+            String advice = pool.limit() == null ? ". Increase connections.pool." : ".";
+            double waited = measured.waitForConnection(i);
+            int clients = load.arrivals() instanceof ArrivalsSpec.Closed closed ? closed.count() : 0;
+            boolean oneForEach = !load.hosted() && clients > 0 && clients <= size && run.world.loadRises() == 0;
+            if (waited > 0 && !oneForEach) {
+                found.add(load.name() + ": at the end of the run, transactions wait " + Figures.duration(waited)
+                        + " for one of the " + pool.size() + " connections, which are all in use"
+                        + PoolNotes.shortage(pool) + advice);
+            } else if (clients > size && measured.poolWaitShare(i) > NOTABLE_WAIT_SHARE) {
+                found.add(load.name() + ": " + Figures.count(Math.round((double) clients * pool.size() / size))
+                        + " clients queue for "
+                        + Figures.counted(pool.size(), "connection") + ", which lowers their throughput and abort rate"
+                        + PoolNotes.source(pool) + advice);
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,123 @@
+package dsqlsim.scenario;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.architecture.Topology;
+import dsqlsim.ledger.Settings;
+import dsqlsim.scenario.Rules.LeaseRule;
+import dsqlsim.txn.Plan;
+import dsqlsim.workload.Clients;
+import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.TransactionSpec;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Estimates how long an attempt holds its connection after a failover, without queues and lock waits. The client then uses its farthest
+ * endpoint, and a synchronous commit waits for the farthest region.
+ */
+final class FailoverLatency {
+    /** Steps can be conditional or repeated, so their length is sampled. These limits bound the cost for each type. */
+    private static final int SAMPLED_TRANSACTIONS = 50;
+
+    private static final int SAMPLED_ROWS = 2_000;
+
+    private final Topology topology;
+    private final List<WorkloadSpec> workloads;
+    private final int index;
+    private final WorkloadSpec workload;
+    private final Settings settings;
+    private final LeaseRule delays;
+    private final Family family;
+
+    FailoverLatency(Topology topology, List<WorkloadSpec> workloads, int index, Settings settings, LeaseRule delays) {
+        this.topology = topology;
+        this.workloads = workloads;
+        this.index = index;
+        this.settings = settings;
+        this.delays = delays;
+        workload = workloads.get(index);
+        family = topology.design().family();
+    }
+
+    /** Returns the regions that can serve the workload. A single writer takes its clients along when it moves. */
+    List<String> endpoints() {
+        if (!topology.design().span().several()) {
+            return List.of(topology.places().regionName(0));
+        }
+        if (family != Family.DSQL && family != Family.ACTIVE_ACTIVE) {
+            return topology.places().fullRegionNames();
+        }
+        List<String> regions = new ArrayList<>(workload.routing().failover());
+        regions.add(workload.routing().home());
+        return regions;
+    }
+
+    double meanNanos() {
+        double roundTrip = roundTripNanos();
+        double weights = 0;
+        double sum = 0;
+        for (int kind = 0; kind < workload.transactions().size(); kind++) {
+            double weight = workload.transactions().get(kind).weight();
+            weights += weight;
+            sum += weight * typeNanos(kind, roundTrip);
+        }
+        // A connection that is being opened also occupies its place in the pool.
+        double opening = mean(family == Family.DSQL ? "router.connect-time" : "engine.connect-time")
+                + settings.number("network.connect-round-trips") * roundTrip;
+        double attempt = sum / weights;
+        return attempt
+                + opening
+                        * Math.min(
+                                1, attempt / Math.max(1, workload.connections().maxAgeNanos()));
+    }
+
+    private double typeNanos(int kind, double roundTrip) {
+        TransactionSpec type = workload.transactions().get(kind);
+        if (type.script() == null) {
+            return type.work().mean() + databaseNanos(type.statements(), type.writes(), roundTrip);
+        }
+        List<Plan> sample = Clients.samplePlans(workloads, index, kind, SAMPLED_TRANSACTIONS, SAMPLED_ROWS);
+        double sum = 0;
+        for (Plan plan : sample) {
+            sum += (double) plan.workNanos + databaseNanos(plan.statements, plan.writes(), roundTrip);
+            for (int statement = 0; statement < plan.statements; statement++) {
+                sum += (double) plan.pauseBefore(statement);
+            }
+        }
+        return sum / sample.size();
+    }
+
+    private double databaseNanos(int statements, int writes, double roundTrip) {
+        boolean dsql = family == Family.DSQL;
+        String server = dsql ? "query-processor." : "engine.";
+        int roundTrips = workload.autocommit() && statements == 1 ? 1 : statements + 2;
+        double nanos = roundTrips * (roundTrip + mean(server + "statement-time"))
+                + Math.min(statements, writes) * mean(server + "write-time")
+                + writes * mean(server + "row-time");
+        if (dsql) {
+            nanos += statements * mean("storage.read-time") + 2.0 * delays.bound();
+        }
+        if (writes == 0) {
+            return nanos;
+        }
+        boolean acrossRegions = topology.design().span().several() && (dsql || family == Family.SELF_MANAGED);
+        return nanos
+                + mean(family == Family.SELF_MANAGED ? "self-managed.persist" : "journal.persist")
+                + 2.0 * (acrossRegions ? delays.farthestOneWay() : delays.withinRegion());
+    }
+
+    private double roundTripNanos() {
+        long oneWay = 0;
+        for (String endpoint : endpoints()) {
+            oneWay = Math.max(oneWay, delays.oneWay(workload.region(), endpoint));
+            if (workload.hosted() && workload.application().standby() != null) {
+                oneWay = Math.max(oneWay, delays.oneWay(workload.application().standby(), endpoint));
+            }
+        }
+        return 2 * (oneWay + mean("network.client-delay"));
+    }
+
+    private double mean(String duration) {
+        return settings.distribution(duration).mean();
+    }
+}

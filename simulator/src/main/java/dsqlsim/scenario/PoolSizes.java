@@ -1,0 +1,154 @@
+package dsqlsim.scenario;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.architecture.Topology;
+import dsqlsim.ledger.Settings;
+import dsqlsim.scenario.Rules.LeaseRule;
+import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
+import dsqlsim.workload.internal.PoolOrigin;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Sizes each pool that neither the scenario nor a client library states. A closed loop gets a connection for each client. An open loop
+ * gets the connections that are busy after a failover, and spare ones for retries and for the backlog of the outage.
+ */
+final class PoolSizes {
+    /**
+     * The connections of one workload.
+     *
+     * @param needed those without which its queue grows
+     * @param wanted the size of its pool if the database has no limit
+     */
+    private record PoolDemand(WorkloadSpec workload, List<String> endpoints, double needed, double wanted) {
+        double essential() {
+            return Math.min(needed, wanted);
+        }
+    }
+
+    private final Topology topology;
+    private final Settings settings;
+    private final boolean dsql;
+    private final List<PoolDemand> demands = new ArrayList<>();
+
+    /** {@code surge} gives the largest factor by which faults raise a workload's load. */
+    PoolSizes(
+            Topology topology,
+            List<WorkloadSpec> workloads,
+            Settings settings,
+            LeaseRule delays,
+            ToDoubleFunction<WorkloadSpec> surge) {
+        this.topology = topology;
+        this.settings = settings;
+        dsql = topology.design().family() == Family.DSQL;
+        for (int i = 0; i < workloads.size(); i++) {
+            WorkloadSpec workload = workloads.get(i);
+            FailoverLatency latency = new FailoverLatency(topology, workloads, i, settings, delays);
+            double needed = 0;
+            double wanted = 0;
+            if (workload.arrivals() instanceof ArrivalsSpec.Closed closed) {
+                needed = Math.ceil(closed.count() * surge.applyAsDouble(workload));
+                wanted = needed;
+            } else if (workload.arrivals() instanceof ArrivalsSpec.OpenLoop open) {
+                needed = open.ratePerSecond() * surge.applyAsDouble(workload) * latency.meanNanos() / 1e9;
+                wanted = 10 * Math.ceil(withSpare(needed) / 10);
+            }
+            if (!isFitted(workload)) {
+                int pool = workload.connections().pool();
+                wanted = workload.connections().policy().keptFull() ? pool : Math.min(wanted, pool);
+            }
+            demands.add(new PoolDemand(workload, latency.endpoints(), needed, wanted));
+        }
+    }
+
+    /** Returns a scenario whose pools fit its architecture and its surges. */
+    static Scenario fit(Scenario scenario) {
+        LeaseRule delays =
+                new LeaseRule(scenario.topology(), scenario.settings(), scenario.network(), scenario.clocks());
+        PoolSizes sizes = new PoolSizes(
+                scenario.topology(),
+                scenario.workloads(),
+                scenario.settings(),
+                delays,
+                each -> new OfferedLoad(scenario, each).peakFactor);
+        return scenario.toBuilder().workloads(sizes.workloads()).build();
+    }
+
+    List<WorkloadSpec> workloads() {
+        return demands.stream().map(this::sized).toList();
+    }
+
+    /** A pool grows to its size during a stall. DSQL refuses growth beyond its burst allowance, so a larger pool gets fewer spares. */
+    private double withSpare(double needed) {
+        double wanted = needed / settings.number("connections.pool-utilization");
+        return dsql ? Math.min(wanted, Math.max(2 * needed, settings.number("router.connect-burst"))) : wanted;
+    }
+
+    /** A size that a scale model or a program has replaced is kept. */
+    private static boolean isFitted(WorkloadSpec workload) {
+        PoolOrigin origin = workload.client().poolOrigin();
+        return origin.isFitted() && origin.size() == workload.connections().pool();
+    }
+
+    private WorkloadSpec sized(PoolDemand demand) {
+        WorkloadSpec workload = demand.workload;
+        PoolOrigin origin = workload.client().poolOrigin();
+        int needed = (int) Math.ceil(demand.needed);
+        if (!isFitted(workload)) {
+            return workload.withPool(
+                    workload.connections().pool(),
+                    new PoolOrigin(origin.source(), origin.size(), needed, origin.limit()));
+        }
+        String limit = dsql ? "router.max-connections" : "engine.max-connections";
+        double room = share(
+                demand,
+                demands.stream()
+                        .filter(each -> !Collections.disjoint(each.endpoints, demand.endpoints))
+                        .toList(),
+                settings.number(limit));
+        if (forwardsWrites(demand)) {
+            double forwarded = share(
+                    demand,
+                    demands.stream().filter(this::forwardsWrites).toList(),
+                    settings.number(limit) * settings.number("aurora-global.forwarding-share"));
+            if (forwarded < room) {
+                room = forwarded;
+                limit = "aurora-global.forwarding-share";
+            }
+        }
+        int size = (int) Math.max(ConnectionsSpec.DEFAULT.pool(), Math.min(room, ConnectionsSpec.POOL_MAX - 1));
+        boolean limited = Math.max(room, size) < demand.wanted;
+        return workload.withPool(
+                size,
+                new PoolOrigin(
+                        origin.source(), size, needed, limited ? limit + " = " + settings.written(limit) : null));
+    }
+
+    private boolean forwardsWrites(PoolDemand demand) {
+        return topology.design().family() == Family.AURORA
+                && topology.design().span().several()
+                && !settings.text("aurora-global.write-forwarding").equals("off")
+                && !demand.workload.routing().home().equals(topology.places().regionName(0))
+                && demand.workload.transactions().stream().anyMatch(each -> each.writes() > 0);
+    }
+
+    /** Divides a limit among the workloads of an endpoint. Each gets its needed connections before any gets spare ones. */
+    private static double share(PoolDemand own, List<PoolDemand> all, double limit) {
+        double essential = 0;
+        double spare = 0;
+        for (PoolDemand each : all) {
+            essential += each.essential();
+            spare += each.wanted - each.essential();
+        }
+        if (essential + spare <= limit) {
+            return own.wanted;
+        }
+        return essential >= limit
+                ? limit * (own.essential() / essential)
+                : own.essential() + (limit - essential) * ((own.wanted - own.essential()) / spare);
+    }
+}

@@ -1,0 +1,217 @@
+package dsqlsim.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architectures;
+import dsqlsim.failure.internal.ArchitectureChange;
+import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.SettledState.StateFigures;
+import dsqlsim.report.internal.OutageCause;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.testing.Campaign;
+import dsqlsim.workload.WorkloadSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A pool that the scenario does not state does not decide the result. */
+class FittedPoolTest {
+    private static final String PEER_LOST = "faults: [{at: 5s, region-outage: us-east-2}]";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            arrivals: 100/s                                               | 100   | 100
+            arrivals: 2000/s                                              | 450   | 700
+            arrivals: 2000/s, client: dsql-jdbc                           | 450   | 700
+            arrivals: 2000/s, connections: {wait: 5s}                     | 450   | 700
+            arrivals: 2000/s, client: hikaricp, connections: {pool: auto} | 450   | 700
+            arrivals: 2000/s, client: hikaricp                            | 10    | 10
+            arrivals: 2000/s, connections: {pool: 100}                    | 100   | 100
+            arrivals: 6000/s                                              | 1000  | 1000
+            clients: {count: 7}                                           | 100   | 100
+            clients: {count: 401}                                         | 401   | 401
+            clients: {count: 20000, think: 1m}                            | 10000 | 10000
+            """)
+    void onlyAnUnstatedPoolFollowsTheLoad(String load, int least, int most) throws InvalidScenario {
+        assertThat(pools(scenario(load + ", transactions: {writes: 1}", "")).get(0))
+                .isBetween(least, most);
+    }
+
+    @Test
+    void aSurgeAndADistantEndpointNeedMoreConnections() throws InvalidScenario {
+        assertThat(pools(scenario(
+                        "clients: {count: 200}, transactions: {reads: 1}",
+                        "faults: [{at: 5s, for: 5s, load: {factor: x3}}]")))
+                .containsExactly(600);
+        String reads = "arrivals: 1000/s, transactions: {reads: 5, statements: 5}";
+        assertThat(pools(scenario(reads, ""))).containsExactly(100);
+        assertThat(pools(scenario(reads + ", routing: {failover: [us-east-2]}", ""))
+                        .get(0))
+                .isGreaterThan(300);
+    }
+
+    @Test
+    void workloadsShareTheLimitAndSpareConnectionsComeLast() throws InvalidScenario {
+        assertThat(pools(scenario(
+                        "clients: {count: 300}, transactions: {reads: 1}}, {arrivals: 200/s, transactions: {reads: 1, work: 1s}",
+                        "settings: {router.max-connections: 600}")))
+                .containsExactly(300, 300);
+    }
+
+    @Test
+    void anotherArchitectureGetsThePoolOfItsOwnFile() throws InvalidScenario {
+        String load = "arrivals: 3000/s, transactions: {writes: 1, work: 500ms}";
+        Scenario aurora = scenario(load, "topology: {architecture: aurora-multi-az, regions: [us-east-1]}");
+        Scenario dsql = scenario(load, "");
+        assertThat(pools(ArchitectureChange.of(dsql, aurora.topology().design()).adapted()))
+                .isEqualTo(pools(aurora))
+                .isNotEqualTo(pools(dsql));
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @CsvSource(delimiter = '|', textBlock = """
+            arrivals: 80/s, client: dsql-pgx       | 0ms | 10000 | = 4.*needs [67] connections.*one process
+            arrivals: 80/s, connections: {pool: 4} | 0ms | 10000 | = 4.*needs [67] connections[^.]*$
+            arrivals: 400/s                        | 250ms | 115 | = 115.*needs 1[23]. connections.*router.max-connections = 115
+            """)
+    void theCauseGivesTheConnectionsNeeded(String load, String work, int limit, String cause) throws InvalidScenario {
+        RunResult result = run(scenario(
+                load + ", transactions: {writes: 1, work: " + work + "}",
+                PEER_LOST + "\nsettings: {router.max-connections: " + limit + "}"));
+        assertThat(OutageCause.of(result, lasting(result).orElseThrow()).clause())
+                .containsPattern(cause);
+    }
+
+    @Test
+    void clientsThatShareAPoolGetAWarning() throws InvalidScenario {
+        assertThat(run(scenario("clients: {count: 8}, client: dsql-pgx, transactions: {reads: 1, work: 200ms}", ""))
+                        .warnings())
+                .anyMatch(each -> each.contains("8 clients queue for 4 connections"));
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @CsvSource({"clients: {count: 1800}", "arrivals: 300/s"})
+    void theStartOfARunExceedsNoConnectionRate(String load) throws InvalidScenario {
+        RunResult result =
+                run(scenario(load + ", transactions: {reads: 1, work: 6s}", "").lasting(10_000_000_000L));
+        assertThat(result.workloads().get(0).errors()).isEmpty();
+    }
+
+    @TestFactory
+    @Tag("campaign")
+    Stream<DynamicTest> doublingThePoolChangesNoAnswer() {
+        return IntStream.range(0, Campaign.size(2, 72, 600))
+                .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
+                    String text = generated(seed);
+                    Scenario fitted = ScenarioReader.read("load.yaml", text, List.of());
+                    WorkloadSpec load = fitted.workloads().get(0);
+                    // The origin stays, so that both runs start with the same connections.
+                    WorkloadSpec larger = load.withPool(
+                            2 * load.connections().pool(), load.client().poolOrigin());
+                    RunResult own = run(fitted);
+                    RunResult doubled =
+                            run(fitted.toBuilder().workloads(List.of(larger)).build());
+                    if (lasting(own).isPresent() && lasting(doubled).isEmpty()) {
+                        assertThat(OutageCause.of(own, lasting(own).get()).clause())
+                                .as(text)
+                                .containsPattern("max-connections|connect-rate");
+                    }
+                    if (own.workloads().get(0).pool().limit() == null) {
+                        List<Double> one = before(own).abortRateInterval();
+                        List<Double> other = before(doubled).abortRateInterval();
+                        assertThat(Math.max(one.get(0), other.get(0)))
+                                .as(text)
+                                .isLessThanOrEqualTo(Math.min(one.get(1), other.get(1)));
+                    }
+                }));
+    }
+
+    /** Returns a load that needs 10 to 2,000 connections, with a fault from which its architecture can recover. */
+    private static String generated(int seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        List<Architecture> all = Architectures.all();
+        Architecture design = all.get(seed % all.size());
+        boolean several = design.span().several();
+        int connections = (int) (10 * Math.pow(200, random.nextDouble()));
+        int rate = random.nextInt(40, 250);
+        String arrivals = random.nextInt(3) == 0 ? "clients: {count: " + connections + "}" : "arrivals: " + rate + "/s";
+        int workMillis = 1_000 * connections / rate;
+        int at = 5 + 2 * workMillis / 1_000;
+        String peer = random.nextBoolean() ? "us-east-2" : "us-west-2";
+        String fault = "zone-outage: us-east-1a";
+        int recoverySeconds = 45;
+        switch (design.family()) {
+            case DSQL, ACTIVE_ACTIVE ->
+                fault = several ? "region-outage: " + (random.nextBoolean() ? peer : "us-east-1") : fault;
+            case AURORA -> {
+                fault = several ? "region-outage: us-east-1}, {at: " + at + "s, failover: {to: " + peer + "}" : fault;
+                recoverySeconds = 180;
+            }
+            default -> {
+                fault += ", for: 20s";
+                recoverySeconds = 120;
+            }
+        }
+        String limit = design.family() == Architecture.Family.DSQL ? "router" : "engine";
+        return """
+                dsqlsim: 1
+                seed: %d
+                duration: %ds
+                topology: {architecture: %s, regions: [us-east-1%s]}
+                workload: [{%s, transactions: {reads: 4, writes: 1, statements: %d, work: %dms}, keys: {space: %d}%s}]
+                faults: [{at: %ds, %s}]
+                settings: {%s}
+                """.formatted(
+                        seed,
+                        at + recoverySeconds + 3 * workMillis / 1_000,
+                        design.name(),
+                        several ? ", " + peer : "",
+                        arrivals,
+                        random.nextInt(1, 6),
+                        workMillis,
+                        connections * random.nextInt(5, 100),
+                        several ? ", routing: {failover: [" + peer + "]}" : "",
+                        at,
+                        fault,
+                        random.nextInt(6) == 0 ? limit + ".max-connections: " + connections * 11 / 10 : "");
+    }
+
+    private static StateFigures before(RunResult result) {
+        return result.faults().get(0).findings().settled().workloads().get(0).before();
+    }
+
+    private static Optional<RecoveryTime> lasting(RunResult result) {
+        return result.faults().get(0).rto().stream()
+                .filter(each -> each.seconds() == null && each.downtime() != null)
+                .findFirst();
+    }
+
+    private static List<Integer> pools(Scenario scenario) {
+        return scenario.workloads().stream()
+                .map(each -> each.connections().pool())
+                .toList();
+    }
+
+    private static Scenario scenario(String workload, String rest) throws InvalidScenario {
+        return ScenarioReader.read(
+                "load.yaml", "dsqlsim: 1\nduration: 25s\nworkload: [{" + workload + "}]\n" + rest, List.of());
+    }
+
+    private static RunResult run(Scenario scenario) {
+        return Small.trial(scenario, scenario.seed(), Options.STANDARD).result();
+    }
+}
