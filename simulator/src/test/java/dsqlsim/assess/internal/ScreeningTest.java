@@ -64,6 +64,23 @@ class ScreeningTest {
         assertThat(rows(moved)).contains("failback");
     }
 
+    @Test
+    void aFailoverEndpointComesWithThePoolThatItNeeds() {
+        SystemFile system = Assessments.system("""
+                dsqlsim: 1
+                workload:
+                  - {arrivals: 80/s, transactions: {writes: 4, statements: 4}, timeout: 2s, connections: {pool: 9}, application: external}
+                objectives: {region: {rto: 20s}}
+                """, Assessments.FEW_RUNS);
+        Trials trials = Assessments.trials();
+        Symptom lost = Symptom.of(Assessments.firstTarget(system, "region")).get(0);
+
+        assertThat(RemedyCombination.against(trials.screening(List.of(lost)), lost, List.of()))
+                .extracting(SystemChange::text)
+                .anyMatch(each -> each.contains("failover endpoint"))
+                .anyMatch(each -> each.contains("Enlarge the pool"));
+    }
+
     private static List<String> rows(SystemFile system) {
         return system.failures().stream().map(FailureRow::name).toList();
     }
