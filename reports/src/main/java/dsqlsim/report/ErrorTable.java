@@ -47,6 +47,8 @@ public final class ErrorTable {
             case "unavailable" -> "database unavailable";
             case "read-only" -> "write to a read-only instance";
             case "connection" -> "connection failed or lost";
+            case "connection-rate" -> "connection rate limit exceeded";
+            case "connection-limit" -> "too many connections";
             case "unknown" -> "commit outcome unknown";
             case "no-attempt" -> "no attempt could start";
             default -> error.cause().replace('-', ' ');

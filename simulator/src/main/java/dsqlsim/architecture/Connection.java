@@ -1,6 +1,7 @@
 package dsqlsim.architecture;
 
 import dsqlsim.txn.Attempt;
+import java.util.function.BooleanSupplier;
 
 /** One connection of a client's pool to the endpoint of a region. The client owns it; the design keeps its end in {@link #server}. */
 public final class Connection {
@@ -54,6 +55,12 @@ public final class Connection {
     public boolean silent;
     /** True if the server has refused the running attempt because it is read-only (SQLSTATE 25006). */
     public boolean refusedWrite;
+
+    /** True if it was turned away because of the rate of new connections, and not their number. */
+    public boolean exceededRate;
+
+    /** Tests whether a retransmission of its request would reach the same host now; null if the host is unknown. */
+    public BooleanSupplier reachesHost;
 
     public Connection(long id, int workload, int clientRegion, int clientZone, int endpoint, Client client) {
         this(id, workload, clientRegion, clientZone, endpoint, false, client);

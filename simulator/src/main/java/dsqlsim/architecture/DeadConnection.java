@@ -50,6 +50,11 @@ public final class DeadConnection extends Event {
         }
     }
 
+    /** Returns true if a host would answer a retransmission now. */
+    public static boolean answers(World world, Node client, Node host) {
+        return !host.isSilent() && world.reachable(client, host) && world.reachable(host, client);
+    }
+
     private void retransmit() {
         long pause = Math.min(remainingNanos, Math.min(intervalNanos, LONGEST_INTERVAL_NANOS));
         remainingNanos -= pause;
@@ -59,8 +64,7 @@ public final class DeadConnection extends Event {
 
     @Override
     protected void fire() {
-        if (remainingNanos == 0
-                || (!host.isSilent() && world.reachable(client, host) && world.reachable(host, client))) {
+        if (remainingNanos == 0 || answers(world, client, host)) {
             world.simulation().after(0, broken);
         } else {
             retransmit();

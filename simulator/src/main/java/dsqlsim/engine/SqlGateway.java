@@ -4,6 +4,7 @@ import dsqlsim.architecture.ClientMessages.ClientRequest;
 import dsqlsim.architecture.ClientSites;
 import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
+import dsqlsim.architecture.DeadConnection;
 import dsqlsim.architecture.Injections;
 import dsqlsim.architecture.SessionGateway;
 import dsqlsim.engine.SqlMessages.ConnectionRefused;
@@ -43,6 +44,7 @@ public final class SqlGateway extends SessionGateway {
 
     private void connect(Connection connection, Instance to, boolean reading, int retries) {
         ClientSite site = site(connection);
+        connection.reachesHost = () -> DeadConnection.answers(world, site, to);
         long waitNanos = directory.retryAfterNanos(to, retries);
         if (waitNanos > 0) {
             world.simulation().after(waitNanos, new Event.Deferred(RETRY_KIND, () -> {

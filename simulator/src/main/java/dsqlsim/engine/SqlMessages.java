@@ -10,6 +10,7 @@ import dsqlsim.architecture.Injections;
 import dsqlsim.engine.SqlGateway.ClientEnd;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.report.internal.ConnectionLimit;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
 import dsqlsim.world.Message;
@@ -181,7 +182,7 @@ public final class SqlMessages {
             if (end.current() == null && connection.attempt == attempt) {
                 SqlSession session = dropped ? null : to.accept(connection, site, null);
                 if (session == null) {
-                    to.answer(site, new NotTaken(connection, attempt), 0);
+                    to.answer(site, new NotTaken(connection, attempt, !dropped && to.accepts()), 0);
                 } else {
                     to.connectWork(connection); // The transaction waits only if the processors are busy.
                     end.set(session);
@@ -208,7 +209,11 @@ public final class SqlMessages {
         private final Connection connection;
         private final Attempt attempt;
 
-        NotTaken(Connection connection, Attempt attempt) {
+        /** True if the instance is at its connection limit. */
+        private final boolean full;
+
+        NotTaken(Connection connection, Attempt attempt, boolean full) {
+            this.full = full;
             this.connection = connection;
             this.attempt = attempt;
         }
@@ -226,6 +231,9 @@ public final class SqlMessages {
         @Override
         protected void deliver() {
             if (connection.attempt == attempt) {
+                if (full && !connection.ofProxy) {
+                    attempt.refusedBy = ConnectionLimit.NUMBER;
+                }
                 connection.client.rejected(connection, attempt, Outcome.FAILED_UNAVAILABLE);
             }
         }

@@ -30,6 +30,12 @@ public final class TokenBucket {
         return true;
     }
 
+    /** Returns the tokens at a time in nanoseconds, without taking one. */
+    public double available(long now) {
+        return (Double.isInfinite(perSecond) ? capacity : Math.min(capacity, level + perSecond * (now - filledAt)))
+                / TOKEN;
+    }
+
     /** Puts tokens back, as many as there is room for. */
     public void add(double tokens) {
         level = Math.min(capacity, level + tokens * TOKEN);

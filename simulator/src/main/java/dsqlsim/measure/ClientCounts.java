@@ -108,9 +108,7 @@ final class ClientCounts implements Observer {
             if (realUsage != null) {
                 realUsage.ended(phase, attempt);
             }
-            if (attempt.isReadOnlyError(attempt.outcome)) {
-                of(workload, phase).readOnlyAttempts[attempt.outcome.ordinal()]++;
-            }
+            of(workload, phase).errors.count(attempt, 1, 0);
         }
         timeline.of(workload).ended(attempt.outcome, attempt.endedAt);
         duplicates.ended(attempt);
@@ -133,9 +131,7 @@ final class ClientCounts implements Observer {
         if (!succeeded) {
             for (int phase : phases.at(last.offeredAt)) {
                 of(last.plan.workload, phase).gaveUp(last.outcome);
-                if (last.isReadOnlyError(last.outcome)) {
-                    of(last.plan.workload, phase).readOnlyTransactions[last.outcome.ordinal()]++;
-                }
+                of(last.plan.workload, phase).errors.count(last, 0, 1);
             }
         }
         lastFailed[last.plan.workload][RequestRouter.operation(last.plan)] = !succeeded && !last.outcome.aborted();

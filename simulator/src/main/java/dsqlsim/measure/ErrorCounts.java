@@ -1,46 +1,73 @@
 package dsqlsim.measure;
 
 import dsqlsim.report.WorkloadResult.ErrorCount;
+import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.SqlStates;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The errors of a workload by cause, with the codes that a client would receive. */
 final class ErrorCounts {
-    private ErrorCounts() {}
+    /** The errors that have their own SQLSTATE, by cause. */
+    private final Map<String, ErrorCount> specific = new TreeMap<>();
+    /** The attempts with such an error, by the outcome that also counts them. */
+    private final long[] specificAttempts = new long[Outcome.values().length];
+    /** The transactions that failed with such an error, by the outcome that also counts them. */
+    private final long[] specificTransactions = new long[specificAttempts.length];
+
+    /** Counts an ended attempt if a connection limit or a read-only instance refused it. */
+    void count(Attempt attempt, int attempts, int transactions) {
+        if (attempt.refusedBy != null) {
+            merge(new ErrorCount(attempt.refusedBy.cause, attempt.refusedBy.sqlState, null, attempts, transactions));
+        } else if (attempt.isReadOnlyError(attempt.outcome)) {
+            merge(new ErrorCount(SqlStates.READ_ONLY_CAUSE, SqlStates.READ_ONLY, null, attempts, transactions));
+        } else {
+            return;
+        }
+        specificAttempts[attempt.outcome.ordinal()] += attempts;
+        specificTransactions[attempt.outcome.ordinal()] += transactions;
+    }
+
+    void add(ErrorCounts other) {
+        other.specific.values().forEach(this::merge);
+        for (int i = 0; i < specificAttempts.length; i++) {
+            specificAttempts[i] += other.specificAttempts[i];
+            specificTransactions[i] += other.specificTransactions[i];
+        }
+    }
+
+    private void merge(ErrorCount error) {
+        specific.merge(
+                error.cause(),
+                error,
+                (a, b) -> new ErrorCount(
+                        a.cause(),
+                        a.sqlstate(),
+                        null,
+                        a.attempts() + b.attempts(),
+                        a.transactions() + b.transactions()));
+    }
 
     /** The causes that occurred. {@code dsql} selects Aurora DSQL's codes instead of PostgreSQL's. */
     static List<ErrorCount> of(Tally tally, boolean dsql) {
         List<ErrorCount> all = new ArrayList<>();
-        long withoutAttempt = tally.gaveUp;
         for (Outcome outcome : Outcome.values()) {
-            long attempts = tally.count(outcome) - tally.readOnlyAttempts[outcome.ordinal()];
-            long transactions = tally.gaveUpAfter(outcome) - tally.readOnlyTransactions[outcome.ordinal()];
+            long attempts = tally.count(outcome) - tally.errors.specificAttempts[outcome.ordinal()];
+            long transactions = tally.gaveUpAfter(outcome) - tally.errors.specificTransactions[outcome.ordinal()];
             if (outcome != Outcome.COMMITTED && attempts + transactions > 0) {
                 String code = dsql ? SqlStates.dsqlCode(outcome) : null;
                 all.add(new ErrorCount(outcome.label(), SqlStates.of(outcome, dsql), code, attempts, transactions));
-                withoutAttempt -= transactions;
             }
         }
-        long readOnlyAttempts = sum(tally.readOnlyAttempts);
-        long readOnlyTransactions = sum(tally.readOnlyTransactions);
-        if (readOnlyAttempts + readOnlyTransactions > 0) {
-            all.add(new ErrorCount(
-                    SqlStates.READ_ONLY_CAUSE, SqlStates.READ_ONLY, null, readOnlyAttempts, readOnlyTransactions));
-            withoutAttempt -= readOnlyTransactions;
-        }
+        all.addAll(tally.errors.specific.values());
+        long withoutAttempt =
+                tally.gaveUp - all.stream().mapToLong(ErrorCount::transactions).sum();
         if (withoutAttempt > 0) {
             all.add(new ErrorCount("no-attempt", null, null, 0, withoutAttempt));
         }
         return all;
-    }
-
-    private static long sum(long[] counts) {
-        long sum = 0;
-        for (long each : counts) {
-            sum += each;
-        }
-        return sum;
     }
 }

@@ -280,7 +280,11 @@ final class OutageDetails {
         // The grids count whole cells, so the totals only scale the exact share of the part.
         double requests = grid.sample(period).requests();
         double ofWhole = whole.grid().sample(period).requests();
-        double ofAll = id.carriesTransactions() ? run.transactionsIn(period) : 0;
+        Sample all = id.carriesTransactions() ? run.transactionsIn(period) : Sample.EMPTY;
+        double ofAll = all.requests();
+        // A scale model overrepresents the rare types of a mix, so there only other series add to the share.
+        Sample own = (evidence.scale().isReal() ? grid : whole.grid()).sample(period);
+        double elsewhere = ofAll == 0 ? 0 : Math.max(0, all.unserved() - own.unserved()) / ofAll;
         if (!evidence.scale().isReal() && id.workload() >= 0 && id.carriesTransactions()) {
             WorkloadScale workload = evidence.scale().workloads().get(id.workload());
             double ofOperation =
@@ -306,7 +310,7 @@ final class OutageDetails {
                         part.unserved(),
                         part.unserved() * grid.failedOfUnserved(period),
                         part.unserved() * fraction(requests, ofWhole),
-                        ofAll == 0 ? 0 : part.unserved() * fraction(requests, ofAll)),
+                        ofAll == 0 ? 0 : Math.min(1, part.unserved() * fraction(requests, ofAll) + elsewhere)),
                 new DegradationCause(
                         kind,
                         phases.subjects().get(kind),

@@ -9,8 +9,8 @@ import dsqlsim.measure.internal.ControlRunner;
 import dsqlsim.measure.internal.NormalRun;
 import dsqlsim.measure.internal.ScenarioTraits;
 import dsqlsim.report.Figures;
-import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.ScalingResult;
+import dsqlsim.report.internal.ConnectionLimit;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Incident;
 import dsqlsim.txn.Observer;
@@ -46,6 +46,7 @@ public final class Recorder implements Observer {
     final LeaderChanges leaders = new LeaderChanges();
     final RowConflicts hotKeys = new RowConflicts();
     final Unserved unserved;
+    private final long[] refusedConnections = new long[ConnectionLimit.values().length];
     final PoolWaits poolWaits;
     final TimelineCounts timeline;
     final DurabilityAudit audit;
@@ -236,10 +237,23 @@ public final class Recorder implements Observer {
         unserved.connected(workload, endpoint, succeeded);
     }
 
-    /** A rejected connection weighs as much as one that queues for a second. */
     @Override
     public void turnedAway(long now) {
-        router.queued(OutageEvidence.CONNECTION_LIMIT, now, now + OutageRules.RULES.windowNanos());
+        refusedAtLimit(ConnectionLimit.NUMBER, now);
+    }
+
+    /** A rejected connection weighs as much as one that queues for a second. */
+    @Override
+    public void refusedAtLimit(ConnectionLimit limit, long now) {
+        router.queued(limit.subject, now, now + OutageRules.RULES.windowNanos());
+        if (now >= plan.warmupNanos()) {
+            refusedConnections[limit.ordinal()]++;
+        }
+    }
+
+    /** Returns the number of connections that a limit refused after the warm-up. */
+    public long refusedConnections(ConnectionLimit limit) {
+        return refusedConnections[limit.ordinal()];
     }
 
     @Override

@@ -33,6 +33,7 @@ import dsqlsim.measure.WaitEvidence.WaitSlice;
 import dsqlsim.measure.WaitLog.WaitState;
 import dsqlsim.measure.internal.BlockerLog.BlockedPeriod;
 import dsqlsim.report.OutageEvidence;
+import dsqlsim.report.internal.ConnectionLimit;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -72,7 +73,9 @@ final class RecoveryParts {
     private final long from;
     private final Map<String, Double> parts = new LinkedHashMap<>();
     private final Map<String, String> subjects = new LinkedHashMap<>();
-    private final Map<RecoveryPhase, Map<String, Long>> queueNanos = new LinkedHashMap<>();
+    /** The time for which each queue held the requests. */
+    private final Map<String, Long> queueNanos = new LinkedHashMap<>();
+
     /** The events since the last step. */
     private OutageMarks marks;
     /** The end of the period that is being divided. */
@@ -458,7 +461,9 @@ final class RecoveryParts {
                         && OutageEvidence.POOL.equals(queue)
                         && "connection-failure".equals(all.lastingKind(slice.from()));
                 if (queue != null && !starved) {
-                    boolean drains = recovered && waiting && !queue.equals(OutageEvidence.CONNECTION_LIMIT);
+                    boolean drains = recovered
+                            && waiting
+                            && ConnectionLimit.ofSubject(queue).isEmpty();
                     yield drains ? CATCH_UP : SATURATION;
                 }
                 if (!recovered) {
@@ -491,19 +496,23 @@ final class RecoveryParts {
         return kind == null ? UNEXPLAINED : kind.equals("dns") ? DNS_FAILURE : FAULT;
     }
 
-    /** The subject of a phase is the queue that held its requests longest. */
+    private static boolean isPoolAndLimit(String pool, String limit) {
+        return pool.equals(OutageEvidence.POOL)
+                && ConnectionLimit.ofSubject(limit).isPresent();
+    }
+
     private void note(RecoveryPhase name, String queue, long nanos) {
         if (name == CONTENTION) {
             if (waits.hotRow() >= 0) {
                 subjects.put(name.id(), rowNames.apply(waits.hotRow()));
             }
         } else if (queue != null && (name == SATURATION || name == CATCH_UP)) {
-            Map<String, Long> queues = queueNanos.computeIfAbsent(name, key -> new LinkedHashMap<>());
-            queues.merge(queue, nanos, Long::sum);
-            subjects.put(
-                    name.id(),
-                    Collections.max(queues.entrySet(), Map.Entry.comparingByValue())
-                            .getKey());
+            String named = subjects.computeIfAbsent(name.id(), id -> queue);
+            // The first queue usually causes the later ones. A pool and a connection limit can come in either order.
+            long ratio = isPoolAndLimit(named, queue) || isPoolAndLimit(queue, named) ? 1 : FAULT_BLAME_RATIO;
+            if (queueNanos.merge(queue, nanos, Long::sum) > ratio * queueNanos.getOrDefault(named, 0L)) {
+                subjects.put(name.id(), queue);
+            }
         }
     }
 

@@ -75,10 +75,10 @@ record RunOutages(
     }
 
     /** The number of transactions of all clients in a period. */
-    double transactionsIn(Period period) {
+    Sample transactionsIn(Period period) {
         return transactionsOfRegions().stream()
-                .mapToDouble(each -> each.grid().sample(period).requests())
-                .sum();
+                .map(each -> each.grid().sample(period))
+                .reduce(Sample.EMPTY, Sample::plus);
     }
 
     /** The injections of a fault; none for a response to another fault. */

@@ -36,10 +36,8 @@ final class Tally {
     /** The transactions that were given up, by the outcome of their last attempt. */
     private final long[] lastOutcomes = new long[OUTCOMES.length];
 
-    /** The attempts with a read-only error, by the outcome that also counts them. */
-    final long[] readOnlyAttempts = new long[OUTCOMES.length];
-    /** The transactions that were given up after a read-only error, likewise. */
-    final long[] readOnlyTransactions = new long[OUTCOMES.length];
+    /** The errors that have a more specific cause than their outcome. */
+    final ErrorCounts errors = new ErrorCounts();
 
     /** An attempt ended that meant to write so many rows. */
     void ended(Outcome outcome, int writes) {
@@ -114,9 +112,8 @@ final class Tally {
         for (Outcome outcome : OUTCOMES) {
             outcomes[outcome.ordinal()] += other.count(outcome);
             lastOutcomes[outcome.ordinal()] += other.gaveUpAfter(outcome);
-            readOnlyAttempts[outcome.ordinal()] += other.readOnlyAttempts[outcome.ordinal()];
-            readOnlyTransactions[outcome.ordinal()] += other.readOnlyTransactions[outcome.ordinal()];
         }
+        errors.add(other.errors);
         abandoned += other.abandoned;
         duplicates += other.duplicates;
         writing += other.writing;

@@ -69,7 +69,10 @@ record FaultDeadlines(Experiment run, List<Deadline> pending) {
                         .anyMatch(one ->
                                 one.fault == run.faults.indexOf(each.id()) && ServiceThreats.answersFor(one, threat)))
                 .toList();
-        return active.isEmpty() && threat.threat() == Threat.DESPITE_REPAIR
+        boolean outlives = threat.threat() == Threat.DESPITE_REPAIR
+                || (threat.kind() == DeadlineKind.CONNECTION_BURST
+                        && run.faults.active().isEmpty());
+        return active.isEmpty() && outlives
                 ? causes.stream()
                         .max(Comparator.comparingDouble(FaultResult::at))
                         .filter(fault::equals)

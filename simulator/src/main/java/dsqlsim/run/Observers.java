@@ -1,5 +1,6 @@
 package dsqlsim.run;
 
+import dsqlsim.report.internal.ConnectionLimit;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Incident;
 import dsqlsim.txn.Observer;
@@ -77,6 +78,12 @@ public final class Observers implements Observer {
     public void turnedAway(long now) {
         first.turnedAway(now);
         second.turnedAway(now);
+    }
+
+    @Override
+    public void refusedAtLimit(ConnectionLimit limit, long now) {
+        first.refusedAtLimit(limit, now);
+        second.refusedAtLimit(limit, now);
     }
 
     @Override

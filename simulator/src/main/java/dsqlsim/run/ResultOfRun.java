@@ -256,6 +256,9 @@ final class ResultOfRun {
         if (scenario.settings().asked("router.connect-rate")) {
             warnings.addAll(builder.unserved(() -> scenario.settings().number("router.connect-rate")));
         }
+        if (!of.driven) {
+            warnings.addAll(new ConnectionWarnings(of).all());
+        }
         warnings.addAll(of.deployment.stoppedForGood());
         Set<String> undetected = DetectorNotes.limits(withDetector(faults));
         warnings.addAll(undetected);

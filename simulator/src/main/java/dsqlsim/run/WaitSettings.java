@@ -9,6 +9,7 @@ import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.RunResult.SystemEvent;
+import dsqlsim.report.internal.ConnectionLimit;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.internal.RdsInstance;
@@ -46,7 +47,7 @@ record WaitSettings(Scenario scenario, WorkloadSpec workload, RecoveryTime time,
             case SATURATION, CATCH_UP ->
                 OutageEvidence.POOL.equals(time.downtime().evidence().subjects().get(phase.id()))
                         ? "connections.pool"
-                        : null;
+                        : connectionLimit(phase);
             case SCALE_UP -> "application.scale-up";
             case TRAFFIC_SWITCH -> trafficTimer(timer);
             case DNS -> dnsTimer(timer);
@@ -62,6 +63,13 @@ record WaitSettings(Scenario scenario, WorkloadSpec workload, RecoveryTime time,
             setting = setting.replaceAll("^aurora[.](promotion-time|dns-update)", "rds.$1");
         }
         return new DecidingWait(phase.id(), condition, path(setting), value(setting));
+    }
+
+    /** Returns the parameter of the connection limit that a phase saturated; null for another resource. */
+    private String connectionLimit(RecoveryPhase phase) {
+        return ConnectionLimit.ofSubject(time.downtime().evidence().subjects().get(phase.id()))
+                .map(each -> each.setting(scenario.settings().asked("router.max-connections")))
+                .orElse(null);
     }
 
     /** Returns the name of a setting as {@code --set} takes it. */
@@ -208,6 +216,11 @@ record WaitSettings(Scenario scenario, WorkloadSpec workload, RecoveryTime time,
         if (nanos >= 0) {
             return nanos == WorkloadSpec.NONE ? "never" : Durations.format((double) nanos);
         }
+        return textOf(scenario, setting);
+    }
+
+    /** Returns the value of a model parameter as a scenario states it. */
+    static String textOf(Scenario scenario, String setting) {
         return scenario.settings().all().stream()
                 .filter(each -> each.assumption().id().equals(setting))
                 .findFirst()

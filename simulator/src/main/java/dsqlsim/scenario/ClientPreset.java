@@ -10,69 +10,120 @@ import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
 /**
  * The defaults of a client library, selected with {@code client: NAME} or {@code client: NAME@VERSION}.
- * docs/reference/clients.md lists them.
+ * docs/reference/clients.md lists them, with the source of each driver.
  *
  * @param retry its retry policy; null if it has none
- * @param pool its changes to the pool
+ * @param pool its pool; null if it has none
  * @param source where the values were read
  */
-record ClientPreset(String name, String version, RetrySpec retry, UnaryOperator<ConnectionsSpec> pool, String source) {
+record ClientPreset(
+        String name, String version, RetrySpec retry, DriverTimers driver, LibraryPool pool, String source) {
     private static final long MS = 1_000_000L;
     private static final long SECOND = 1_000 * MS;
     private static final long MINUTE = 60 * SECOND;
     private static final String CONNECTORS = "github.com/awslabs/aurora-dsql-connectors at 86183f6, ";
 
+    private static final long NONE = WorkloadSpec.NONE;
+    private static final long TCP = PoolPolicy.TCP;
+    /** Linux gives up a connection request after this time (kernel documentation, ip-sysctl, tcp_syn_retries). */
+    private static final long TCP_CONNECT = 127 * SECOND;
+
+    private static final boolean LIFO = true;
+    private static final boolean FIFO = false;
+    private static final boolean KEPT_FULL = true;
+    private static final boolean ON_DEMAND = false;
+    private static final RetrySpec SLOW_RETRY = conflicts(4, 100, 5_000, 0.25);
+    private static final RetrySpec FAST_RETRY = conflicts(4, 1, 100, 0.25);
+
+    /** The limits on a driver's wait for a silent server. */
+    record DriverTimers(long connectNanos, long deadAfterNanos) {}
+
+    /** The defaults of a library's pool. None of these pools drops a connection after a read-only error. */
+    record LibraryPool(
+            int size,
+            long maxAgeNanos,
+            double maxAgeJitter,
+            long waitNanos,
+            long idleNanos,
+            long validationNanos,
+            boolean lifo,
+            boolean keptFull) {}
+
     /** Newer versions of a library come first. */
     static final List<ClientPreset> ALL = List.of(
-            connector("dsql-jdbc", "1.5.0", "java/jdbc", conflicts(4, 100, 5_000, 0.25), usual -> usual),
-            connector(
+            new ClientPreset(
+                    "dsql-jdbc",
+                    "1.5.0",
+                    SLOW_RETRY,
+                    new DriverTimers(10 * SECOND, TCP),
+                    null,
+                    CONNECTORS + "java/jdbc"),
+            new ClientPreset(
                     "dsql-pgx",
                     "0.4.0",
-                    "go/pgx",
-                    conflicts(4, 100, 5_000, 0.25),
-                    usual -> closingIdle(recycled(usual, 4))),
-            connector(
+                    SLOW_RETRY,
+                    new DriverTimers(2 * MINUTE, TCP),
+                    new LibraryPool(4, 55 * MINUTE, 0, NONE, 10 * MINUTE, TCP, LIFO, ON_DEMAND),
+                    CONNECTORS + "go/pgx"),
+            new ClientPreset(
                     "dsql-npgsql",
                     "1.1.0",
-                    "dotnet/npgsql",
-                    conflicts(4, 100, 5_000, 0.25),
-                    usual -> recycled(usual, 10)),
-            connector(
+                    SLOW_RETRY,
+                    new DriverTimers(15 * SECOND, 30 * SECOND),
+                    new LibraryPool(10, 55 * MINUTE, 0, 15 * SECOND, 10 * MINUTE, NONE, FIFO, ON_DEMAND),
+                    CONNECTORS + "dotnet/npgsql"),
+            new ClientPreset(
                     "dsql-ruby-pg",
                     "1.1.0",
-                    "ruby/pg",
-                    conflicts(4, 100, 5_000, 0.25),
-                    usual -> recycled(usual, 5).waitingFor(5 * SECOND)),
-            connector("dsql-php-pdo", "0.1.1", "php/pdo_pgsql", conflicts(1, 100, 5_000, 1), usual -> usual),
-            connector("dsql-python", "0.2.7", "python/connector", conflicts(4, 1, 100, 0.25), usual -> usual),
-            connector(
+                    SLOW_RETRY,
+                    new DriverTimers(TCP_CONNECT, TCP),
+                    new LibraryPool(5, 55 * MINUTE, 0, 5 * SECOND, NONE, NONE, LIFO, ON_DEMAND),
+                    CONNECTORS + "ruby/pg"),
+            new ClientPreset(
+                    "dsql-php-pdo",
+                    "0.1.1",
+                    conflicts(1, 100, 5_000, 1),
+                    new DriverTimers(30 * SECOND, TCP),
+                    null,
+                    CONNECTORS + "php/pdo_pgsql"),
+            new ClientPreset(
+                    "dsql-python",
+                    "0.2.7",
+                    FAST_RETRY,
+                    new DriverTimers(TCP_CONNECT, TCP),
+                    null,
+                    CONNECTORS + "python/connector"),
+            new ClientPreset(
                     "dsql-node-postgres",
                     "0.1.9",
-                    "node/node-postgres",
-                    conflicts(4, 1, 100, 0.25),
-                    usual -> closingIdle(recycled(usual, 10))),
-            connector(
+                    FAST_RETRY,
+                    new DriverTimers(TCP_CONNECT, TCP),
+                    new LibraryPool(10, 55 * MINUTE, 0, NONE, 10 * MINUTE, NONE, LIFO, ON_DEMAND),
+                    CONNECTORS + "node/node-postgres"),
+            new ClientPreset(
                     "dsql-postgres-js",
                     "0.3.0",
-                    "node/postgres-js",
-                    conflicts(4, 1, 100, 0.25),
-                    usual -> sized(usual, 10)),
-            connector("dsql-sqlx", "0.2.2", "rust/sqlx", conflicts(3, 1, 100, 0.25), usual -> sized(usual, 10)),
+                    FAST_RETRY,
+                    new DriverTimers(30 * SECOND, TCP),
+                    new LibraryPool(10, 60 * MINUTE, 0.5, NONE, NONE, NONE, FIFO, ON_DEMAND),
+                    CONNECTORS + "node/postgres-js"),
+            new ClientPreset(
+                    "dsql-sqlx",
+                    "0.2.2",
+                    conflicts(3, 1, 100, 0.25),
+                    new DriverTimers(30 * SECOND, TCP),
+                    new LibraryPool(10, 30 * MINUTE, 0, 30 * SECOND, 10 * MINUTE, TCP, FIFO, ON_DEMAND),
+                    CONNECTORS + "rust/sqlx"),
             new ClientPreset(
                     "hikaricp",
                     "7.1.0",
                     null,
-                    ClientPreset::hikari,
+                    new DriverTimers(10 * SECOND, TCP),
+                    new LibraryPool(10, 30 * MINUTE, 0.25, 30 * SECOND, NONE, 5 * SECOND, LIFO, KEPT_FULL),
                     "github.com/brettwooldridge/HikariCP, read at 604d7d58; that 7.1.0 has these values is second hand"));
-
-    private static ClientPreset connector(
-            String name, String version, String folder, RetrySpec retry, UnaryOperator<ConnectionsSpec> pool) {
-        return new ClientPreset(name, version, retry, pool, CONNECTORS + folder);
-    }
 
     private static RetrySpec conflicts(int attempts, long baseMillis, long capMillis, double jitterShare) {
         return new RetrySpec(
@@ -83,45 +134,21 @@ record ClientPreset(String name, String version, RetrySpec retry, UnaryOperator<
                 true);
     }
 
-    /** The connectors that have a pool replace connections after 55 minutes, without jitter. */
-    private static ConnectionsSpec recycled(ConnectionsSpec usual, int size) {
+    /** Without a pool, the application holds the usual number of connections, and no timer of a pool applies. */
+    private static ConnectionsSpec connections(DriverTimers driver, LibraryPool pool, ConnectionsSpec usual) {
+        if (pool == null) {
+            PoolPolicy policy = new PoolPolicy(ON_DEMAND, false, driver.deadAfterNanos, NONE);
+            return new ConnectionsSpec(usual.pool(), NONE, usual.maxAgeJitter(), driver.connectNanos, NONE, policy);
+        }
+        PoolPolicy policy = new PoolPolicy(
+                pool.keptFull, true, driver.deadAfterNanos, pool.validationNanos, pool.idleNanos, pool.lifo, false);
         return new ConnectionsSpec(
-                size, 55 * MINUTE, 0, usual.connectTimeoutNanos(), usual.waitNanos(), usual.policy());
+                pool.size, pool.maxAgeNanos, pool.maxAgeJitter, driver.connectNanos, pool.waitNanos, policy);
     }
 
-    private static ConnectionsSpec sized(ConnectionsSpec usual, int size) {
-        return new ConnectionsSpec(
-                size,
-                usual.maxAgeNanos(),
-                usual.maxAgeJitter(),
-                usual.connectTimeoutNanos(),
-                usual.waitNanos(),
-                usual.policy());
-    }
-
-    private static ConnectionsSpec closingIdle(ConnectionsSpec usual) {
-        return new ConnectionsSpec(
-                usual.pool(),
-                usual.maxAgeNanos(),
-                usual.maxAgeJitter(),
-                usual.connectTimeoutNanos(),
-                usual.waitNanos(),
-                usual.policy().closingIdleAfter(10 * MINUTE));
-    }
-
-    /**
-     * HikariCP does not evict a connection after SQLSTATE 25006, and sets no socket timeout on a connection in use. A thread takes the
-     * connection that it used last (ConcurrentBag.borrow).
-     */
-    private static ConnectionsSpec hikari(ConnectionsSpec usual) {
-        PoolPolicy policy = new PoolPolicy(true, true, PoolPolicy.TCP, 5 * SECOND, WorkloadSpec.NONE, true, false);
-        long connectTimeout =
-                usual.connectTimeoutNanos() == WorkloadSpec.NONE ? 30 * SECOND : usual.connectTimeoutNanos();
-        return new ConnectionsSpec(10, 30 * MINUTE, 0.25, connectTimeout, 30 * SECOND, policy);
-    }
-
-    /** Reads one library or a list. Later ones override earlier ones, and without a connector nothing is retried. */
-    static ClientSpec parse(Cursor yaml, ClientSpec usual) {
+    /** Reads one library or a list. Later ones override earlier ones, and without a connector nothing is retried.
+ * A stated setting {@code connections.wait} applies to a library without such a limit. */
+    static ClientSpec parse(Cursor yaml, ClientSpec usual, boolean statesWait) {
         List<ClientPreset> chosen = yaml.byForm(
                 "a client library or a list of them",
                 one -> List.of(named(one)),
@@ -131,10 +158,14 @@ record ClientPreset(String name, String version, RetrySpec retry, UnaryOperator<
             return usual;
         }
         RetrySpec retry = new RetrySpec(1, usual.retry().backoff(), null, false);
-        ConnectionsSpec connections = usual.connections();
+        LibraryPool pool = null;
         for (ClientPreset each : chosen) {
             retry = each.retry == null ? retry : each.retry;
-            connections = each.pool.apply(connections);
+            pool = each.pool == null ? pool : each.pool;
+        }
+        ConnectionsSpec connections = connections(chosen.get(chosen.size() - 1).driver, pool, usual.connections());
+        if (statesWait && connections.waitNanos() == NONE) {
+            connections = connections.waitingFor(usual.connections().waitNanos());
         }
         return new ClientSpec(chosen.stream().map(ClientPreset::id).toList(), retry, connections);
     }

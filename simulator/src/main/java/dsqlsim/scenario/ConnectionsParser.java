@@ -37,6 +37,10 @@ final class ConnectionsParser {
             if (spec.policy().keptFull() && spec.pool() == ConnectionsSpec.POOL_MAX) {
                 fields.reject("an unlimited pool cannot be kept full; set 'pool' to a number or 'fill' to on-demand");
             }
+            if (spec.policy().keptFull() && spec.maxAgeNanos() == 0) {
+                fields.reject("'max-age: 0s' opens a connection for each request, so the pool cannot be kept full;"
+                        + " set 'fill' to on-demand, or 'max-age' to never for no limit");
+            }
             PoolSource written = pool == AUTO ? PoolSource.FITTED : PoolSource.STATED;
             return new ParsedConnections(spec, poolField.present() ? written : usual.source);
         });
@@ -44,9 +48,11 @@ final class ConnectionsParser {
 
     private static ConnectionsSpec fields(Cursor fields, int pool, ConnectionsSpec usual) {
         return new ConnectionsSpec(
-                pool,
-                fields.optional("max-age", "Age at which a connection is replaced.")
-                        .or(usual.maxAgeNanos(), endless("never", WorkloadSpec.NONE, Shape.TIME_SPAN)),
+pool,
+                fields.optional(
+                                "max-age",
+                                "Age at which a connection is closed. 0s opens a connection for each request.")
+                        .or(usual.maxAgeNanos(), endless("never", WorkloadSpec.NONE, Shape.DURATION)),
                 fields.optional(
                                 "max-age-jitter",
                                 "Each connection's max-age is shortened by a random share of up to this.")
@@ -78,8 +84,10 @@ final class ConnectionsParser {
                         Shape.TIME_SPAN.orKeyword("tcp", PoolPolicy.TCP).orKeyword("network", PoolPolicy.NETWORK));
         long validation = fields.optional(
                         "validation-timeout",
-                        "Tests a connection that was idle for over 500 ms, and takes another if no answer comes in this time. Default: never.")
-                .or(usual.validationNanos(), endless("never", WorkloadSpec.NONE, Shape.TIME_SPAN));
+                        "Tests a connection that was idle for over 500 ms, and takes another if no answer comes in this time. With 'tcp', the workload's timeout applies. Default: never.")
+                .or(
+                        usual.validationNanos(),
+                        endless("never", WorkloadSpec.NONE, Shape.TIME_SPAN).orKeyword("tcp", PoolPolicy.TCP));
         long idle = fields.optional(
                         "idle-timeout",
                         "Idle time after which a connection is closed. A pool that is kept full ignores it. Default: never.")

@@ -34,6 +34,7 @@ final class WorkloadParser {
     private final RoutingParser routing;
     private final ApplicationParser applications;
     private final ClientSpec usualClient;
+    private final boolean statesWait;
     private final List<TableSpec> declared;
     private final Map<String, TableSpec> tables = new LinkedHashMap<>();
     private final List<String> names = new ArrayList<>();
@@ -50,6 +51,7 @@ final class WorkloadParser {
         this.applications = new ApplicationParser(topology.places().fullRegionNames(), settings);
         ConnectionsSpec connections = (preset == Preset.IDEAL ? ConnectionsSpec.UNLIMITED : ConnectionsSpec.DEFAULT)
                 .waitingFor(settings.nanos("connections.wait"));
+        this.statesWait = settings.overridden("connections.wait");
         this.usualClient = new ClientSpec(List.of(), RetrySpec.DEFAULT, connections);
     }
 
@@ -83,7 +85,7 @@ final class WorkloadParser {
         ClientSpec client = fields.optional(
                         "client",
                         "A connector or pool library, or a list of them, whose defaults apply to 'retry' and 'connections'.")
-                .or(usualClient, each -> ClientPreset.parse(each, usualClient));
+                .or(usualClient, each -> ClientPreset.parse(each, usualClient, statesWait));
         boolean autocommit = fields.optional(
                         "autocommit",
                         "Sends transactions of one statement without BEGIN and COMMIT, in one round trip. Default: false.")

@@ -248,6 +248,10 @@ public final class FollowedTransaction extends MessageFollower {
 
     private String ending(Attempt attempt) {
         Outcome outcome = attempt.outcome;
+        if (attempt.refusedBy != null) {
+            return "failed at the " + attempt.refusedBy.subject + " [" + SqlStates.describe(attempt, outcome, false)
+                    + "]";
+        }
         if (attempt.isReadOnlyError(outcome)) {
             return "failed because the instance was read-only [" + SqlStates.describe(attempt, outcome, false) + "]";
         }

@@ -1,5 +1,7 @@
 package dsqlsim.txn;
 
+import dsqlsim.report.internal.ConnectionLimit;
+
 /** One try of a transaction, from begin to its end, as its client knows it. */
 public final class Attempt {
     /** Unique in a run: a function of workload, client or arrival, transaction and try; never of scheduling. */
@@ -67,6 +69,8 @@ public final class Attempt {
     public boolean validation;
     /** True if a read-only instance refused it. The database sets it; see {@link #isReadOnlyError}. */
     public boolean refusedAsReadOnly;
+    /** The limit that left it without a connection; null if none did. */
+    public ConnectionLimit refusedBy;
 
     /** True if a proxy has held this attempt for lack of a reader. Its connection was then not dead. */
     public boolean waitedForReader;

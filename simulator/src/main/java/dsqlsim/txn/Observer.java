@@ -1,5 +1,7 @@
 package dsqlsim.txn;
 
+import dsqlsim.report.internal.ConnectionLimit;
+
 /**
  * A listener to what happens in a run. Clients report the first part, architectures the second; measures and checkers listen,
  * and know nothing else of an architecture. All times are true (simulated) time in nanoseconds; every call is made at the
@@ -46,6 +48,11 @@ public interface Observer {
 
     /** An endpoint that is up rejected a connection, because of a limit on their number or rate. */
     default void turnedAway(long now) {}
+
+    /** An endpoint that is up rejected a connection at a known limit. */
+    default void refusedAtLimit(ConnectionLimit limit, long now) {
+        turnedAway(now);
+    }
 
     // ---- what the system does
 

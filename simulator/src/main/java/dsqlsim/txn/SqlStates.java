@@ -34,6 +34,9 @@ public final class SqlStates {
 
     /** Returns the cause with its codes for an attempt that has ended or is about to end with an outcome. */
     public static String describe(Attempt attempt, Outcome outcome, boolean dsql) {
+        if (attempt.refusedBy != null) {
+            return attempt.refusedBy.cause + ", SQLSTATE " + attempt.refusedBy.sqlState;
+        }
         return attempt.isReadOnlyError(outcome) ? READ_ONLY_CAUSE + ", SQLSTATE " + READ_ONLY : describe(outcome, dsql);
     }
 

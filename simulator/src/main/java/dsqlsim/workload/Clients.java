@@ -235,10 +235,12 @@ public final class Clients {
     /** Warnings about optimistic defaults of the pools that affected this run. They do not apply to a topology-aware driver. */
     public List<String> assumptions() {
         Map<String, String> affected = new LinkedHashMap<>();
-        for (int i = 0; i < workloads.size(); i++) {
-            for (String assumption : workloads.get(i).pool().stale.assumptions()) {
-                affected.merge(assumption, names.get(i), (earlier, name) -> earlier + ", " + name);
-            }
+        for (Workload each : workloads) {
+            each.pool()
+                    .stale
+                    .assumption()
+                    .ifPresent(line ->
+                            affected.merge(line, each.at().spec().name(), (earlier, name) -> earlier + ", " + name));
         }
         List<String> warnings = new ArrayList<>();
         affected.forEach((assumption, subjects) -> warnings.add(subjects + ": " + assumption));

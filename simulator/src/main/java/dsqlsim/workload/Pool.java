@@ -4,6 +4,7 @@ import dsqlsim.architecture.Client;
 import dsqlsim.architecture.Connection;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.TimerLane;
+import dsqlsim.report.internal.ConnectionLimit;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
 import dsqlsim.workload.PoolSlots.Chain;
@@ -11,6 +12,7 @@ import dsqlsim.workload.PoolSlots.Slot;
 import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
 import dsqlsim.workload.internal.Hosting.ZoneInstances;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -21,6 +23,9 @@ import java.util.List;
  * under way suffice for all. A pool that is kept full opens its connections in the background instead, and a refusal fails no transaction.
  */
 final class Pool {
+    /** Linux repeats a connection request after 1, 3, 7, 15, 31 and 63 s. Only the last three are simulated. */
+    private static final long[] RETRANSMIT_NANOS = {15_000_000_000L, 31_000_000_000L, 63_000_000_000L};
+
     private final ClientSide at;
     private final RegionalPools region;
     /** Null for external clients. */
@@ -57,14 +62,18 @@ final class Pool {
     /** True if a name has led elsewhere since. */
     private boolean ledAway;
 
+    /** The limit that refused the latest connection of a pool that is kept full; null if none did. */
+    ConnectionLimit limitedBy;
+
     Pool(ClientSide at, RegionalPools region, ZoneInstances zone, Router router) {
         this.region = region;
         this.zone = zone;
         this.at = at;
         this.spec = at.spec().connections();
         this.share = zone == null ? spec.pool() : zone.connections();
+        long connectNanos = Math.min(spec.connectTimeoutNanos(), at.spec().timeoutNanos());
         this.connectTimeouts =
-                at.lane(Math.min(spec.connectTimeoutNanos(), at.spec().timeoutNanos()));
+                at.lane(connectNanos == WorkloadSpec.NONE ? connectNanos : Math.min(connectNanos, RETRANSMIT_NANOS[0]));
         this.ageKey = Randomness.key(at.key(), "age");
         this.router = router;
         this.slots = region.slots;
@@ -78,12 +87,16 @@ final class Pool {
     void start() {
         started = true;
         int initial = spec.policy().keptFull() || zone != null ? 1 : at.zones();
-        for (int i = 0; i < initial && size < limit(); i++) {
+        for (int i = 0; i < initial && size < limit() && !connectsPerRequest(); i++) {
             open(endpoint, false);
         }
     }
 
     // ---- what transactions ask
+
+    boolean connectsPerRequest() {
+        return spec.maxAgeNanos() == 0;
+    }
 
     /** Gives the transaction a connection, now or later. */
     void acquire(Transaction transaction) {
@@ -92,6 +105,10 @@ final class Pool {
         waiting.addLast(transaction);
         if (router.triesHome(at.now())) {
             open(router.home(), true);
+        }
+        if (connectsPerRequest() && idle.size() == 0 && size < limit()) {
+            follow();
+            open(endpoint, false).requester = transaction;
         }
         serve();
     }
@@ -122,10 +139,8 @@ final class Pool {
         if (served) {
             endTrial(slot);
         }
-        if (slot.trial) {
+        if (slot.trial || old(slot)) {
             close(slot);
-        } else if (old(slot)) {
-            replace(slot);
         } else {
             idle.addLast(slot);
         }
@@ -266,10 +281,10 @@ final class Pool {
 
     private Slot usable() {
         for (Slot slot = nextIdle(); slot != null; slot = nextIdle()) {
-            if ((!slot.trial && slot.connection.endpoint != endpointOf(slot, endpoint)) || idledOut(slot)) {
+            if ((!slot.trial && slot.connection.endpoint != endpointOf(slot, endpoint))
+                    || idledOut(slot)
+                    || old(slot)) {
                 close(slot);
-            } else if (old(slot)) {
-                replace(slot);
             } else {
                 return slot;
             }
@@ -296,7 +311,7 @@ final class Pool {
                 && at.now() - slot.idleSince >= spec.policy().idleNanos();
     }
 
-    private void open(int preferred, boolean trial) {
+    private Slot open(int preferred, boolean trial) {
         Slot slot = slots.take();
         slot.pool = this;
         size++;
@@ -305,7 +320,7 @@ final class Pool {
                 slots.nextId(slot),
                 at.workload(),
                 at.clientRegion(),
-                zone == null ? at.zoneOf(slot.index) : zone.index(),
+                zone == null ? at.zoneOf(slot.index + (connectsPerRequest() ? slot.openings : 0)) : zone.index(),
                 to,
                 at.spec().routing().reads() == RoutingSpec.Reads.READER,
                 answers);
@@ -317,6 +332,8 @@ final class Pool {
         slot.connection.initialUntilNanos = region.initialUntilNanos();
         slot.connection.established = region.takeEstablished();
         slot.askedAt = at.now();
+        slot.firstAskedAt = at.now();
+        slot.requester = null;
         slot.trial = trial;
         slot.open = false;
         if (trial) {
@@ -333,6 +350,7 @@ final class Pool {
             at.observer().connecting(at.workload(), at.region(), to, slot.connection.id, at.now());
         }
         at.gateway().connect(slot.connection);
+        return slot;
     }
 
     /** The connection of a slot has come, or never will. One that only tries home is nobody's: no user waits for it. */
@@ -355,14 +373,6 @@ final class Pool {
 
     private boolean old(Slot slot) {
         return at.now() >= slot.expiresAt;
-    }
-
-    /** Closes a connection that is too old and opens another, whether or not somebody waits for it. */
-    private void replace(Slot slot) {
-        close(slot);
-        if (size < limit() && !spec.policy().keptFull()) {
-            open(router.endpoint(at.now()), false);
-        }
     }
 
     private void close(Slot slot) {
@@ -390,7 +400,7 @@ final class Pool {
     }
 
     private long lifetime(Connection connection) {
-        if (spec.maxAgeNanos() == WorkloadSpec.NONE) {
+        if (spec.maxAgeNanos() == WorkloadSpec.NONE || connectsPerRequest()) {
             return WorkloadSpec.NONE - at.now();
         }
         double u = Randomness.uniform(Randomness.key(ageKey, connection.id));
@@ -401,8 +411,8 @@ final class Pool {
     void connectTimedOut(Slot slot) {
         long handshake = slot.connection.handshakeNanos;
         long limit = Math.min(spec.connectTimeoutNanos() - handshake, at.spec().timeoutNanos()) + handshake;
-        if (at.now() - slot.askedAt < limit) {
-            at.simulation().at(slot.askedAt + limit, slot.connectTimer);
+        if (at.now() - slot.firstAskedAt < limit) {
+            awaitConnection(slot, limit);
             return;
         }
         region.handshakeTimedOut |= handshake > spec.connectTimeoutNanos() / 2;
@@ -410,10 +420,45 @@ final class Pool {
         failedToOpen(slot);
     }
 
+    /** Repeats an unanswered request if its host is back, and waits until the next retransmission or the time limit. */
+    private void awaitConnection(Slot unanswered, long limitNanos) {
+        long first = unanswered.firstAskedAt;
+        Connection connection = unanswered.connection;
+        Slot slot = unanswered;
+        if (Arrays.binarySearch(RETRANSMIT_NANOS, at.now() - first) >= 0
+                && connection.reachesHost != null
+                && connection.reachesHost.getAsBoolean()) {
+            boolean trial = slot.trial;
+            Transaction requester = slot.requester;
+            connected(slot, false);
+            close(slot);
+            slot = open(connection.endpoint, trial);
+            slot.firstAskedAt = first;
+            slot.requester = requester;
+            at.simulation().cancel(slot.connectTimer);
+        }
+        long next = Arrays.stream(RETRANSMIT_NANOS)
+                .filter(each -> first + each > at.now())
+                .reduce(limitNanos, Math::min);
+        at.simulation().at(first + next, slot.connectTimer);
+    }
+
     // ---- what the database answers
+
+    /** Moves the transaction that opened a connection for itself to the front. Returns false if there is none that still waits. */
+    private boolean preferRequester(Slot slot) {
+        boolean waits = slot.requester != null && slot.requester.waitsFor(this, slot.firstAskedAt);
+        if (waits) {
+            waiting.remove(slot.requester);
+            waiting.addFirst(slot.requester);
+        }
+        return waits;
+    }
 
     void opened(Slot slot) {
         connected(slot, true);
+        limitedBy = null;
+        preferRequester(slot);
         refill.succeeded(at.now() - slot.askedAt);
         slot.idleSince = at.now();
         slot.open = true;
@@ -430,18 +475,23 @@ final class Pool {
     void failedToOpen(Slot slot) {
         region.connectionFailed();
         router.failed(slot.connection.endpoint, at.now());
-        turnedAway(slot);
+        turnedAway(slot, null);
     }
 
-    /** No connection, of an endpoint that serves: no reason to turn to another. */
-    void turnedAway(Slot slot) {
+    /** Ends a refused connection without blaming its endpoint. {@code limit} is null unless a connection limit refused it. */
+    void turnedAway(Slot slot, ConnectionLimit limit) {
         connected(slot, false);
         boolean trial = slot.trial;
         free(slot);
         if (!trial && spec.policy().keptFull()) {
-            refill.failed();
-        } else if (!trial && waiting.size() > opening) {
-            waiting.poll().refused();
+            long pauseNanos = refill.failed();
+            limitedBy = limit;
+            if (limit != null && waiting.size() > 0) {
+                // The limit holds the queue until the next refusal, which comes later than the end of the pause.
+                at.observer().queued(limit.subject, 2 * pauseNanos, at.now());
+            }
+        } else if (!trial && (preferRequester(slot) || waiting.size() > opening)) {
+            waiting.poll().refused(limit);
         }
         serve();
     }
@@ -493,8 +543,9 @@ final class Pool {
         public void turnedAway(Connection connection) {
             Slot slot = slots.of(connection);
             if (slot != null && !slot.open) {
-                pool.at.observer().turnedAway(pool.at.now());
-                pool.turnedAway(slot);
+                ConnectionLimit limit = connection.exceededRate ? ConnectionLimit.RATE : ConnectionLimit.NUMBER;
+                pool.at.observer().refusedAtLimit(limit, pool.at.now());
+                pool.turnedAway(slot, limit);
             }
         }
 

@@ -83,6 +83,8 @@ final class PoolSlots {
         Connection connection;
         /** When the connection was asked for. */
         long askedAt;
+        /** The time of the first request for the connection, from which its timeout counts. */
+        long firstAskedAt;
         /** When the running attempt got this connection, in nanoseconds. */
         long grantedAt;
 
@@ -98,6 +100,8 @@ final class PoolSlots {
         long expiresAt;
         /** The transaction that is using the connection, or null. */
         Transaction transaction;
+        /** The transaction that opens this connection for itself; null in a shared pool. */
+        Transaction requester;
 
         Slot(int index) {
             this.index = index;

@@ -20,10 +20,13 @@ final class Refill extends Event {
         this.resume = resume;
     }
 
-    void failed() {
+    /** Starts the next pause, and returns its length in nanoseconds. */
+    long failed() {
+        long nanos = pauseNanos;
         at.simulation().cancel(this);
         at.simulation().after(pauseNanos, this);
         pauseNanos = Math.min(LONGEST_NANOS, 2 * pauseNanos);
+        return nanos;
     }
 
     /** A connection was opened in {@code nanos}. */

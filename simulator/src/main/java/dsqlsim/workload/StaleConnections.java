@@ -5,6 +5,7 @@ import dsqlsim.txn.Attempt;
 import dsqlsim.workload.PoolSlots.Slot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Reports the connections that a pool holds although they are dead or read-only, and names the setting that is responsible. */
 final class StaleConnections {
@@ -110,21 +111,28 @@ final class StaleConnections {
         return longest;
     }
 
-    /** The optimistic defaults that shortened an outage of this run. */
-    List<String> assumptions() {
-        List<String> notes = new ArrayList<>();
+    /** Returns one line on the client's defaults if one of them shortened an outage of this run. */
+    Optional<String> assumption() {
         PoolPolicy policy = at.spec().connections().policy();
+        boolean notices = policy.deadAfterNanos() == PoolPolicy.NETWORK;
+        if (!(droppedReadOnly && policy.assumesReconnect())
+                && !(noticedDeadServer && notices && longestWaitNanos == 0)) {
+            return Optional.empty();
+        }
+        List<String> traits = new ArrayList<>();
+        if (at.spec().retry().equals(RetrySpec.DEFAULT)) {
+            traits.add("retries connection errors");
+        }
+        if (notices) {
+            traits.add("soon notices a silent server (connections.dead-after)");
+        }
         if (droppedReadOnly && policy.assumesReconnect()) {
-            notes.add("this result assumes that the pool replaces a connection after a read-only"
-                    + " error (SQLSTATE 25006). Many pools keep it until connections.max-age, and writes keep failing."
-                    + " Set connections.on-read-only to keep or reconnect, as your pool behaves.");
+            traits.add("drops read-only connections (connections.on-read-only)");
         }
-        if (noticedDeadServer && policy.deadAfterNanos() == PoolPolicy.NETWORK && longestWaitNanos == 0) {
-            notes.add("this result assumes that the client notices a dead server after"
-                    + " network.connection-timeout. Without a socket timeout or keep-alive, Linux waits about 15 min."
-                    + " Set connections.dead-after to tcp, or to your client's limit.");
-        }
-        return notes;
+        return Optional.of("this result assumes a client that " + String.join(" and ", traits)
+                + (at.spec().client().libraries().isEmpty()
+                        ? ". Most libraries do less: name yours in 'client'."
+                        : "."));
     }
 
     List<String> warnings() {

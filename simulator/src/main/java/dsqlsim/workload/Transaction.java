@@ -5,6 +5,7 @@ import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.TimerLane;
 import dsqlsim.ledger.PlantedBug;
+import dsqlsim.report.internal.ConnectionLimit;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Operation;
 import dsqlsim.txn.Outcome;
@@ -128,7 +129,11 @@ final class Transaction extends Chain.ChainLink<Transaction> {
         slot = granted;
         long validationNanos = at.spec().connections().policy().validationNanos();
         if (validationNanos != WorkloadSpec.NONE && at.now() - slot.idleSince > VALIDATE_AFTER_NANOS) {
-            validate(validationNanos);
+            // A test without a limit of its own is an ordinary request, which the timeout covers.
+            validate(
+                    validationNanos == PoolPolicy.TCP
+                            ? Math.min(validationNanos, at.spec().timeoutNanos())
+                            : validationNanos);
         } else {
             begin();
         }
@@ -222,13 +227,25 @@ final class Transaction extends Chain.ChainLink<Transaction> {
             at.observer().answered(attempt, Operation.COMMIT, askedAt, at.now());
         }
         refreshed = outcome == Outcome.ABORTED_OCC_CATALOG && !attempt.abortInjected ? used : null;
+        if (attempt.refusedBy != null) {
+            at.observer().refusedAtLimit(attempt.refusedBy, at.now());
+        }
         close(outcome);
+        if (pool.connectsPerRequest() && !(outcome.aborted() && workload.retries(attempt))) {
+            used.expiresAt = at.now();
+        }
         pool.release(used, outcome);
         decide();
     }
 
-    /** No connection could be had. */
-    void refused() {
+    /** Returns true if the current attempt began at a time, and still waits for a connection of a pool. */
+    boolean waitsFor(Pool source, long sinceNanos) {
+        return attempt != null && attempt.startedAt == sinceNanos && pool == source && chained();
+    }
+
+    /** The attempt gets no connection. {@code limit} is null unless a connection limit refused it. */
+    void refused(ConnectionLimit limit) {
+        attempt.refusedBy = limit;
         close(Outcome.FAILED_CONNECTION);
         decide();
     }
@@ -257,6 +274,7 @@ final class Transaction extends Chain.ChainLink<Transaction> {
     private void timedOut() {
         Slot used = slot;
         if (used == null) {
+            attempt.refusedBy = pool.limitedBy;
             close(Outcome.FAILED_CONNECTION);
             pool.leave(this);
         } else if (validation.pending()) {

@@ -327,7 +327,7 @@ public record WorkloadSpec(
      * The connection pool that the clients of a workload share.
      *
      * @param pool the most connections open at a time
-     * @param maxAgeNanos after this a connection is replaced when it is next free; {@link WorkloadSpec#NONE} never
+     * @param maxAgeNanos after this a connection is closed when it is next free; 0 after one request; {@link WorkloadSpec#NONE} never
      * @param maxAgeJitter each connection's age limit is shorter by up to this share, so that they don't expire together
      * @param connectTimeoutNanos a connection that has not come by then counts as refused, and after the workload's
      *     timeout if that is shorter; {@link WorkloadSpec#NONE} never
@@ -368,7 +368,7 @@ public record WorkloadSpec(
         }
 
         public ConnectionsSpec {
-            if (pool < 1 || pool > POOL_MAX || maxAgeNanos <= 0 || connectTimeoutNanos <= 0 || waitNanos <= 0) {
+            if (pool < 1 || pool > POOL_MAX || maxAgeNanos < 0 || connectTimeoutNanos <= 0 || waitNanos <= 0) {
                 throw new IllegalArgumentException("a pool needs 1 to " + POOL_MAX + " connections and positive times");
             }
             if (!(maxAgeJitter >= 0 && maxAgeJitter <= 1)) {

@@ -225,7 +225,7 @@ class OutageCausesTest {
 
         assertThat(fault(result, "f").rto())
                 .anyMatch(each -> each.downtime() != null
-                        && each.downtime().evidence().subjects().containsValue("connection limit"));
+                        && each.downtime().evidence().subjects().containsValue("connection rate limit"));
     }
 
     @Test

@@ -53,7 +53,8 @@ class UnservedTest {
     void clientsThatKeepThemselvesOutAreNamed() throws InvalidScenario {
         RunResult result = run("workload.virginia.timeout=60ms");
         assertThat(result.warnings())
-                .singleElement()
+                .hasSize(2)
+                .first()
                 .asString()
                 .startsWith("virginia: no transaction succeeds after 3")
                 .contains("although us-east-1 is up", "100/s (router.connect-rate)", "routing.failures");
@@ -62,7 +63,7 @@ class UnservedTest {
     @Test
     void withPatienceTheyAreServed() throws InvalidScenario {
         RunResult result = run();
-        assertThat(result.warnings()).isEmpty();
+        assertThat(result.warnings()).singleElement().asString().startsWith("The connection rate limit refused");
         assertThat(result.workloads().get(0).availability()).isGreaterThan(0.9);
     }
 }

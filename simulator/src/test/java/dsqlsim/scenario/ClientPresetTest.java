@@ -43,6 +43,19 @@ class ClientPresetTest {
     }
 
     @Test
+    void aLibraryHasOnlyItsOwnLimits() throws InvalidScenario {
+        for (String name : ClientLibraries.names()) {
+            assertThat(read("client: " + name).connections().policy().deadAfterNanos())
+                    .as(name)
+                    .isGreaterThanOrEqualTo(30_000_000_000L);
+        }
+        assertThat(read("client: dsql-node-postgres").connections().waitNanos()).isEqualTo(WorkloadSpec.NONE);
+        assertThat(read("client: dsql-python").connections().maxAgeNanos()).isEqualTo(WorkloadSpec.NONE);
+        assertThat(read("client: [hikaricp, dsql-jdbc]").connections())
+                .isEqualTo(read("client: [dsql-jdbc, hikaricp]").connections());
+    }
+
+    @Test
     void additiveJitterLengthensThePause() throws InvalidScenario {
         Backoff backoff = new Backoff(read("client: dsql-pgx").retry().backoff());
         LongSummaryStatistics second = LongStream.range(0, 1_000)
@@ -54,6 +67,7 @@ class ClientPresetTest {
 
     @Test
     void badInputIsRejected() {
+        assertThat(problems("client: hikaricp, connections: {max-age: 0s}")).contains("for each request");
         assertThat(problems("client: dsql-jdbc@9.9")).contains("dsql-jdbc@1.5.0");
         assertThat(problems("client: {name: hikaricp}")).contains("a client library");
         assertThat(problems("client: hikaricp, connections: {pool: unlimited}")).contains("cannot be kept full");

@@ -65,16 +65,35 @@ class PoolTest {
     }
 
     @Test
-    void nobodyWaitsForAReplacement() {
+    void nobodyWaitsForAReplacementInAFullPool() {
         laboratory.gateway.connectNanos = 50 * MS;
         laboratory
                 .start(workload("w", open(20))
-                        .connections(new ConnectionsSpec(3, 10 * S, 0.5, S, WorkloadSpec.NONE))
+                        .connections(new ConnectionsSpec(
+                                3,
+                                10 * S,
+                                0.5,
+                                S,
+                                WorkloadSpec.NONE,
+                                new PoolPolicy(true, false, PoolPolicy.NETWORK, WorkloadSpec.NONE)))
                         .build())
                 .run(100 * S);
         assertThat(laboratory.gateway.opened.size()).isBetween(34, 44);
         assertThat(laboratory.log.ended.stream().filter(a -> a.startedAt > S && a.beganAt > a.startedAt + 4 * MS))
                 .isEmpty();
+    }
+
+    @Test
+    void eachRequestOpensOneConnectionAndWaitsOnlyForThat() {
+        laboratory.gateway.connectNanos = 20 * MS;
+        laboratory.gateway.script = (call, connection, attempt) ->
+                call == Call.CONNECT && laboratory.gateway.opened.indexOf(connection) == 5 ? Reply.SILENT : Reply.GOOD;
+        laboratory
+                .start(workload("w", open(20)).connections(pool(100, 0)).build())
+                .run(10 * S);
+
+        assertThat(laboratory.gateway.opened).hasSize((int) laboratory.clients.offered());
+        assertThat(laboratory.log.ended).hasSizeGreaterThan(150).allMatch(a -> a.beganAt - a.startedAt == 20 * MS);
     }
 
     @Test

@@ -120,7 +120,11 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
             case READ_ONLY_CONNECTION -> "the pool keeps connections to a read-only instance";
             case RETRY, REROUTE -> "client timeouts and backoff delay the recovery";
             case CONTENTION -> "transactions conflict" + (subject == null ? "" : " on " + subject);
-            case SATURATION -> "the " + (subject == null ? "database" : subject) + " is saturated";
+            case SATURATION ->
+                "the " + (subject == null ? "database" : subject)
+                        + ConnectionLimit.ofSubject(subject)
+                                .map(limit -> " refuses connections with SQLSTATE " + limit.sqlState)
+                                .orElse(" is saturated");
             case CATCH_UP -> "a backlog" + (subject == null ? "" : " in the " + subject) + " delays the recovery";
             case SCHEMA_CHANGE -> "connections have an outdated schema (OC001)";
             case TABLE_LOCK -> "requests wait for a table lock";

@@ -36,6 +36,8 @@ final class RdsProxy implements Gateway {
         ClientSite site = site(connection);
         Node host = host(site);
         if (host == null) {
+            int region = endpoints.proxyRegion(site);
+            connection.reachesHost = () -> endpoints.proxyRegion(site) == region && host(site) != null;
             return; // The client's connect timeout ends the attempt.
         }
         connection.servingRegion = host.region;
@@ -87,13 +89,14 @@ final class RdsProxy implements Gateway {
         return forReader && endpoints.lacksReaders() ? 0 : config.proxyWait;
     }
 
-    /** Closes one idle database connection, so that another client can use its place. */
+    /** Closes one idle database connection, so that another client can use its place. Without one, the client waits for the limit. */
     void reclaimIdleConnection() {
         for (ProxySession each : sessions.values()) {
             if (each.releaseIfIdle()) {
                 return;
             }
         }
+        world.observer().turnedAway(world.now());
     }
 
     /** Forgets a client connection that the proxy has ended. */

@@ -4,6 +4,7 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.ClientMessages.ClientRequest;
 import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
+import dsqlsim.architecture.DeadConnection;
 import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Deployment.Belief;
 import dsqlsim.architecture.Deployment.Footprint;
@@ -289,6 +290,7 @@ final class DsqlDeployment implements Deployment, Survivors, DeadlineSource {
         @Override
         public void connect(Connection connection) {
             ClientSite site = site(connection);
+            connection.reachesHost = () -> DeadConnection.answers(world, site, layout.routers[connection.endpoint]);
             world.send(site, layout.routers[connection.endpoint], new SessionRouter.Connect(connection, site));
         }
 

@@ -72,6 +72,12 @@ final class DsqlOutlook {
                 all.add(Deadline.at(DeadlineKind.CLOCKS, name, "clock.void-after", voidAt)
                         .threatening(Threat.UNTIL_REPAIR));
             }
+            layout.routers[region]
+                    .connects
+                    .runsOutAtNanos(world.now())
+                    .ifPresent(
+                            due -> all.add(Deadline.at(DeadlineKind.CONNECTION_BURST, name, "router.connect-rate", due)
+                                    .threatening(Threat.UNTIL_REPAIR)));
             ControlPlane plane = layout.controlPlanes[region];
             if (plane != null && plane.up() && plane.readmissionDueNanos() != Outlook.NONE) {
                 all.add(Deadline.at(

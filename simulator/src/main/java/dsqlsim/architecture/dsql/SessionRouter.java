@@ -4,17 +4,16 @@ import dsqlsim.architecture.ClientMessages.Connected;
 import dsqlsim.architecture.ClientMessages.Opening;
 import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
-import dsqlsim.kernel.TokenBucket;
 import dsqlsim.world.World;
 
 /** A region's endpoint: lends a query processor of the client's zone to each new connection, within the documented limits. */
 final class SessionRouter extends DsqlNode {
-    private final TokenBucket connects;
+    final BurstAllowance connects;
     private long refusesUntil;
 
     SessionRouter(World world, Layout layout, String name, int region) {
         super(world, layout, "router", name, region, -1, -1);
-        connects = new TokenBucket(config.connectBurst, config.connectRate);
+        connects = new BurstAllowance(config.connectBurst, config.connectRate);
     }
 
     void refuse(long until) {
@@ -23,7 +22,9 @@ final class SessionRouter extends DsqlNode {
 
     private void onConnect(Connection connection, ClientSite site) {
         boolean serves = world.now() >= refusesUntil && !layout.injections.refuses(connection.id, region);
-        if (serves && !takeToken(connection)) {
+        boolean full = serves && layout.known.connections(region) >= config.maxConnections;
+        if (full || (serves && !connection.established && !connects.take(world.now()))) {
+            connection.exceededRate = !full;
             send(site, Connected.full(connection, Kinds.CONNECTED), world.now());
             return;
         }
@@ -48,11 +49,6 @@ final class SessionRouter extends DsqlNode {
                 }
             }
         }
-    }
-
-    private boolean takeToken(Connection connection) {
-        return layout.known.connections(region) < config.maxConnections
-                && (connection.established || connects.take(world.now()));
     }
 
     @Override

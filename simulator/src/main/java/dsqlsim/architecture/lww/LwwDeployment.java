@@ -3,6 +3,7 @@ package dsqlsim.architecture.lww;
 import dsqlsim.architecture.ClientMessages.ClientRequest;
 import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
+import dsqlsim.architecture.DeadConnection;
 import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Deployment.Footprint;
 import dsqlsim.architecture.Gateway;
@@ -166,6 +167,7 @@ final class LwwDeployment implements Deployment, Survivors {
         @Override
         public void connect(Connection connection) {
             ClientSite site = site(connection);
+            connection.reachesHost = () -> DeadConnection.answers(world, site, layout.endpoints[connection.endpoint]);
             world.send(site, layout.endpoints[connection.endpoint], new EndpointConnect(connection, site));
         }
 

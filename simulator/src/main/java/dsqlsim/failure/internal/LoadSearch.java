@@ -61,6 +61,9 @@ final class LoadSearch {
     /** A smaller gain is not worth an approximation. */
     private static final double MIN_FACTOR = 1.5;
 
+    /** Connections that live less than this arrive with the requests. A copy cannot test their quota, which it scales with the pools. */
+    private static final long SHORT_LIVED_NANOS = 1_000_000_000L;
+
     private final Scenario scenario;
     private final List<WorkloadSpec> workloads;
     private final boolean optimistic;
@@ -138,6 +141,9 @@ final class LoadSearch {
      * @param keepsPoolUse true to keep the utilization of pools and servers, and to thin a workload only as far as its pool can follow
      */
     SmallerLoad near(double perSecond, int minPool, boolean keepsPoolUse) {
+        if (optimistic && workloads.stream().anyMatch(each -> each.connections().maxAgeNanos() < SHORT_LIVED_NANOS)) {
+            return SmallerLoad.REAL;
+        }
         double most = LoadEstimate.rate(scenario) / perSecond;
         for (WorkloadSpec each : workloads) {
             // One weight for all busy workloads lets them share folded tables.

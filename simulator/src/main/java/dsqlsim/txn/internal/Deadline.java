@@ -19,6 +19,7 @@ public record Deadline(
         LAG_LIMIT("the lag limit blocks commits"),
         LEASE("the primary loses its lease and steps down"),
         CONNECTION_LIFETIME("the open connections of workload %s end"),
+        CONNECTION_BURST("new connections use up the burst allowance in %s"),
         ALARM("the alarm '%s' can be raised"),
         ALARM_ACTION("the alarm '%s' can trigger its action"),
         OPERATION("an operator acts"),

@@ -146,7 +146,10 @@ final class DrillGateway implements Gateway {
         switch (answer) {
             case DONE -> succeeded(link);
             case REFUSED -> ended(connection).client.refused(connection);
-            case TURNED_AWAY -> ended(connection).client.turnedAway(connection);
+            case TURNED_AWAY, RATE_LIMITED -> {
+                connection.exceededRate = answer == WireAnswer.RATE_LIMITED;
+                ended(connection).client.turnedAway(connection);
+            }
             case LOST -> ended(connection).client.lost(connection);
             case CONFLICT -> reject(link, Outcome.ABORTED_OCC_DATA);
             case CATALOG_CONFLICT -> reject(link, Outcome.ABORTED_OCC_CATALOG);

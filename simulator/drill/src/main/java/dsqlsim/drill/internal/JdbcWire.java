@@ -130,7 +130,7 @@ final class JdbcWire implements DrillGateway.Wire, AutoCloseable {
                 silenceNanos = connection.deadAfterNanos > 0 ? Math.min(ofUrl, connection.deadAfterNanos) : ofUrl;
                 return WireAnswer.DONE;
             } catch (SQLException e) {
-                if (SqlErrors.isLoginRefused(e) || SqlErrors.ofConnect(e) == WireAnswer.TURNED_AWAY) {
+                if (SqlErrors.isLoginRefused(e) || SqlErrors.ofConnect(e) != WireAnswer.REFUSED) {
                     note(e);
                 }
                 return SqlErrors.ofConnect(e);

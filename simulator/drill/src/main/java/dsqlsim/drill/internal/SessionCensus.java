@@ -49,7 +49,7 @@ record SessionCensus(RealEndpoint endpoint, String host, SocketAddress address, 
                 Statement statement = connection.createStatement()) {
             return gone(statement, login.socket.pid);
         } catch (SQLException e) {
-            boolean unknown = SqlErrors.isTimeout(e) || SqlErrors.ofConnect(e) == WireAnswer.TURNED_AWAY;
+            boolean unknown = SqlErrors.isTimeout(e) || SqlErrors.ofConnect(e) != WireAnswer.REFUSED;
             return abandoned.stream()
                     .filter(each -> !unknown && each.isClosed())
                     .toList();

@@ -38,9 +38,10 @@ final class SqlErrors {
 
     /** Returns the answer for a failed connection attempt. */
     static WireAnswer ofConnect(SQLException failure) {
-        return state(failure).equals("53300") || state(failure).equals("53400")
-                ? WireAnswer.TURNED_AWAY
-                : WireAnswer.REFUSED;
+        if (state(failure).equals("53400")) {
+            return WireAnswer.RATE_LIMITED;
+        }
+        return state(failure).equals("53300") ? WireAnswer.TURNED_AWAY : WireAnswer.REFUSED;
     }
 
     /** Returns the answer for a failed request. {@code mayCommit} is true if the request contained COMMIT. */

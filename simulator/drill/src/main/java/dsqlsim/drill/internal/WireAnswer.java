@@ -7,6 +7,8 @@ enum WireAnswer {
     REFUSED,
     /** The server is at its connection limit. */
     TURNED_AWAY,
+    /** The server limits the rate of new connections. */
+    RATE_LIMITED,
     /** The connection is gone. */
     LOST,
     CONFLICT,

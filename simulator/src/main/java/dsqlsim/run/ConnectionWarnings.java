@@ -1,0 +1,66 @@
+package dsqlsim.run;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.report.Figures;
+import dsqlsim.report.internal.ConnectionLimit;
+import dsqlsim.txn.internal.Deadline;
+import dsqlsim.txn.internal.Deadline.DeadlineKind;
+import dsqlsim.txn.internal.Deadline.DeadlineSource;
+import dsqlsim.workload.WorkloadSpec;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Names the connection limits that a run has reached, or that a longer run would reach. */
+record ConnectionWarnings(Experiment run) {
+    private static final String MAX_AGE = "router.connection-max-age";
+
+    List<String> all() {
+        List<String> warnings = new ArrayList<>();
+        boolean dsql = run.architecture.family() == Family.DSQL;
+        for (ConnectionLimit limit : ConnectionLimit.values()) {
+            long refused = run.listeners.recorder.refusedConnections(limit);
+            if (refused > 0) {
+                warnings.add("The " + limit.subject + " refused " + Figures.counted(refused, "connection")
+                        + " with SQLSTATE " + limit.sqlState + " (" + stated(limit.setting(dsql)) + ").");
+            }
+        }
+        if (dsql) {
+            addBurstAllowance(warnings);
+            addMaxAge(warnings);
+        }
+        return warnings;
+    }
+
+    private void addBurstAllowance(List<String> warnings) {
+        List<Deadline> pending = new ArrayList<>();
+        if (run.deployment instanceof DeadlineSource database) {
+            database.addDeadlines(pending);
+        }
+        for (Deadline each : pending) {
+            if (each.kind() == DeadlineKind.CONNECTION_BURST && each.dueNanos() > run.simulation.now()) {
+                warnings.add("Clients connect to " + each.subject() + " faster than " + stated(each.setting())
+                        + ". The burst allowance (" + stated("router.connect-burst") + ") runs out at about "
+                        + Figures.moment(Math.ceil(each.dueNanos() / 1e9))
+                        + ", after the end of this run. Connections then fail with SQLSTATE "
+                        + ConnectionLimit.RATE.sqlState + ".");
+            }
+        }
+    }
+
+    private void addMaxAge(List<String> warnings) {
+        List<String> names = run.scenario.workloads().stream()
+                .filter(each -> each.connections().maxAgeNanos()
+                        > run.scenario.settings().nanos(MAX_AGE))
+                .map(WorkloadSpec::name)
+                .toList();
+        if (!names.isEmpty()) {
+            warnings.add(String.join(", ", names) + ": the client keeps connections longer than the server does ("
+                    + stated(MAX_AGE) + "). A real driver can fail the next statement on a closed connection,"
+                    + " which this run omits. Set a shorter connections.max-age.");
+        }
+    }
+
+    private String stated(String parameter) {
+        return parameter + " = " + WaitSettings.textOf(run.scenario, parameter);
+    }
+}
