@@ -1,5 +1,6 @@
 package dsqlsim.scenario;
 
+import dsqlsim.measure.MetricCatalog;
 import dsqlsim.yaml.Cursor;
 import java.util.List;
 
@@ -7,8 +8,19 @@ import java.util.List;
 final class BorrowedNames {
     private BorrowedNames() {}
 
+    static void atTopLevel(Cursor fields) {
+        advise(
+                fields,
+                "list it under 'faults', beside its time 'at'",
+                "region-outage",
+                "zone-outage",
+                "crash",
+                "partition");
+    }
+
     static void inWorkload(Cursor fields) {
         advise(fields, "use 'timeout'", "socket-timeout", "statement-timeout", "query-timeout");
+        advise(fields, "use 'retry: {attempts: 4}', which also counts the first attempt", "retries", "max-retries");
     }
 
     static void inConnections(Cursor fields) {
@@ -63,6 +75,22 @@ final class BorrowedNames {
                 "interval",
                 "request-interval",
                 "failure-threshold");
+    }
+
+    static void inObjective(Cursor fields) {
+        String advice = "state it under 'expect' at the top level, as in ";
+        List<String> metrics = MetricCatalog.names().stream()
+                .filter(each -> !each.equals("rto") && !each.equals("rpo"))
+                .toList();
+        fields.adviseOn(metrics, advice + "'expect: [abort-rate < 5%]'");
+        advise(fields, advice + "'expect: [availability >= 99.9%]'", "availability", "uptime", "error-rate");
+        advise(
+                fields,
+                advice + "'expect: [latency.commit.p99 < 100ms]'",
+                "latency",
+                "p99",
+                "p99-latency",
+                "latency-p99");
     }
 
     static void inAlarm(Cursor fields) {

@@ -68,6 +68,9 @@ final class FaultParser {
         Cursor disruptionField = fields.optional(
                 "disruption", "Disruption type whose objectives apply. Default: derived from the kind and target.");
         fields.adviseOn(new OrderParser(scope.topology()).alternatives().keySet(), "list it under 'operations'");
+        fields.adviseOn(
+                List.of("until", "end", "ends", "end-at", "heal-at", "recover-at"),
+                "use 'for', which counts from 'at', as in 'for: 30s'");
         ParsedAction what = fields.exactlyOne("fault kind", alternatives());
         if (what.action instanceof Load) {
             scope = grown(scope);

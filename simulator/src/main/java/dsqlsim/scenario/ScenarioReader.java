@@ -87,7 +87,10 @@ public final class ScenarioReader {
         Scenario.Source source = new Scenario.Source(path, text, sha256(), overrides);
         SweepParser sweeps = new SweepParser(
                 (where, value) -> trials ? trial(document, source, where + "=" + value) : Optional.empty());
-        return Optional.of(document.read(new ScenarioParser(ScenarioName.ofFile(path), source, sweeps)::parse));
+        return Optional.of(document.read(
+                new ScenarioParser(ScenarioName.ofFile(path), source, sweeps)::parse,
+                new ScenarioParser(ScenarioName.ofFile(path), source, UNTRIED)::parse,
+                trials ? ScenarioVocabulary::of : null));
     }
 
     private static void override(Document document, String override, List<Problem> problems) {

@@ -1,5 +1,6 @@
 package dsqlsim.yaml;
 
+import dsqlsim.yaml.ReadingPass.MistakeKind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -26,10 +27,10 @@ final class Reading extends Cursor {
 
     private final ReadingPass pass;
     /** Null at the root. */
-    private final Reading parent;
+    final Reading parent;
 
-    private final String name;
-    private final Optional<Node> node;
+    final String name;
+    final Optional<Node> node;
     private final Set<String> asked = new LinkedHashSet<>();
     /** The advice for unknown keys. */
     private final Map<String, String> advice = new HashMap<>(); // Looked up, never iterated.
@@ -55,7 +56,7 @@ final class Reading extends Cursor {
     public Cursor field(String field, String meaning) {
         Reading found = find(field);
         if (!found.present()) {
-            refuse("'" + field + "' is missing");
+            refuseIncomplete("'" + field + "' is missing");
         }
         return found;
     }
@@ -77,7 +78,7 @@ final class Reading extends Cursor {
             return shape.fallback();
         }
         if (!(node.get() instanceof ScalarNode scalar)) {
-            refuse("expected " + shape.expected() + ", not a " + form(node.get()));
+            refuseForm(shape.expected());
             return shape.fallback();
         }
         try {
@@ -87,6 +88,7 @@ final class Reading extends Cursor {
                 refuseReference(e.getMessage());
             } else {
                 refuse(e.getMessage());
+                noteMistake(e.getMessage(), MistakeKind.VALUE);
             }
             return shape.substitute(scalar.getValue());
         }
@@ -95,7 +97,7 @@ final class Reading extends Cursor {
     @Override
     public <T> T record(String noun, Function<Cursor, T> parser) {
         if (node.isPresent() && !(node.get() instanceof MappingNode) && !isNull()) {
-            refuse("expected fields with values, not a " + form(node.get()));
+            refuseForm("fields with values");
             return parser.apply(nothing(name));
         }
         unknownNoun = noun;
@@ -103,7 +105,7 @@ final class Reading extends Cursor {
         List<NodeTuple> unknown = entries().stream().filter(this::isUnknown).toList();
         unknown.forEach(this::refuseKey);
         if (unknown.isEmpty() && !missing.isEmpty()) {
-            refuse("expected one " + unknownNoun + ": " + missing);
+            refuseIncomplete("expected one " + unknownNoun + ": " + missing);
         }
         return value;
     }
@@ -121,7 +123,7 @@ final class Reading extends Cursor {
     @Override
     public <T> List<T> entries(BiFunction<Cursor, Cursor, T> parser) {
         if (node.isPresent() && !(node.get() instanceof MappingNode) && !isNull()) {
-            refuse("expected names with values, not a " + form(node.get()));
+            refuseForm("names with values");
         }
         List<T> values = new ArrayList<>();
         for (NodeTuple entry : entries()) {
@@ -165,7 +167,7 @@ final class Reading extends Cursor {
         if (parser != null) {
             return parser.apply(this);
         }
-        node.ifPresent(each -> refuse("expected " + expected + ", not a " + form(each)));
+        node.ifPresent(each -> refuseForm(expected));
         Function<Cursor, T> any = scalar != null ? scalar : mapping != null ? mapping : list;
         return any.apply(nothing(name));
     }
@@ -196,6 +198,7 @@ final class Reading extends Cursor {
     public void refuseReference(String problem) {
         if (!refused && !pass.isIncomplete()) {
             report(problem);
+            noteMistake(problem, MistakeKind.VALUE);
         }
         markRefused();
     }
@@ -218,6 +221,24 @@ final class Reading extends Cursor {
     @Override
     public int line() {
         return node.flatMap(Node::getStartMark).map(mark -> mark.getLine() + 1).orElse(0);
+    }
+
+    private void refuseForm(String expected) {
+        String problem = "expected " + expected + ", not a " + form(node.orElseThrow());
+        refuse(problem);
+        noteMistake(problem, MistakeKind.FORM);
+    }
+
+    private void refuseIncomplete(String problem) {
+        refuse(problem);
+        noteMistake(problem, MistakeKind.VALUE);
+    }
+
+    /** Asks for a correction of the problem that was just reported, unless it has advice of its own. */
+    private void noteMistake(String problem, MistakeKind kind) {
+        if (present() && !problem.contains("; ")) {
+            pass.noteMistake(this, withSubject(problem), kind);
+        }
     }
 
     /** Nothing is reported where the file has nothing: the absence itself was reported, or is allowed. */
@@ -248,15 +269,21 @@ final class Reading extends Cursor {
             hint = "; " + advice.get(plain(key));
         } else if (key.matches("[^:= ]+[:=].+")) {
             hint = "; write 'name: value', with a space after the colon";
-        } else if (hint.isEmpty() && !missing.isEmpty()) {
+        }
+        boolean explained = !hint.isEmpty();
+        if (hint.isEmpty() && !missing.isEmpty()) {
             hint = "; expected one of " + missing;
         } else if (hint.isEmpty() && unknownNoun.equals("field") && !asked.isEmpty() && asked.size() <= LISTED_MAX) {
             hint = "; expected one of " + String.join(", ", asked);
         }
+        String problem = "unknown " + unknownNoun + " " + UserText.quoted(key);
         pass.addUnknownKey(
                 entry.getKeyNode(),
-                "unknown " + unknownNoun + " " + UserText.quoted(key) + hint,
+                problem + hint,
                 near.filter(field -> !find(field).present()));
+        if (!explained) {
+            pass.noteMistake(at(key, entry.getValueNode()), problem, MistakeKind.KEY);
+        }
         markRefused();
     }
 
@@ -267,7 +294,7 @@ final class Reading extends Cursor {
 
     private <T> List<T> elements(Function<SequenceNode, List<Node>> nodes, Function<Cursor, T> parser) {
         if (node.isPresent() && !(node.get() instanceof SequenceNode) && !isNull()) {
-            refuse("expected a list, not a " + form(node.get()));
+            refuseForm("a list");
         }
         List<T> elements = new ArrayList<>();
         if (node.isPresent() && node.get() instanceof SequenceNode sequence) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.exceptions.Mark;
@@ -45,6 +46,39 @@ final class YamlTree {
     /** The key of an entry as text. */
     static String key(NodeTuple entry) {
         return entry.getKeyNode() instanceof ScalarNode key ? key.getValue() : "?";
+    }
+
+    /** Returns the value of a key, or null. */
+    static Node value(MappingNode mapping, String key) {
+        return mapping.getValue().stream()
+                .filter(each -> key(each).equals(key))
+                .map(NodeTuple::getValueNode)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns a value as YAML in flow style. Text beyond {@link Document#LENGTH_MAX} is left out, because aliases can multiply it. */
+    static String flow(Node node) {
+        if (node instanceof SequenceNode list) {
+            return "[" + flow(list.getValue(), YamlTree::flow) + "]";
+        }
+        if (node instanceof MappingNode mapping) {
+            return "{" + flow(mapping.getValue(), YamlTree::flow) + "}";
+        }
+        String text = ((ScalarNode) node).getValue();
+        return plain(node) != null ? text : '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+
+    static String flow(NodeTuple entry) {
+        return key(entry) + ": " + flow(entry.getValueNode());
+    }
+
+    private static <T> String flow(List<T> parts, Function<T, String> printer) {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < parts.size() && text.length() < Document.LENGTH_MAX; i++) {
+            text.append(i == 0 ? "" : ", ").append(printer.apply(parts.get(i)));
+        }
+        return text.toString();
     }
 
     /** True for a missing value, {@code ~} and {@code null}. */

@@ -61,7 +61,7 @@ class SurroundingsTest {
                         "case.yaml:7:63: missing: expected one of missing, ignore, breaching, not-breaching, not"
                                 + " 'breching'; did you mean 'breaching'?",
                         "case.yaml:8:25: reaction: expected '(' after 'soon', not the end",
-                        "case.yaml:8:50: failover: expected fields with values, not a single value",
+                        "case.yaml:8:50: failover: expected fields with values, not a single value; write 'failover: {to: us-east-2}'",
                         "case.yaml:8:62: unknown field 'alram'; did you mean 'alarm'?");
     }
 
