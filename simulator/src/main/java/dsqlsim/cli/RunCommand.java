@@ -295,7 +295,8 @@ public final class RunCommand implements Callable<Integer> {
         Options options = noChecks ? standard.withoutChecks() : standard;
         Progress progress =
                 new Progress(spec.commandLine().getErr(), scenario.name(), System::nanoTime, Terminal.isWatched());
-        Scenario described = without.isEmpty() ? scenario : scenario.without(without);
+        Scenario described =
+                without.isEmpty() ? scenario : scenario.without(without).withFixedDuration();
         Options watched = quiet || !without.isEmpty() ? options : options.reporting(progress);
         List<Tracer> tracers = traces.tracers(described, files.wantsPage());
         Options recorded = transactions.recording(history.recording(watched.tracing(tracers), described), described);

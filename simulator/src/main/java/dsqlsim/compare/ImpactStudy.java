@@ -124,7 +124,8 @@ public final class ImpactStudy {
 
     private Trial trial(Scenario scenario, int replication) {
         Architecture architecture = scenario.topology().design();
-        return Experiment.trial(scenario, architecture, Experiment.seedOf(seed, replication), options);
+        return Experiment.trial(
+                scenario.withFixedDuration(), architecture, Experiment.seedOf(seed, replication), options);
     }
 
     // ---- what is told

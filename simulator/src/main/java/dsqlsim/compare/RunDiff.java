@@ -147,7 +147,8 @@ public final class RunDiff {
     public record SeededScenario(String label, Scenario scenario, long seed) {
         private Trial trial(int replication, Options options) {
             Architecture architecture = scenario.topology().design();
-            return Experiment.trial(scenario, architecture, Experiment.seedOf(seed, replication), options);
+            return Experiment.trial(
+                    scenario.withFixedDuration(), architecture, Experiment.seedOf(seed, replication), options);
         }
 
         private TransactionOutcomes fates() {

@@ -71,6 +71,9 @@ public final class Experiment {
     /** True if a driver advanced the run. Its database can be a real one, whose deadlines are not known. */
     boolean driven;
 
+    /** Null unless this is a try of a scenario that states no duration. */
+    FollowedRun followed;
+
     Experiment(Scenario given, Architecture architecture, long seed, Options options) {
         this(given, architecture, seed, options, null);
     }
@@ -228,9 +231,11 @@ public final class Experiment {
         return trial(scenario, architecture, seed, options).result();
     }
 
-    /** Runs a scenario once, for its result and its scalars. */
+    /** Runs a scenario once, for its result and its scalars. Without a stated duration, the run follows a pending recovery. */
     public static Trial trial(Scenario scenario, Architecture architecture, long seed, Options options) {
-        return new Experiment(scenario, architecture, seed, options).run();
+        return scenario.hasDefaultDuration()
+                ? new FollowedRun(scenario, architecture, seed).trial(options)
+                : new Experiment(scenario, architecture, seed, options).run();
     }
 
     /** Runs a scenario once, while {@code driver} advances the time. The run ends where the driver leaves it. */

@@ -252,6 +252,9 @@ final class ResultOfRun {
 
     private List<String> warnings(List<FaultResult> faults, Measures measures) {
         List<String> warnings = new ArrayList<>(new UnusedSettings(scenario).warnings());
+        if (of.followed != null) {
+            of.followed.budgetWarning(faults, of.simulation.now() / 1e9).ifPresent(warnings::add);
+        }
         warnings.addAll(builder.warnings());
         if (scenario.settings().asked("router.connect-rate")) {
             warnings.addAll(builder.unserved(() -> scenario.settings().number("router.connect-rate")));
@@ -298,14 +301,33 @@ final class ResultOfRun {
     }
 
     private List<String> unusedObjectives(List<FaultResult> faults) {
-        return scenario.objectives().stream()
-                .map(each -> each.disruption().label())
-                .filter(type -> faults.stream()
-                        .noneMatch(fault ->
-                                fault.objective() != null && fault.disruption().equals(type)))
-                .map(type -> "The objective for '" + type + "' was not checked: the run has no fault with 'disruption: "
-                        + type + "'.")
+        List<String> judged = faults.stream()
+                .filter(each -> each.objective() != null)
+                .map(FaultResult::disruption)
                 .toList();
+        List<String> general = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        for (Scenario.Objective each : scenario.objectives()) {
+            String type = each.disruption().label();
+            if (each.general()) {
+                general.add(type);
+            } else if (!judged.contains(type)) {
+                warnings.add("The objective for '" + type + "' was not checked: the run has no fault with 'disruption: "
+                        + type + "'.");
+            } else if (scenario.objectives().stream().anyMatch(other -> other.general() && lacksLimit(each, other))) {
+                warnings.add("The objective for '" + type + "' replaces the general one, so its "
+                        + (each.rtoNanos() < 0 ? "RTO" : "RPO") + " has no limit. State both limits for that type.");
+            }
+        }
+        if (!general.isEmpty() && general.stream().noneMatch(judged::contains)) {
+            warnings.add("The general objective was not checked: the run has no fault of a type that it covers ("
+                    + String.join(", ", general) + ").");
+        }
+        return warnings;
+    }
+
+    private static boolean lacksLimit(Scenario.Objective own, Scenario.Objective general) {
+        return (own.rtoNanos() < 0 && general.rtoNanos() >= 0) || (own.rpoNanos() < 0 && general.rpoNanos() >= 0);
     }
 
     /** Refused connections cause no outage while pools live on their open connections. */

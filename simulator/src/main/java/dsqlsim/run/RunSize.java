@@ -5,7 +5,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
 
-/** A guess, before a run, at how much there is to simulate. No result depends on it. */
+/** A guess, before a run, at how much there is to simulate. Its rates also set the budget of a {@link FollowedRun}. */
 public final class RunSize {
     /** A second in which nothing happens to a shard costs as much as so many steps. */
     private static final double IDLE_STEPS = 15;
@@ -39,7 +39,7 @@ public final class RunSize {
         return intervalNanos == 0 ? 0 : 1e9 / intervalNanos;
     }
 
-    private static double perSecond(ArrivalsSpec arrivals) {
+    static double perSecond(ArrivalsSpec arrivals) {
         if (arrivals instanceof ArrivalsSpec.Closed closed) {
             return closed.count() * 1e9 / (closed.think().mean() + ANSWER_NANOS);
         }

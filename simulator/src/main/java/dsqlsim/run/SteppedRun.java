@@ -134,7 +134,8 @@ public final class SteppedRun {
                 .unmeasured()
                 .tracing(List.of(tracer))
                 .reporting(progress);
-        return new Experiment(scenario, architecture, scenario.seed(), options);
+        Scenario whole = new FollowedRun(scenario, architecture, scenario.seed()).withFinalDuration();
+        return new Experiment(whole, architecture, scenario.seed(), options);
     }
 
     // ---- what is seen

@@ -28,7 +28,7 @@ public final class Trial {
     private final List<Idle> idle;
     private final List<UsersAway> away;
     private final Map<String, RecoveryTime> longestOutages;
-    private final boolean openLoss;
+    private final List<FaultResult> faults;
     private final List<Deadline> pending;
     /** Holds on to the whole run; null once there is a result. */
     private Supplier<RunResult> assembly;
@@ -88,9 +88,7 @@ public final class Trial {
         this.idle = idle;
         this.away = away;
         this.longestOutages = longestOutages(faults);
-        this.openLoss = faults.stream()
-                .map(FaultResult::dataLoss)
-                .anyMatch(each -> each.seconds() > 0 && !each.is(ExtentKind.MEASURED));
+        this.faults = faults;
         this.settled = settled;
         this.assembly = assembly;
     }
@@ -135,7 +133,13 @@ public final class Trial {
 
     /** Returns true if the run ended before a data loss was final. The metric {@code rpo} is then a lower bound. */
     public boolean hasOpenLoss() {
-        return openLoss;
+        return faults.stream()
+                .map(FaultResult::dataLoss)
+                .anyMatch(each -> each.seconds() > 0 && !each.is(ExtentKind.MEASURED));
+    }
+
+    List<FaultResult> faults() {
+        return faults;
     }
 
     /** Returns what was pending when the run ended. Users find the same facts in {@code FaultDetail.questions}. */

@@ -29,9 +29,22 @@ final class ObjectivesParser {
     List<Objective> parse(Cursor yaml) {
         return yaml.record("disruption type", fields -> {
             List<Objective> objectives = new ArrayList<>();
+            Objective general = objective(null, fields);
+            boolean stated = !general.equals(new Objective(null, -1, -1, -1));
             for (Disruption each : Disruption.values()) {
-                fields.optional(each.label(), "Objectives for faults of this disruption type.")
-                        .or(false, yes -> objectives.add(yes.record(type -> objective(each, type))));
+                Cursor own = fields.optional(
+                        each.label(), "Objectives for faults of this disruption type. They replace the general ones.");
+                if (own.present()) {
+                    objectives.add(own.record(type -> objective(each, type)));
+                } else if (stated) {
+                    objectives.add(new Objective(
+                            each,
+                            general.rtoNanos(),
+                            general.rpoNanos(),
+                            general.withinNanos(),
+                            general.servedShare(),
+                            true));
+                }
             }
             ofFailures = fields.optional("failures", "Objectives for single failures, by fault id or row of `assess`.")
                     .or(List.of(), each -> each.entries(this::ofFailure));
@@ -47,6 +60,7 @@ final class ObjectivesParser {
                     "unknown failure " + UserText.quoted(name) + "; expected one of " + String.join(", ", names));
         }
         return value.record(fields -> {
+            BorrowedNames.inObjective(fields);
             FailureObjective objective = new FailureObjective(name, rto(fields), rpo(fields));
             if (objective.rtoNanos() < 0 && objective.rpoNanos() < 0) {
                 fields.reject("expected 'rto' or 'rpo'");
@@ -66,6 +80,7 @@ final class ObjectivesParser {
     }
 
     private static Objective objective(Disruption disruption, Cursor fields) {
+        BorrowedNames.inObjective(fields);
         return new Objective(
                 disruption,
                 rto(fields),

@@ -323,6 +323,18 @@ public record Scenario(
         return toBuilder().durationNanos(nanos).build();
     }
 
+    /** Returns true if the reader chose the duration. A run then continues while a recovery is pending. */
+    public boolean hasDefaultDuration() {
+        return source != null && source.defaultDurationNanos == durationNanos;
+    }
+
+    /** Returns a copy whose runs end at its duration, even if a recovery is pending. Paired runs need the same length. */
+    public Scenario withFixedDuration() {
+        return hasDefaultDuration()
+                ? toBuilder().source(source.withDefaultDuration(0)).build()
+                : this;
+    }
+
     /** Returns the objective of a fault. Its own limits replace those of its disruption type. */
     public Optional<Objective> objectiveOf(Fault fault) {
         Optional<Objective> ofType = objectives.stream()
@@ -409,10 +421,21 @@ public record Scenario(
      * @param text the file's, before overrides
      * @param sha256 of the text, in hexadecimal
      * @param overrides {@code path=value} from the command line, in order
+     * @param defaultDurationNanos the duration that the reader chose; 0 if the scenario states its end
      */
-    public record Source(String path, String text, String sha256, List<String> overrides) implements Serializable {
+    public record Source(String path, String text, String sha256, List<String> overrides, long defaultDurationNanos)
+            implements Serializable {
         public Source {
             overrides = List.copyOf(overrides);
+        }
+
+        /** The origin of a scenario that states its end. */
+        public Source(String path, String text, String sha256, List<String> overrides) {
+            this(path, text, sha256, overrides, 0);
+        }
+
+        Source withDefaultDuration(long nanos) {
+            return new Source(path, text, sha256, overrides, nanos);
         }
     }
 
@@ -468,8 +491,20 @@ public record Scenario(
      *
      * @param withinNanos an operation that takes so much longer than usual still counts as served
      * @param servedShare the share of requests that must be served
+     * @param general true if the file states these limits for all types that have no entry of their own
      */
-    public record Objective(Disruption disruption, long rtoNanos, long rpoNanos, long withinNanos, double servedShare) {
+    public record Objective(
+            Disruption disruption,
+            long rtoNanos,
+            long rpoNanos,
+            long withinNanos,
+            double servedShare,
+            boolean general) {
+        /** An objective that is stated for its type. */
+        public Objective(Disruption disruption, long rtoNanos, long rpoNanos, long withinNanos, double servedShare) {
+            this(disruption, rtoNanos, rpoNanos, withinNanos, servedShare, false);
+        }
+
         /** An objective that does not state the share to be served. */
         public Objective(Disruption disruption, long rtoNanos, long rpoNanos, long withinNanos) {
             this(disruption, rtoNanos, rpoNanos, withinNanos, -1);

@@ -61,6 +61,7 @@ final class ScenarioParser {
     }
 
     private Scenario fields(Cursor yaml) {
+        BorrowedNames.atTopLevel(yaml);
         format(yaml.field("dsqlsim", "Version of the scenario format: 1."));
         String name = yaml.optional("name", "Name of the scenario in results. Default: the file name.")
                 .or(usualName, ScenarioName.SHAPE);
@@ -70,7 +71,7 @@ final class ScenarioParser {
                 .or(0L, ScenarioParser::stop);
         Cursor durationField = yaml.optional(
                 "duration",
-                "Simulated length of the run. Default without `stop`: until 5m after the last fault or operation, or else 1m after the warm-up.");
+                "Simulated length of the run. Default without `stop`: until 5m after the last fault or operation, or else 1m after the warm-up. A pending recovery extends it.");
         long duration = durationField.or(
                 Scenario.UNBOUNDED,
                 stop == 0 ? ScenarioLimits.RUN_LENGTH : Shape.TIME_SPAN.otherwise(Scenario.UNBOUNDED));
@@ -135,7 +136,7 @@ final class ScenarioParser {
                 .topology(topology)
                 .workloads(workloads)
                 .faults(faults)
-                .objectives(yaml.optional("objectives", "RTO and RPO objectives, by disruption type.")
+                .objectives(yaml.optional("objectives", "RTO and RPO objectives, for all disruption types or by type.")
                         .or(List.of(), objectives::parse))
                 .failureObjectives(objectives.ofFailures)
                 .expectations(expectations(
@@ -168,7 +169,11 @@ final class ScenarioParser {
                         .or(ImportFindings.NONE, ImportFindings::parse))
                 .build();
         if (!durationField.present() && stop == 0 && !yaml.refused()) {
-            scenario = scenario.lasting(defaultDuration(scenario, yaml));
+            long nanos = defaultDuration(scenario, yaml);
+            scenario = scenario.toBuilder()
+                    .durationNanos(nanos)
+                    .source(source.withDefaultDuration(nanos))
+                    .build();
         }
         if (!topologyField.refused() && !settingsField.refused() && !networkField.refused()) {
             new Rules(scenario).check(topologyField.present() ? topologyField : yaml, settingsField);

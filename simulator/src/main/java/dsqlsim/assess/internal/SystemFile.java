@@ -57,6 +57,7 @@ final class SystemFile {
         Scenario given = request.scenario();
         YamlMap file = Document.editable(given.source().text());
         given.source().overrides().forEach(each -> OverrideEdit.apply(file, each));
+        listObjectivesByType(file);
         for (Disruption each : OUTAGES) {
             putObjective(file, each, "rto", request.rtoNanos());
             putObjective(file, each, "rpo", request.rpoNanos());
@@ -73,6 +74,20 @@ final class SystemFile {
             return omits ? new SystemFile(file, given.source().path(), whole.models, request.only()) : whole;
         } catch (InvalidScenario e) {
             throw new IllegalStateException("a valid scenario became invalid when it was rewritten", e);
+        }
+    }
+
+    /** Gives each type its own copy of the general objectives, so that a change to one limit keeps the others. */
+    private static void listObjectivesByType(YamlMap file) {
+        if (file.get("objectives") instanceof YamlMap objectives) {
+            YamlMap general = new YamlMap().flow();
+            List.of("rto", "rpo", "within", "served").forEach(key -> general.put(key, objectives.get(key)));
+            general.keys().forEach(objectives::remove);
+            for (Disruption each : Disruption.values()) {
+                if (!general.isEmpty() && !objectives.has(each.label())) {
+                    objectives.put(each.label(), general.copy());
+                }
+            }
         }
     }
 

@@ -1,0 +1,122 @@
+package dsqlsim.run;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.Figures;
+import dsqlsim.report.OpenQuestions.PendingChange;
+import dsqlsim.report.Verdict;
+import dsqlsim.scenario.Scenario;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Runs a scenario that states no duration. While a recovery is pending at its end, the run is repeated with the same seed and a later
+ * end. The result is that of a scenario which states the last of these durations.
+ */
+record FollowedRun(Scenario scenario, Architecture architecture, long seed) {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** A run continues for this long after a recovery step, as it does after a fault. */
+    private static final long AFTER_STEP_SECONDS = 300;
+
+    /** Each try is this many times as long as the last one, or more. All tries together thus cost a few budgets at most. */
+    private static final double GROWTH = 1.5;
+
+    /** The budget of the longest try. It is spent at the stated load, so neither the seed nor the machine affects it. */
+    private static final long BUDGET_TRANSACTIONS = 1_000_000;
+
+    /** The timers and heartbeats of a database count as this many transactions per second. */
+    private static final double IDLE_RATE = 5;
+
+    private static final double DSQL_IDLE_RATE = 200;
+
+    private static final Options PILOT = Options.STANDARD.withoutChecks();
+
+    private record FinishedTry(Scenario scenario, Trial trial) {}
+
+    Trial trial(Options options) {
+        // An observer must see exactly one run.
+        boolean observed = options.observer() != null
+                || options.listener() != null
+                || !options.tracers().isEmpty();
+        return observed ? run(withFinalDuration(), options).trial : last(options).trial;
+    }
+
+    /** Returns the scenario with the duration at which its run ends. */
+    Scenario withFinalDuration() {
+        boolean fixed = !scenario.hasDefaultDuration()
+                || (scenario.faults().isEmpty()
+                        && scenario.around().operations().isEmpty())
+                || limitSeconds() * SECOND <= scenario.durationNanos()
+                || ShortRun.of(scenario, architecture, seed, PILOT, Shortening.SETTLED)
+                        .settled();
+        return fixed ? scenario : last(PILOT).scenario;
+    }
+
+    private FinishedTry last(Options options) {
+        FinishedTry tried = run(scenario, options);
+        long limit = limitSeconds();
+        boolean confirming = false;
+        while (true) {
+            double end = tried.scenario.durationNanos() / 1e9;
+            Double due = awaited(tried.trial.faults(), end).ceiling(end);
+            confirming = due == null && !confirming && mayBeRecovering(tried.trial, end);
+            double step = due == null ? end : due;
+            if ((due == null && !confirming) || step >= limit) {
+                return tried;
+            }
+            long next = (long) Math.ceil(Math.max(step + AFTER_STEP_SECONDS, GROWTH * end));
+            tried = run(scenario.lasting(Math.min(limit, next) * SECOND), options);
+        }
+    }
+
+    private FinishedTry run(Scenario tried, Options options) {
+        Experiment experiment = new Experiment(tried, architecture, seed, options);
+        experiment.followed = this;
+        return new FinishedTry(tried, experiment.run());
+    }
+
+    /** Returns true if an outage is open, but the system changed too recently for its clients to show a recovery. */
+    private static boolean mayBeRecovering(Trial trial, double end) {
+        return trial.faults().stream().anyMatch(fault -> fault.rto().stream().anyMatch(each -> each.seconds() == null))
+                && trial.result().events().stream().anyMatch(each -> each.at() > end - AFTER_STEP_SECONDS / 2.0);
+    }
+
+    /** Returns the seconds at which open outages take their next steps, or miss their objectives while they wait. */
+    private static TreeSet<Double> awaited(List<FaultResult> faults, double end) {
+        TreeSet<Double> times = new TreeSet<>();
+        for (FaultResult fault : faults) {
+            for (PendingChange change : fault.findings().questions().pending()) {
+                if (change.duration() != null) {
+                    continue; // A threat to service is no recovery step.
+                }
+                times.add(change.due() == null ? end : change.due());
+                if (fault.objective() != null
+                        && fault.objective().rto() != null
+                        && fault.objective().rtoVerdict() == Verdict.UNKNOWN) {
+                    times.add(Math.max(end, fault.at() + fault.objective().rto()));
+                }
+            }
+        }
+        return times;
+    }
+
+    private long limitSeconds() {
+        double rate = scenario.workloads().stream()
+                .mapToDouble(each -> RunSize.perSecond(each.arrivals()))
+                .sum();
+        double idle = architecture.family() == Architecture.Family.DSQL ? DSQL_IDLE_RATE : IDLE_RATE;
+        return (long) (BUDGET_TRANSACTIONS / (rate + idle));
+    }
+
+    /** Returns the warning for a last try that leaves a recovery pending. */
+    Optional<String> budgetWarning(List<FaultResult> faults, double end) {
+        return awaited(faults, end).isEmpty()
+                ? Optional.empty()
+                : Optional.of("The recovery was not followed to its end. A run without 'duration' has a budget of "
+                        + Figures.count(BUDGET_TRANSACTIONS) + " transactions, which lasts "
+                        + Figures.duration((double) limitSeconds())
+                        + " for this system. Set 'duration' beyond the pending step.");
+    }
+}
