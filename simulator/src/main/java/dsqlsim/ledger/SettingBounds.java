@@ -47,7 +47,8 @@ public final class SettingBounds {
                 "health.bad-share",
                 "scaling.threshold",
                 "scaling.initial-utilization",
-                "scaling.hot-share");
+                "scaling.hot-share",
+                "connections.pool-utilization");
         add(atLeast(1_000_000L, false), "backup.every");
         add(atLeast(1_000_000L, true), "scaling.interval");
         add(

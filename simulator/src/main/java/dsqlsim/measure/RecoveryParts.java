@@ -35,7 +35,6 @@ import dsqlsim.measure.internal.BlockerLog.BlockedPeriod;
 import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.internal.ConnectionLimit;
 import dsqlsim.report.internal.RecoveryPhase;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

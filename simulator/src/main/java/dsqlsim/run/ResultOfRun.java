@@ -314,9 +314,6 @@ final class ResultOfRun {
             } else if (!judged.contains(type)) {
                 warnings.add("The objective for '" + type + "' was not checked: the run has no fault with 'disruption: "
                         + type + "'.");
-            } else if (scenario.objectives().stream().anyMatch(other -> other.general() && lacksLimit(each, other))) {
-                warnings.add("The objective for '" + type + "' replaces the general one, so its "
-                        + (each.rtoNanos() < 0 ? "RTO" : "RPO") + " has no limit. State both limits for that type.");
             }
         }
         if (!general.isEmpty() && general.stream().noneMatch(judged::contains)) {
@@ -324,10 +321,6 @@ final class ResultOfRun {
                     + String.join(", ", general) + ").");
         }
         return warnings;
-    }
-
-    private static boolean lacksLimit(Scenario.Objective own, Scenario.Objective general) {
-        return (own.rtoNanos() < 0 && general.rtoNanos() >= 0) || (own.rpoNanos() < 0 && general.rpoNanos() >= 0);
     }
 
     /** Refused connections cause no outage while pools live on their open connections. */

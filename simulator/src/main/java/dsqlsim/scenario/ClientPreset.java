@@ -147,7 +147,7 @@ record ClientPreset(
     }
 
     /** Reads one library or a list. Later ones override earlier ones, and without a connector nothing is retried.
- * A stated setting {@code connections.wait} applies to a library without such a limit. */
+     * A stated setting {@code connections.wait} applies to a library without such a limit. */
     static ClientSpec parse(Cursor yaml, ClientSpec usual, boolean statesWait) {
         List<ClientPreset> chosen = yaml.byForm(
                 "a client library or a list of them",

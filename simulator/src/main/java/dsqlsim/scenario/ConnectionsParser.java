@@ -48,7 +48,7 @@ final class ConnectionsParser {
 
     private static ConnectionsSpec fields(Cursor fields, int pool, ConnectionsSpec usual) {
         return new ConnectionsSpec(
-pool,
+                pool,
                 fields.optional(
                                 "max-age",
                                 "Age at which a connection is closed. 0s opens a connection for each request.")

@@ -79,6 +79,22 @@ final class ObjectivesParser {
                 .or(-1L, Shape.DURATION);
     }
 
+    /** Returns a warning for each type whose own entry lacks a limit of the general objective. */
+    static List<String> droppedLimits(List<Objective> objectives) {
+        List<String> warnings = new ArrayList<>();
+        objectives.stream().filter(Objective::general).findFirst().ifPresent(general -> {
+            for (Objective own : objectives) {
+                boolean lacksRto = own.rtoNanos() < 0 && general.rtoNanos() >= 0;
+                if (lacksRto || (own.rpoNanos() < 0 && general.rpoNanos() >= 0)) {
+                    warnings.add(
+                            "The objective for '" + own.disruption().label() + "' replaces the general one, so its "
+                                    + (lacksRto ? "RTO" : "RPO") + " has no limit. State both limits for that type.");
+                }
+            }
+        });
+        return warnings;
+    }
+
     private static Objective objective(Disruption disruption, Cursor fields) {
         BorrowedNames.inObjective(fields);
         return new Objective(

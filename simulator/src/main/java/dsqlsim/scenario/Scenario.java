@@ -396,6 +396,7 @@ public record Scenario(
         DistantTimers.warning(settings, preset).ifPresent(warnings::add);
         ValueOrigin.formerGuessWarning(this).ifPresent(warnings::add);
         warnings.addAll(new UnusedSettings(this).withoutForeign().warnings());
+        warnings.addAll(ObjectivesParser.droppedLimits(objectives));
         warnings.addAll(caveats);
         warnings.addAll(ServiceWarnings.of(this));
         return warnings;
