@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class ModelId {
     /** Digest of the reference runs. {@code ModelIdTest} rewrites this line when it runs with {@code -Ddsqlsim.update=true}. */
-    static final String REFERENCE_RUNS = "2d197f01a057fa4b";
+    static final String REFERENCE_RUNS = "0f795877ab385d7c";
 
     private static final String CURRENT = of(REFERENCE_RUNS, parameters());
 
