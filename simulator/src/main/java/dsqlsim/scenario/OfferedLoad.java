@@ -71,7 +71,9 @@ final class OfferedLoad {
         if (workload.arrivals() instanceof ArrivalsSpec.Schedule schedule) {
             return schedule.transactions().size() * factor;
         }
-        double excess = perSecond * factor - workload.connections().pool() * CONNECTION_PER_SECOND;
+        // A fitted pool grows with any load, so it cannot show that the database keeps up.
+        int pool = (workload.client().poolOrigin().isFitted() ? WorkloadSpec.ConnectionsSpec.DEFAULT : workload.connections()).pool();
+        double excess = perSecond * factor - pool * CONNECTION_PER_SECOND;
         double patienceNanos = Math.min(
                 (double) workload.deadlineNanos(),
                 (double) workload.connections().waitNanos() * workload.retry().attempts());

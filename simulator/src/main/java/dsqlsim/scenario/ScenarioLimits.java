@@ -105,7 +105,7 @@ final class ScenarioLimits {
                     + TRANSACTIONS_MAX + "; lower the load, 'duration' or 'stop'");
         } else if (queued > QUEUED_MAX) {
             yaml.reject("about " + (long) queued + " requests would queue, mainly of " + source + ", and the limit is "
-                    + QUEUED_MAX + "; lower the load, raise 'connections.pool', or set 'deadline'");
+                    + QUEUED_MAX + "; lower the load, state a large 'connections.pool', or set 'deadline'");
         }
     }
 
