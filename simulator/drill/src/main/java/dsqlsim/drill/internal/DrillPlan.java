@@ -113,6 +113,9 @@ final class DrillPlan {
         for (RealEndpoint each : endpoints.all()) {
             lines.add("  endpoint  " + each.address() + " for " + String.join(", ", endpoints.regionsOf(each)));
             each.target.origins().forEach(origin -> lines.add("            " + origin));
+            if (!each.ignoredVariables.isEmpty()) {
+                lines.add("            ignored variables: " + String.join(", ", each.ignoredVariables));
+            }
         }
         for (WorkloadSpec each : scenario.workloads()) {
             lines.add("  load      " + each.name() + ": " + load(each.arrivals()) + ", with a pool of "

@@ -132,6 +132,9 @@ final class RealEndpoint {
 
     private boolean dsql;
 
+    /** The names of the PG variables that are set, but do not apply. Their values can be secret. */
+    final List<String> ignoredVariables;
+
     final ServerTarget target;
     final KeepAliveTimers keepAlive = new KeepAliveTimers();
 
@@ -167,6 +170,13 @@ final class RealEndpoint {
         target = new ServerTarget(
                 parts.group(2), database, properties.getProperty("user", ""), environment, this::problem);
         properties.setProperty("user", target.user);
+        ignoredVariables = environment.keySet().stream()
+                .filter(each ->
+                        each.matches("PG(?!(HOST|PORT|DATABASE|USER|PASSFILE|SERVICEFILE|SYSCONFDIR)$)[A-Z][A-Z_]*"))
+                .filter(each ->
+                        !VARIABLES.containsKey(each) && !environment.get(each).isEmpty())
+                .sorted()
+                .toList();
     }
 
     private void readParameters(String query) throws DrillException {

@@ -124,4 +124,17 @@ class ServerTargetTest {
             }
         }
     }
+
+    @Test
+    void ignoredVariablesAreNamed() throws DrillException {
+        assertThat(endpoint(
+                                "127.0.0.1",
+                                "PGOPTIONS=-c a=b",
+                                "PGCHANNELBINDING=require",
+                                "PGTZ=",
+                                "PGPORT=1",
+                                "PGSSLMODE=require")
+                        .ignoredVariables)
+                .containsExactly("PGCHANNELBINDING", "PGOPTIONS");
+    }
 }
