@@ -67,4 +67,20 @@ class UnusedSettingsTest {
         assertThat(printed("check", file, "--set=workload.web.application={zonal-shift: 30s}"))
                 .contains("set application.zonal-shift under 'settings'");
     }
+
+    @Test
+    void repointingDoesNotDelayAFailoverBehindTheProxy() throws IOException {
+        Files.writeString(
+                Path.of(file),
+                Files.readString(Path.of(file))
+                        .replace("aurora-multi-az", "self-managed")
+                        .replace("rds.promotion-time: 150s", "self-managed.repoint: 10m"));
+        String automatic = "--set=self-managed.failover=automatic";
+
+        assertThat(printed("check", file, automatic))
+                .contains("self-managed.repoint has no effect on an automatic failover (timer.yaml:5:12)");
+        assertThat(printed("check", file, automatic, "--set=self-managed.proxy=off"))
+                .doesNotContain("repoint");
+        assertThat(printed("check", file)).doesNotContain("repoint");
+    }
 }

@@ -13,7 +13,17 @@ import java.util.regex.Pattern;
 
 /** The settings that a scenario sets, although their mechanism is off. */
 public final class UnusedSettings {
+    private static final String REPOINT = "self-managed.repoint";
+
+    /** Behind the proxy, that setting still delays a restore. It therefore gets a warning, but does not count as unused. */
+    private static final SettingCondition FAILOVER_REPOINTS = new SettingCondition(
+            Pattern.compile(REPOINT),
+            "!self-managed.repoint, !architecture=self-managed, !agents, self-managed.proxy=off",
+            "It delays only recoveries by an operator. If no proxy follows the leader, set self-managed.proxy to off",
+            false);
+
     private final Scenario.Source source;
+    private final boolean proxyRepoints;
 
     /** By the id of each such setting, the first condition that it does not meet. */
     private final Map<String, SettingCondition> unmet = new LinkedHashMap<>();
@@ -21,6 +31,7 @@ public final class UnusedSettings {
     public UnusedSettings(Scenario scenario) {
         source = scenario.source();
         Settings values = scenario.settings().remembering();
+        proxyRepoints = !FAILOVER_REPOINTS.holds(scenario, values);
         for (Settings.Setting setting : values.all()) {
             String id = setting.assumption().id();
             if (setting.overridden()) {
@@ -62,6 +73,11 @@ public final class UnusedSettings {
         List<String> warnings = new ArrayList<>();
         unmet.forEach((id, condition) ->
                 location(id).ifPresent(at -> warnings.add(id + " has no effect (" + at + "). " + condition.advice())));
+        if (proxyRepoints) {
+            location(REPOINT)
+                    .ifPresent(at -> warnings.add(REPOINT + " has no effect on an automatic failover (" + at + "). "
+                            + FAILOVER_REPOINTS.advice()));
+        }
         return warnings;
     }
 
