@@ -2,6 +2,7 @@ package dsqlsim.pgbench;
 
 import dsqlsim.yaml.internal.YamlList;
 import dsqlsim.yaml.internal.YamlMap;
+import java.util.List;
 
 /** The tables and transactions that an import puts into a scenario. */
 interface ImportedMix {
@@ -15,4 +16,7 @@ interface ImportedMix {
 
     /** Returns the mean pause between two transactions of a client. */
     long thinkMicros();
+
+    /** Returns the names of the transactions that are a single statement without BEGIN. */
+    List<String> bareStatements();
 }

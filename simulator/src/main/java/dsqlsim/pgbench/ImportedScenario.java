@@ -68,7 +68,7 @@ final class ImportedScenario {
         ApplicationQuestion.update(file);
         int firstClient = 0;
         for (YamlMap workload : workloads) {
-            workload.remove("keys").remove("schedule").put("transactions", imported.transactions(firstClient));
+            putTransactions(workload.remove("keys").remove("schedule"), imported, firstClient);
             if (options.replacesAttempts()) {
                 workload.put("retry", retry(workload.get("retry")));
             }
@@ -79,11 +79,32 @@ final class ImportedScenario {
     private YamlMap newWorkload(ImportedMix imported) {
         YamlMap workload = new YamlMap().put("name", "pgbench");
         shareLoad(List.of(workload), imported);
-        return workload.put(
+        workload.put(
                         "connections",
                         new YamlMap().flow().put("pool", options.clients()).put("wait", "never"))
-                .put("retry", retry(null))
-                .put("transactions", imported.transactions(0));
+                .put("retry", retry(null));
+        putTransactions(workload, imported, 0);
+        return workload;
+    }
+
+    /** Autocommit applies to every transaction of one statement without client work, so such a BEGIN block gets some. */
+    private static void putTransactions(YamlMap workload, ImportedMix imported, int firstClient) {
+        YamlList transactions = imported.transactions(firstClient);
+        List<String> bare = imported.bareStatements();
+        workload.remove("autocommit").put("transactions", transactions);
+        if (bare.isEmpty()) {
+            return;
+        }
+        workload.putBefore("transactions", "autocommit", "true");
+        for (YamlMap each : transactions.maps()) {
+            long certainSteps = each.list("steps").maps().stream()
+                    .filter(step -> !step.has("when") && !step.has("times"))
+                    .count();
+            if (certainSteps < 2 && !bare.contains(each.text("name"))) {
+                each.list("steps")
+                        .add(new YamlMap().put("work", "1us").comment("Keeps BEGIN and COMMIT despite autocommit"));
+            }
+        }
     }
 
     /** Returns a retry policy with the attempts of {@code --max-tries}. pgbench retries at once, unless the workload has a backoff. */

@@ -21,6 +21,9 @@ final class ImportedTransaction {
 
     final List<ImportedStep> steps = new ArrayList<>();
 
+    /** True for a single statement without BEGIN. */
+    boolean isBare;
+
     ImportedTransaction(SourceItem start) {
         this.start = start;
     }

@@ -57,6 +57,13 @@ final class ImportedWorkload implements ImportedMix {
     }
 
     @Override
+    public List<String> bareStatements() {
+        return mix.keySet().stream()
+                .filter(each -> mix.get(each).transaction().isBare)
+                .toList();
+    }
+
+    @Override
     public double transactionsPerScript() {
         return transactionWeights / scriptWeights;
     }

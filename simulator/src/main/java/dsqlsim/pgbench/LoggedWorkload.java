@@ -46,6 +46,9 @@ final class LoggedWorkload implements ImportedMix {
     /** The tables that the replay may have too few conflicts on, although it knows their keys. */
     private final Set<SqlTable> undercountedTables = new LinkedHashSet<>();
 
+    /** The types that mostly ran as one statement without BEGIN. */
+    private final Set<ObservedType> bareTypes = new LinkedHashSet<>();
+
     private YamlMap tablesYaml = new YamlMap();
 
     LoggedWorkload(LogTraffic traffic, boolean wholeSeconds, boolean showsAborts, List<String> caveats) {
@@ -72,6 +75,12 @@ final class LoggedWorkload implements ImportedMix {
             boolean isRare = type.attempts() < RARE_SHARE * load.attempts;
             int iterations = isRare ? ITERATIONS_OF_RARE_TYPES : LoggedAttempt.OCCURRENCES_KEPT;
             steps.put(type, new TypeSteps(tables, attempts, wholeSeconds, iterations));
+            long bare = attempts.stream()
+                    .filter(each -> !each.hasBegin && each.executions.size() == 1)
+                    .count();
+            if (2 * bare > attempts.size()) {
+                bareTypes.add(type);
+            }
         });
         tables.name(caveats);
         Map<SqlTable, Set<String>> firstKeys = new LinkedHashMap<>();
@@ -174,6 +183,14 @@ final class LoggedWorkload implements ImportedMix {
     /** Returns the modelled transactions per second. */
     double rate() {
         return load.rate() * modelled.keySet().stream().mapToLong(this::weight).sum() / load.attempts;
+    }
+
+    @Override
+    public List<String> bareStatements() {
+        return modelled.keySet().stream()
+                .filter(bareTypes::contains)
+                .map(each -> each.name)
+                .toList();
     }
 
     @Override

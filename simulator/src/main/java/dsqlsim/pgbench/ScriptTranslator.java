@@ -292,9 +292,7 @@ final class ScriptTranslator {
             openCondition = String.valueOf(branches.condition());
             open = start(step.item());
             implicit = true;
-            if (!step.item().joinsNext) {
-                step.item().approximated("a statement in autocommit mode runs as a transaction with BEGIN and COMMIT");
-            }
+            open.isBare = !step.item().joinsNext;
         }
         open.steps.add(step);
     }

@@ -114,7 +114,8 @@ class ImportCommandTest {
         assertThat(run("import", "pgbench", "-f", script, "--into", base, "--out", out))
                 .isZero();
         assertThat(Library.load(out.toString(), List.of()).workloads())
-                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("transactions", "tables", "keys")
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields(
+                        "transactions", "tables", "keys", "autocommit")
                 .isEqualTo(Library.load(base.toString(), List.of()).workloads());
         assertThat(out)
                 .content()

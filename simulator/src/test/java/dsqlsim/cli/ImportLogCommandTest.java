@@ -159,7 +159,8 @@ class ImportLogCommandTest {
         assertThat(run("import", "log", LOG, "--schema", SCHEMA, "--into", base, "--out", out, "--no-simulation"))
                 .isZero();
         assertThat(Library.load(out.toString(), List.of()).workloads())
-                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("transactions", "tables", "keys")
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields(
+                        "transactions", "tables", "keys", "autocommit")
                 .isEqualTo(Library.load(base.toString(), List.of()).workloads());
         assertThat(out).content().contains("duration: 5s", "update-product-purchase");
 

@@ -376,4 +376,12 @@ class LogImportTest {
                         tuple("read-account", "limits.transaction-age", 301.0));
         assertThat(imported.scenario("out", null, true)).contains("batch: 3001");
     }
+
+    @Test
+    void bareStatementsSetAutocommit() throws InvalidScenario {
+        for (int i = 0; i < 50; i++) {
+            log.next().run(READ, i);
+        }
+        assertThat(scenario()).contains("autocommit: true").doesNotContain("work:");
+    }
 }

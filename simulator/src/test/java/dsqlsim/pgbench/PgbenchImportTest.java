@@ -322,4 +322,18 @@ class PgbenchImportTest {
                 + "();,'\\:= \n".charAt(random.nextInt(10))
                 + text.substring(Math.min(text.length(), at + random.nextInt(12)));
     }
+
+    @Test
+    void onlyBareStatementsSaveTheirRoundTrips() throws InvalidScenario {
+        String bare = "SELECT name FROM shop WHERE id = 1;\n";
+        String block = "BEGIN;\n" + bare + "COMMIT;\n";
+
+        assertThat(of(bare, CLOSED).scenario("out.yaml", null))
+                .contains("autocommit: true")
+                .doesNotContain("caveats", "work:");
+        assertThat(of(block, CLOSED).scenario("out.yaml", null)).doesNotContain("autocommit", "work:");
+        assertThat(of(bare + block, CLOSED).scenario("out.yaml", null))
+                .containsSubsequence("autocommit: true", "name: t-2", "work: 1us")
+                .containsOnlyOnce("work:");
+    }
 }
