@@ -16,6 +16,7 @@ import java.util.List;
  * @param attainable for each missed objective, one that the unchanged system meets
  * @param risks long outages and large losses that no objective covers
  * @param assumedCost the US dollars of the monthly cost that pay for backups at an assumed price
+ * @param billedInstances the number and size of the instances in the monthly cost; null except for Aurora and RDS
  */
 public record AssessmentAdvice(
         @JsonProperty(required = true) String rule,
@@ -26,7 +27,22 @@ public record AssessmentAdvice(
         @JsonProperty(required = true) List<UnjudgedRisk> risks,
 
         @JsonProperty("assumed-cost") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-        double assumedCost) {
+        double assumedCost,
+
+        @JsonProperty("billed-instances") @JsonInclude(JsonInclude.Include.NON_NULL)
+        String billedInstances) {
+    /** Creates advice that names no instances. */
+    public AssessmentAdvice(
+            String rule,
+            List<RemedyOption> options,
+            String reason,
+            List<String> considered,
+            List<AttainableObjective> attainable,
+            List<UnjudgedRisk> risks,
+            double assumedCost) {
+        this(rule, options, reason, considered, attainable, risks, assumedCost, null);
+    }
+
     /** Creates advice whose cost has no assumed price. */
     public AssessmentAdvice(
             String rule,

@@ -121,11 +121,13 @@ final class FirstPage {
         String backups = assumed < 1
                 ? ""
                 : ", of which " + Figures.value(assumed, "USD") + " is for backup storage" + CostEstimate.ASSUMED;
+        String instances = result.advice() == null ? null : result.advice().billedInstances();
         boolean noPlan = result.own().design().stream().anyMatch(AssessmentResult.DesignPart::unbilled);
         return cost == null
                 ? ""
                 : "The database now costs about " + Figures.value(cost, "USD") + " a month"
-                        + (noPlan ? " without a backup plan" : "") + backups + ".";
+                        + (noPlan ? " without a backup plan" : "") + backups + "."
+                        + (instances == null ? "" : " That is for " + instances + ".");
     }
 
     private static boolean countsApplication(AssessmentResult result) {

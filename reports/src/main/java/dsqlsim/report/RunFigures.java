@@ -3,6 +3,7 @@ package dsqlsim.report;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.WorkloadResult.ErrorCount;
+import dsqlsim.report.internal.BilledInstances;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -40,6 +41,9 @@ final class RunFigures {
             String basis = RowSize.of(result)
                     .map(size -> result.cost().priceBasis() + ", " + size + " per row")
                     .orElse("at this load, " + result.cost().priceBasis());
+            basis += BilledInstances.of(result.cost().items())
+                    .map(each -> "; " + each)
+                    .orElse("");
             figures.add(new Headline("Monthly cost", "cost", value, basis, Tone.PLAIN));
         }
         return figures;

@@ -358,13 +358,13 @@ public abstract class Instance extends Node implements LockingDatabase {
         if (cpu == 0 || world.now() < connection.initialUntilNanos) {
             return total;
         }
-        long done = doneAt(processors, cpu);
+        long done = throttled(doneAt(processors, cpu), (double) cpu);
         // In a scale model, a workload's connection stands for several. Probes have negative ids.
         if (config.scale.loadsServers()
                 && connection.id >= 0
                 && connection.workload < config.scale.workloads().size()) {
             for (double left = config.scale.workloads().get(connection.workload).connections() - 1; left > 0; left--) {
-                doneAt(processors, (long) (Math.min(1, left) * cpu));
+                throttled(doneAt(processors, (long) (Math.min(1, left) * cpu)), Math.min(1, left) * cpu);
             }
         }
         return done - world.now() + total - cpu;
@@ -376,10 +376,13 @@ public abstract class Instance extends Node implements LockingDatabase {
         if (writing) {
             nanos += config.writeTime.sample(draw(6, Randomness.key(attempt, statement)));
         }
-        return doneAt(
-                processors,
-                nanos + (long) Math.min(Distribution.MAX_NANOS, (double) extraRows * config.rowTime),
-                attempt);
+        nanos += (long) Math.min(Distribution.MAX_NANOS, (double) extraRows * config.rowTime);
+        return throttled(doneAt(processors, nanos, attempt), (double) nanos * world.weight(attempt));
+    }
+
+    /** Returns the time at which work ends under a quota of CPU time. Without a quota, it ends at {@code doneNanos}. */
+    protected long throttled(long doneNanos, double cpuNanos) {
+        return doneNanos;
     }
 
     /** The bits of one of this node's own draws. */

@@ -103,6 +103,7 @@ final class DesignDice {
         set("aurora-global.fence-wait", "0ms", "100ms", "1s");
         set("aurora.old-blue-time", "0ms", "300ms");
         perhaps("aurora.readers", "0", "2", "4");
+        perhaps("aurora.acu-range", "0.5..64", "8..16");
         perhaps("aurora.driver", "wrapper");
         perhaps("aurora.standby-reads", "off");
         perhaps("aurora.reader-restart", "secondary-regions", "all");

@@ -2,6 +2,7 @@ package dsqlsim.ledger;
 
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.DistributionParser;
+import dsqlsim.ledger.internal.AcuRange;
 import dsqlsim.yaml.Diagnosis;
 import dsqlsim.yaml.Keywords;
 import dsqlsim.yaml.Quantity;
@@ -36,7 +37,9 @@ public enum Kind {
     /** The name of a region. */
     REGION("a region such as 'us-east-1'"),
     /** One of the assumption's words. */
-    CHOICE("one of the listed values");
+    CHOICE("one of the listed values"),
+    /** The minimum and the maximum capacity of a serverless instance. */
+    CAPACITY("a range of ACU from a minimum up to a maximum of at most 256, such as '0.5..64'");
 
     private final String expected;
     private final String label;
@@ -64,7 +67,7 @@ public enum Kind {
             case SIZE -> "bytes";
             case PPM -> "ppm";
             case NUMBER, SHARE, FACTOR -> "1";
-            case REGION, CHOICE -> "";
+            case REGION, CHOICE, CAPACITY -> "";
         };
     }
 
@@ -97,6 +100,7 @@ public enum Kind {
                 Optional.<Object>of(Keywords.fold(text))
                         .filter(name -> ((String) name).matches("[a-z][a-z0-9-]{0,40}"));
             case CHOICE -> Optional.empty();
+            case CAPACITY -> AcuRange.parse(text).map(Object.class::cast);
         };
     }
 

@@ -21,6 +21,10 @@ public final class SettingBounds {
 
     static {
         whole(0, 15, "aurora.readers");
+        whole(1, 16, "aurora.acu-per-processor");
+        add(
+                new ValidRange("a duration of at most 1h", false, value -> nanos(value) <= 3_600_000_000_000L),
+                "aurora.acu-doubling-time");
         whole(1, 2, "self-managed.standbys");
         whole(0, 1_000, "route53.checkers", "monitoring.extra-periods");
         whole(1, 9, "journal.replicas", "journal.quorum");
@@ -44,6 +48,7 @@ public final class SettingBounds {
                 "self-managed.restore-bandwidth");
         add(
                 new ValidRange("a share above 0%", false, value -> (Double) value > 0),
+                "aurora.acu-utilization",
                 "health.bad-share",
                 "scaling.threshold",
                 "scaling.initial-utilization",

@@ -33,6 +33,7 @@ import dsqlsim.measure.WaitEvidence.WaitSlice;
 import dsqlsim.measure.WaitLog.WaitState;
 import dsqlsim.measure.internal.BlockerLog.BlockedPeriod;
 import dsqlsim.report.OutageEvidence;
+import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -450,6 +451,9 @@ final class RecoveryParts {
                 if (WaitRecorder.LOCKS.equals(queue)) {
                     yield CONTENTION;
                 }
+                if (OutageCause.GROWING_INSTANCE.equals(queue)) {
+                    yield SCALE;
+                }
                 boolean waiting = slice.state() == WaitState.POOL || slice.state() == WaitState.SLOW;
                 // A pool whose new connections are refused is not too small.
                 boolean starved = !recovered
@@ -494,7 +498,7 @@ final class RecoveryParts {
             if (waits.hotRow() >= 0) {
                 subjects.put(name.id(), rowNames.apply(waits.hotRow()));
             }
-        } else if (queue != null && (name == SATURATION || name == CATCH_UP)) {
+        } else if (queue != null && (name == SATURATION || name == CATCH_UP || name == SCALE)) {
             subjects.putIfAbsent(name.id(), queue);
         }
     }
@@ -520,6 +524,9 @@ final class RecoveryParts {
                         || (name == FAULT
                                 && all.first(EventTypes.ENDPOINT_UNHEALTHY, EventTypes.WRITER_PROMOTED) != NONE);
             case CONTROL_PLANE -> name == FAULT || (waited && name != DNS && name != DECIDE);
+            // A rebuilt copy restores the quorum, and does not wait for it.
+            case NO_QUORUM ->
+                !step || (waited && period.toNanos() != all.lastUpTo(period.toNanos(), EventTypes.REPLICA_REPLACED));
             default -> !step || waited;
         };
     }

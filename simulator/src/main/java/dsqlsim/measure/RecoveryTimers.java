@@ -132,8 +132,10 @@ final class RecoveryTimers {
                     yield ordered ? "aurora.instance-creation" : "aurora.recreation-time";
                 }
                 String restart = marks.injected("reboot") ? "aurora.reboot-time" : "aurora.restart-time";
-                yield saw(EventTypes.RESTARTED) || saw(EventTypes.READER_RESTARTED) ? restart : null;
+                String repair = saw(EventTypes.REPLICA_REPLACED) ? "aurora.segment-repair" : null;
+                yield saw(EventTypes.RESTARTED) || saw(EventTypes.READER_RESTARTED) ? restart : repair;
             }
+            case SCALE -> "aurora.acu-doubling-time";
             default -> null;
         };
     }

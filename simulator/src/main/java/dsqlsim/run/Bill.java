@@ -2,14 +2,17 @@ package dsqlsim.run;
 
 import dsqlsim.architecture.Deployment.Footprint;
 import dsqlsim.ledger.Settings;
+import dsqlsim.ledger.internal.AcuRange;
 import dsqlsim.ledger.internal.DataSize;
 import dsqlsim.ledger.internal.StatedBackups;
 import dsqlsim.measure.Usage;
 import dsqlsim.report.CostEstimate;
 import dsqlsim.report.Figures;
 import dsqlsim.report.internal.RdsDeployment;
+import dsqlsim.yaml.internal.YamlScalar;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A month of what a run did in normal operation, at list prices: its rates go on for a month, its data are stored for a month.
@@ -23,6 +26,7 @@ public final class Bill {
     private static final double IO_BYTES = 4096;
     private static final int PROXY_LEAST_ACU = 8;
     private static final int PROXY_LEAST_VCPU = 2;
+    private static final String LEAST_GLOBAL = "cost.acu-least-global";
     private static final String PROVISIONED_PRICE = "cost.aurora-instance-price";
 
     /** Backups that are kept for ever are billed as in their first year's last month. */
@@ -125,40 +129,15 @@ public final class Bill {
     // ---- by capacity that follows the load
 
     private void capacity() {
-        double busy = usage.statements() / usage.seconds() * settings.number("cost.acu-per-statement");
-        double each = Math.max(settings.number("cost.acu-least"), busy);
-        double units = each * footprint.machines();
-        String from = footprint.machines() + " instances that scale together";
-        if (footprint.sentTo() > 0 && settings.number("cost.acu-least-global") > each) {
-            double inPrimary = Math.min(footprint.machines(), 1 + settings.number("aurora.readers"));
-            units += inPrimary * (settings.number("cost.acu-least-global") - each);
-            from = footprint.machines() + " instances; those in the primary region at the recommended minimum of "
-                    + settings.text("cost.acu-least-global") + " ACU";
-        }
-        boolean provisioned = settings.overridden(PROVISIONED_PRICE) && settings.number(PROVISIONED_PRICE) > 0;
-        boolean sized = settings.overridden("engine.capacity");
-        if (provisioned) {
-            add(
-                    "instance hours",
-                    footprint.machines() * month / HOUR,
-                    "h",
-                    prices.of(PROVISIONED_PRICE),
-                    PROVISIONED_PRICE,
-                    Figures.counted(footprint.machines(), "provisioned instance"));
-            // RDS Proxy bills a provisioned instance by processor, at the price of an ACU.
-            double processors = sized ? settings.number("engine.capacity") : PROXY_LEAST_VCPU;
-            units = Double.isFinite(processors) ? processors * footprint.machines() : 0;
-        } else {
-            add(
-                    "ACU hours",
-                    units * month / HOUR,
-                    "ACU h",
-                    prices.of("cost.acu-price"),
-                    "cost.acu-price",
-                    rds.isRds()
-                            ? Figures.counted(footprint.machines(), "instance") + ", assuming Aurora's price"
-                            : from);
-        }
+        Optional<AcuRange> range = rds.isRds() ? Optional.empty() : AcuRange.of(settings);
+        boolean priced = settings.overridden(PROVISIONED_PRICE) && settings.number(PROVISIONED_PRICE) > 0;
+        boolean provisioned = range.isEmpty() && (priced || rds.isRds());
+        boolean sized = (!priced || settings.overridden("engine.capacity"))
+                && Double.isFinite(settings.number("engine.capacity"));
+        // RDS Proxy bills a provisioned instance by processor, at the price of an ACU.
+        double units = provisioned
+                ? provisioned(priced, sized)
+                : range.map(this::scaling).orElseGet(this::sizedByLoad);
         if (settings.overridden("aurora.driver")
                 && settings.text("aurora.driver").equals("proxy")) {
             int least = provisioned ? PROXY_LEAST_VCPU : PROXY_LEAST_ACU;
@@ -191,6 +170,70 @@ public final class Bill {
                 "cost.aurora-io-price",
                 "the same writes, in every other region");
         stored("cost.aurora-storage-price");
+    }
+
+    /** Bills instances of a fixed size, and returns their processors. */
+    private double provisioned(boolean priced, boolean sized) {
+        double processors = sized ? settings.number("engine.capacity") : PROXY_LEAST_VCPU;
+        String setting = priced ? PROVISIONED_PRICE : "cost.rds-processor-price";
+        double price = prices.of(setting) * (priced ? 1 : processors);
+        String from = Figures.counted(footprint.machines(), "provisioned instance")
+                + (sized || !priced ? " of " + Figures.counted((long) processors, "vCPU") : "")
+                + (settings.stated(setting) ? "" : " at an estimated price");
+        add("instance hours", footprint.machines() * month / HOUR, "h", price, setting, from);
+        return processors * footprint.machines();
+    }
+
+    /** Bills instances that scale in the run. The writer and its followers have the size for the whole load. */
+    private double scaling(AcuRange range) {
+        double cpuNanos = usage.statements()
+                        * settings.distribution("engine.statement-time").mean()
+                + Math.min(usage.statements(), usage.rowsWritten())
+                        * settings.distribution("engine.write-time").mean();
+        double busy = cpuNanos
+                / 1e9
+                / usage.seconds()
+                * settings.number(AcuRange.PER_PROCESSOR)
+                / settings.number(AcuRange.UTILIZATION);
+        if (footprint.sentTo() > 0 && settings.overridden(LEAST_GLOBAL)) {
+            busy = Math.max(busy, settings.number(LEAST_GLOBAL));
+        }
+        int readers = (int) settings.number("aurora.readers");
+        int large = 1;
+        for (int i = 0; i < readers; i++) {
+            if (AcuRange.followsWriter(AcuRange.tier(settings.text("aurora.reader-tiers"), i, readers))) {
+                large++;
+            }
+        }
+        return serverless(large, range.clamp(busy), range.min(), "");
+    }
+
+    /** Bills instances that have their full size in the run, as if they scaled without delay. */
+    private double sizedByLoad() {
+        double busy = usage.statements() / usage.seconds() * settings.number("cost.acu-per-statement");
+        double each = Math.max(settings.number("cost.acu-least"), busy);
+        double primary = footprint.sentTo() > 0 ? Math.max(each, settings.number(LEAST_GLOBAL)) : each;
+        return serverless(
+                1 + (int) settings.number("aurora.readers"),
+                primary,
+                each,
+                ", simulated with " + settings.text("engine.capacity") + " vCPUs");
+    }
+
+    /** Bills some instances at one capacity and the others at a second one. Returns the total capacity. */
+    private double serverless(int count, double acu, double otherAcu, String remark) {
+        int others = acu == otherAcu ? 0 : Math.max(0, footprint.machines() - count);
+        int first = footprint.machines() - others;
+        double units = first * acu + others * otherAcu;
+        String from = Figures.counted(first, "instance")
+                + atCapacity(acu)
+                + (others == 0 ? "" : " and " + others + atCapacity(otherAcu));
+        add("ACU hours", units * month / HOUR, "ACU h", prices.of("cost.acu-price"), "cost.acu-price", from + remark);
+        return units;
+    }
+
+    private static String atCapacity(double acu) {
+        return " at " + YamlScalar.number(Math.rint(10 * acu) / 10) + " ACU";
     }
 
     // ---- by the hour

@@ -47,6 +47,7 @@ record WaitSettings(Scenario scenario, WorkloadSpec workload, RecoveryTime time,
                 OutageEvidence.POOL.equals(time.downtime().evidence().subjects().get(phase.id()))
                         ? "connections.pool"
                         : null;
+            case SCALE -> scenario.settings().asked("aurora.acu-burst") ? "aurora.acu-range" : timer;
             case SCALE_UP -> "application.scale-up";
             case TRAFFIC_SWITCH -> trafficTimer(timer);
             case DNS -> dnsTimer(timer);

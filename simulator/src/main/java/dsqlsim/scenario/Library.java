@@ -99,6 +99,7 @@ public final class Library {
                             "aurora-zone-outage",
                             "rds-proxy-failover",
                             "global-database-failover",
+                            "serverless-secondary",
                             "global-database-split-brain",
                             "global-database-switchover",
                             "maintenance-compared",

@@ -126,10 +126,26 @@ aurora-prices:
   settings: cost.aurora-(backup|io)-price
   needs: "!rds"
   advice: It applies only to Aurora, so remove the rds.* settings
+rds-processors:
+  settings: cost.rds-processor-price
+  needs: rds cost.aurora-instance-price=[0.]+
+  advice: Set rds.deployment, and remove cost.aurora-instance-price
+aurora-serverless:
+  settings: (aurora|cost).acu-.*
+  needs: "!rds"
+  advice: RDS has no serverless instances, so remove the rds.* settings
 serverless:
   settings: cost.acu-.*
-  needs: cost.aurora-instance-price=[0.]+
+  needs: cost.aurora-instance-price=[0.]+, !aurora.acu-range=none
   advice: For Serverless v2, remove cost.aurora-instance-price
+acu-range:
+  settings: aurora.acu-(?!range).*
+  needs: "!aurora.acu-range=none"
+  advice: Set aurora.acu-range
+fixed-size:
+  settings: engine.capacity|aurora.reader-sizes|cost.(aurora-instance-price|acu-least|acu-per-statement)
+  needs: aurora.acu-range=none, rds, !architecture=aurora.*
+  advice: Remove aurora.acu-range, which replaces it
 proxy:
   settings: aurora.proxy-.*|cost.proxy-price
   needs: aurora.driver=proxy

@@ -1309,7 +1309,7 @@ aurora.storage-resend:
   plausible: 50ms to 2s
 
 aurora.segment-repair:
-  note: Time to rebuild a lost storage segment from the other copies.
+  note: Time to rebuild a storage copy from the others, after the loss of its disk or host.
   distribution: 10s
   ideal: 0ms
   plausible: 5s to 120s
@@ -1327,13 +1327,45 @@ aurora.standby-reads:
   documented: Amazon RDS user guide, Multi-AZ DB instance deployments
 
 aurora.reader-tiers:
-  note: Promotion tiers of the readers, in order. The lowest tier is promoted first, and the largest instance breaks ties.
-  choice: rising, equal, falling
+  note: Promotion tiers of the readers, in order. The lowest tier is promoted first, and the largest instance breaks ties. With 'independent', all are in tier 2, so serverless readers do not scale with the writer.
+  choice: rising, equal, falling, independent
   documented: <aurora-guide>, high availability
 
 aurora.reader-sizes:
   note: Processor counts of the readers, in order. With 'rising' or 'falling', each has twice or half as many as the previous one.
   choice: equal, rising, falling
+
+aurora.acu-range:
+  note: Minimum and maximum capacity of serverless instances, such as 0.5..64. It replaces engine.capacity. With 'none', instances do not scale.
+  capacity: none
+  or: none
+  documented: <aurora-guide>, how Aurora Serverless v2 works
+
+aurora.acu-burst:
+  note: Capacity that an overloaded serverless instance reaches within a second.
+  number: 12
+  plausible: 3 to 12
+  unit: ACU
+  documented: "AWS's announcement of August 2026 (read in quotation): up to 12 ACU, on platform versions 3 and 4; one user measured about 3 ACU in 2024"
+
+aurora.acu-doubling-time:
+  note: Time in which a serverless instance can double its capacity above aurora.acu-burst, or halve it.
+  duration: 2m
+  ideal: 0ms
+  plausible: 15s to 5m
+  inferred: "<aurora-guide>: larger instances grow faster, at an unpublished rate; AWS's blog of 2026 (read in quotation) took 22 min for the nine doublings to 256 ACU; one user measured 15 to 73 s from 4 to 8 ACU in 2024, and 3 min to halve"
+
+aurora.acu-per-processor:
+  note: Capacity of a serverless instance that equals one processor.
+  number: 4
+  plausible: 1 to 4
+  unit: ACU
+  inferred: an ACU has 2 GiB of memory, and the db.r classes have 8 GiB for each vCPU
+
+aurora.acu-utilization:
+  note: CPU utilization towards which a serverless instance scales.
+  share: 50%
+  plausible: 40% to 90%
 
 aurora.reader-lag:
   note: Time from a commit until a reader shows it, excluding network time.
@@ -1965,11 +1997,18 @@ cost.acu-price:
   documented: <aurora-prices>
 
 cost.aurora-instance-price:
-  note: Price per hour of each provisioned Aurora instance. With 0, the instances are Serverless v2 and billed by capacity.
+  note: Price per hour of each provisioned Aurora instance. With 0, Aurora is billed by capacity, and RDS by cost.rds-processor-price.
   number: 0
   plausible: 0 to 9.28
   unit: USD
   inferred: depends on the instance class; the import of infrastructure code sets it
+
+cost.rds-processor-price:
+  note: Price per hour of each processor of an RDS instance, unless cost.aurora-instance-price is set.
+  number: 0.13
+  plausible: 0.06 to 0.15
+  unit: USD
+  inferred: Aurora's price of the db.r6g classes, on which the default of engine.capacity is based
 
 cost.proxy-price:
   note: Price of RDS Proxy per ACU-hour or vCPU-hour of its cluster. Each proxy is billed for at least 8 ACU, or 2 vCPUs of provisioned instances.
@@ -1986,7 +2025,7 @@ cost.acu-least:
   documented: <aurora-prices>
 
 cost.acu-least-global:
-  note: Minimum capacity of each instance in the primary region of a global database, as AWS recommends.
+  note: Minimum capacity of each instance in the primary region of a global database, as AWS recommends. With aurora.acu-range, it applies only if it is set.
   number: 8
   plausible: 0.5 to 8
   unit: ACU

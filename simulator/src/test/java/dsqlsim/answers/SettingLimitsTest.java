@@ -201,6 +201,7 @@ class SettingLimitsTest {
             case PPM -> List.of("0ppm", "0.000000001ppm", "100000ppm", "1000000ppm", "9e18ppm");
             case REGION -> List.of("us-east-1", "us-east-2", "nowhere");
             case CHOICE -> List.of();
+            case CAPACITY -> List.of("0..0.5", "0..256", "256..256");
         };
         // A planted bug is meant to break an invariant.
         Set<String> values =

@@ -113,7 +113,10 @@ public final class UserSystem {
                 + own.any("", "", "", "network.connect-round-trips: 7, ", "aurora-global.forwarding-share: 10%, ")
                 + own.any("", "", "application.zonal-shift: 15s, ")
                 + own.any("", "", "backup.start-window: 1h, ")
-                + (architecture.equals("aurora-multi-az") ? rds(own) : "");
+                + (architecture.equals("aurora-multi-az") ? rds(own) : "")
+                + (architecture.startsWith("aurora")
+                        ? own.any("", "", "aurora.acu-range: 0.5..16, ", "aurora.acu-range: 8..64, ")
+                        : "");
     }
 
     private static String rds(FeatureChoices own) {

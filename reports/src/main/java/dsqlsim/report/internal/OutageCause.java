@@ -27,6 +27,9 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
     /** The attempts per transaction, over a whole run, from which retries count as a cause of overload. */
     public static final double STORM_ATTEMPTS = 1.5;
 
+    /** The queue of a serverless instance that is below its maximum capacity. */
+    public static final String GROWING_INSTANCE = "serverless instance";
+
     /** Reads the cause of a recovery time from its evidence. */
     public static OutageCause of(RunResult result, RecoveryTime time) {
         DecidingWait wait = waitOf(time);
@@ -112,6 +115,10 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
             case RETRY, REROUTE -> "client timeouts and backoff delay the recovery";
             case CONTENTION -> "transactions conflict" + (subject == null ? "" : " on " + subject);
             case SATURATION -> "the " + (subject == null ? "database" : subject) + " is saturated";
+            case SCALE ->
+                subject == null
+                        ? "the recovery waits for the " + phase.label()
+                        : "the " + subject + " needs time to grow";
             case CATCH_UP -> "a backlog" + (subject == null ? "" : " in the " + subject) + " delays the recovery";
             case SCHEMA_CHANGE -> "connections have an outdated schema (OC001)";
             case TABLE_LOCK -> "requests wait for a table lock";

@@ -56,6 +56,7 @@ public enum RecoveryPhase {
             "aurora.reboot-time",
             "aurora.demotion-time",
             "aurora.recreation-time",
+            "aurora.segment-repair",
             "aurora.instance-creation",
             "storage.replacement-time",
             "storage.replace-after",
@@ -118,7 +119,7 @@ public enum RecoveryPhase {
     DEAD_CONNECTION("dead-connection", "waiting on dead connections", "network.connection-timeout"),
     READ_ONLY_CONNECTION("read-only-connection", "writing to a read-only instance"),
     RETRY("retry", "client retry"),
-    SCALE("scale", "cluster growth", "scaling.sustain", "storage.split-restore-time"),
+    SCALE("scale", "cluster growth", "scaling.sustain", "storage.split-restore-time", "aurora.acu-doubling-time"),
     TRAFFIC_SWITCH(
             "traffic-switch",
             "traffic switch",

@@ -60,7 +60,7 @@ final class AuroraCluster {
                     name,
                     zone,
                     writes || i >= count ? 0 : config.tier(reader),
-                    writes || i >= count ? config.engine.capacity : config.capacity(reader),
+                    writes || i >= count ? config.writerCapacity : config.capacity(reader),
                     state));
         }
     }

@@ -5,6 +5,7 @@ import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Station;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.ledger.Settings;
+import dsqlsim.ledger.internal.AcuRange;
 import dsqlsim.report.internal.RdsDeployment;
 
 /** The constants of a run, read once from the assumption ledger. Durations are in nanoseconds. */
@@ -19,6 +20,11 @@ final class AuroraConfig {
     final RdsDeployment deployment;
     final boolean silentOldPrimary;
     final boolean readersAsked;
+
+    /** Null if the instances have a fixed size. */
+    final ServerlessCapacity.ScalingRules serverless;
+
+    final int writerCapacity;
 
     final Distribution persist;
     final long storageResend;
@@ -90,6 +96,13 @@ final class AuroraConfig {
         boolean rds = deployment.isInstance();
         silentOldPrimary = rds && settings.text("rds.old-primary").equals("silent");
         engine = new EngineConfig(settings, serializable);
+        serverless = AcuRange.of(settings)
+                .filter(each -> !deployment.isRds())
+                .map(each -> ServerlessCapacity.ScalingRules.of(each, settings))
+                .orElse(null);
+        writerCapacity = serverless == null
+                ? engine.capacity
+                : (int) Math.ceil(serverless.range().max() / serverless.acuPerProcessor());
         this.readersAsked = readersAsked;
         persist = settings.distribution("aurora.persist");
         storageResend = settings.nanos("aurora.storage-resend");
@@ -168,17 +181,13 @@ final class AuroraConfig {
 
     /** The tier of a reader, from 0: the lowest is promoted first. */
     int tier(int reader) {
-        return switch (readerTiers) {
-            case "rising" -> reader;
-            case "falling" -> readers - reader;
-            default -> 0;
-        };
+        return AcuRange.tier(readerTiers, reader, readers);
     }
 
     /** The processors of a reader, from 0. */
     int capacity(int reader) {
-        if (engine.capacity == Station.UNLIMITED) {
-            return Station.UNLIMITED;
+        if (serverless != null || engine.capacity == Station.UNLIMITED) {
+            return writerCapacity;
         }
         int doublings = switch (readerSizes) {
             case "rising" -> reader + 1;

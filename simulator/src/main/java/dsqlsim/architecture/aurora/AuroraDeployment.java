@@ -126,7 +126,12 @@ final class AuroraDeployment implements Deployment, DeadlineSource, Survivors {
             for (DbInstance each : cluster.instances) {
                 writerUp |= each.up() && each.state() == DbInstance.InstanceState.WRITER;
                 deadline = Math.min(deadline, each.bootsAtNanos());
+                if (each.serverless != null && each.serverless.isGrowing(world.now())) {
+                    deadline = world.now();
+                }
+                busy |= each.serverless != null && each.serverless.isShrinking(world.now());
             }
+            deadline = Math.min(deadline, cluster.volume.replacementDueNanos());
         }
         if (clusters.stream().anyMatch(each -> each.control.up())) {
             long timeouts = Outlook.whileRunning(
@@ -149,6 +154,11 @@ final class AuroraDeployment implements Deployment, DeadlineSource, Survivors {
             global.addDeadlines(all);
         }
         primary().control.addDeadlines(all);
+        Deadline.addStep(
+                all,
+                "a storage copy is rebuilt",
+                "aurora.segment-repair",
+                primary().volume.replacementDueNanos());
     }
 
     @Override

@@ -12,6 +12,8 @@ import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Invariant;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.TimerLane;
+import dsqlsim.ledger.internal.AcuRange;
+import dsqlsim.report.internal.OutageCause;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
 import dsqlsim.world.Message;
@@ -39,6 +41,10 @@ final class DbInstance extends Instance implements LogWriter.Owner {
     final int tier;
 
     final int capacity;
+
+    /** Null if the instance has a fixed size. */
+    final ServerlessCapacity serverless;
+
     private final AuroraConfig aurora;
     private final LogWriter log;
     private final Readers readers;
@@ -80,6 +86,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         this.tier = tier;
         this.capacity = capacity;
         this.state = state;
+        serverless = aurora.serverless == null ? null : new ServerlessCapacity(aurora.serverless);
         rows = cluster.volume.rows;
         log = new LogWriter(world, aurora, cluster.volume, this, this, 0);
         readers = new Readers(this);
@@ -298,6 +305,9 @@ final class DbInstance extends Instance implements LogWriter.Owner {
             world.observer().happened(EventTypes.LEADER_LOST, id, 0, epoch, world.now());
         }
         super.onCrash();
+        if (serverless != null) {
+            serverless.clear(world.now());
+        }
         log.stop();
         readers.clear();
         whenDrained = null;
@@ -376,6 +386,27 @@ final class DbInstance extends Instance implements LogWriter.Owner {
     }
 
     // ---- what the engine asks
+
+    @Override
+    protected long throttled(long doneNanos, double cpuNanos) {
+        if (serverless == null) {
+            return doneNanos;
+        }
+        long now = world.now();
+        long allowedNanos = serverless.admit(now, cpuNanos);
+        if (allowedNanos > doneNanos) {
+            world.observer()
+                    .queued(serverless.canGrow() ? OutageCause.GROWING_INSTANCE : role, allowedNanos - now, now);
+        }
+        for (DbInstance each : cluster.instances) {
+            if (state == InstanceState.WRITER
+                    && each.state == InstanceState.READER
+                    && AcuRange.followsWriter(each.tier)) {
+                each.serverless.follow(now, serverless);
+            }
+        }
+        return Math.max(doneNanos, allowedNanos);
+    }
 
     @Override
     protected boolean accepts() {

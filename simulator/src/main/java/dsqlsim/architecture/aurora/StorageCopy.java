@@ -8,10 +8,12 @@ import dsqlsim.architecture.aurora.StorageMessages.LogRecords;
 import dsqlsim.architecture.aurora.StorageMessages.LogRecordsStored;
 import dsqlsim.architecture.aurora.Volume.Epochs;
 import dsqlsim.event.EventTypes;
+import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.world.Node;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
+import java.util.Arrays;
 
 /**
  * One of the six copies of a volume. It persists the log in sequence, acknowledges cumulatively, fills gaps from its peers, and
@@ -34,6 +36,21 @@ final class StorageCopy extends Node {
     private boolean lost;
 
     private int asked;
+
+    /** Moves a copy whose host is dead to another host of its zone. A node's own timers do not fire while it is down. */
+    private final Event replacement = new Event() {
+        @Override
+        protected void fire() {
+            replace();
+        }
+
+        @Override
+        protected int kind() {
+            return AuroraKinds.TIMER;
+        }
+    };
+
+    private long replacedAtNanos;
 
     StorageCopy(World world, AuroraConfig config, Volume volume, String name, int zone, int number) {
         super(world, "storage", name, volume.region, zone, -1);
@@ -163,6 +180,49 @@ final class StorageCopy extends Node {
         lost = false;
         world.observer().happened(EventTypes.REPLICA_REPLACED, id, -1, -1, world.now());
         askPeer();
+    }
+
+    @Override
+    protected void onHoldsChanged() {
+        if (!isReplaceable()) {
+            world.simulation().cancel(replacement);
+        } else if (!replacement.pending()) {
+            scheduleReplacement();
+        }
+    }
+
+    private void scheduleReplacement() {
+        long nanos = Math.max(GOSSIP, config.segmentRepair.sample(draw(3, world.now())));
+        replacedAtNanos = world.now() + nanos;
+        world.simulation().after(nanos, replacement);
+    }
+
+    /** A read quorum has every durable record and epoch, so the new host continues from the state of the old one. */
+    private void replace() {
+        if (!isReplaceable()) {
+            world.observer().broke("replaces-only-a-dead-host", name, -1, -1, world.now());
+        } else if (reachesReadQuorum()) {
+            world.replaceHost(this);
+            world.observer().happened(EventTypes.REPLICA_REPLACED, id, -1, -1, world.now());
+        } else {
+            scheduleReplacement();
+        }
+    }
+
+    private boolean reachesReadQuorum() {
+        return Arrays.stream(volume.copies)
+                        .filter(each -> each.up()
+                                && !each.paused()
+                                && each.whole()
+                                && !world.isCut(this, each)
+                                && !world.isCut(each, this))
+                        .count()
+                >= AuroraConfig.READ_QUORUM;
+    }
+
+    /** Returns the time at which a new host takes over, or {@code Long.MAX_VALUE} if none can. */
+    long replacementDueNanos() {
+        return replacement.pending() && reachesReadQuorum() ? replacedAtNanos : Long.MAX_VALUE;
     }
 
     /** It holds a volume that was copied from elsewhere. */

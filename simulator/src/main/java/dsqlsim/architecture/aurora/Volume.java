@@ -97,6 +97,15 @@ final class Volume {
         world.observer().restored(region, timeline, installed, world.now());
     }
 
+    /** Returns the time at which the next dead copy is replaced, or {@code Long.MAX_VALUE}. */
+    long replacementDueNanos() {
+        long due = Long.MAX_VALUE;
+        for (StorageCopy each : copies) {
+            due = Math.min(due, each.replacementDueNanos());
+        }
+        return due;
+    }
+
     /** How many copies can be reached from a node, and are whole. */
     int reachable(Node from) {
         int count = 0;

@@ -5,6 +5,7 @@ import dsqlsim.assess.internal.OptionSearch.OptionCandidate;
 import dsqlsim.assess.internal.OptionSearch.OptionChoice;
 import dsqlsim.report.AssessmentAdvice;
 import dsqlsim.report.AssessmentAdvice.OptionMerit;
+import dsqlsim.report.internal.BilledInstances;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -55,7 +56,8 @@ final class Advisor {
                 choice.considered(),
                 verdict ? AttainableObjectives.of(trials, symptoms) : List.of(),
                 verdict ? UnjudgedRisks.withRemedies(trials, column, remedies) : UnjudgedRisks.of(column),
-                trials.normal(system).assumedCost());
+                trials.normal(system).assumedCost(),
+                BilledInstances.of(trials.normal(system).bill()).orElse(null));
     }
 
     /** Returns the options that fix a finding, and the single changes. Fixes that keep the topology come first. */

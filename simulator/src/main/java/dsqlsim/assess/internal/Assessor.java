@@ -5,6 +5,7 @@ import dsqlsim.failure.internal.WorkEstimate;
 import dsqlsim.report.AssessmentAdvice;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentStage;
+import dsqlsim.report.internal.BilledInstances;
 import dsqlsim.run.Tasks;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -93,7 +94,8 @@ public final class Assessor {
                 List.of(),
                 List.of(),
                 UnjudgedRisks.of(columns.get(0)),
-                trials.normal(systems.get(0)).assumedCost());
+                trials.normal(systems.get(0)).assumedCost(),
+                BilledInstances.of(trials.normal(systems.get(0)).bill()).orElse(null));
         return draft.finish(systems, advice, AssessmentStage.MATRIX);
     }
 

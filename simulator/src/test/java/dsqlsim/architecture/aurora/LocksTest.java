@@ -127,4 +127,25 @@ class LocksTest {
         assertThat(locks).isGreaterThan(0.12);
         assertThat(optimism).isLessThan(0.075);
     }
+
+    /** MariaDB 10.11 committed 99.2 transactions a second of this load, and 0.33 % were deadlocked. */
+    @Test
+    void innoDbTimersKeepAContendedLoadMoving() {
+        Ran ran = Ran.of("""
+                duration: 60s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                settings: {engine.deadlock-timeout: 0ms, engine.lock-timeout: 50s}
+                tables: {r: {key: [0..29]}}
+                workload:
+                  - name: app
+                    arrivals: 100/s
+                    retry: none
+                    connections: {pool: 100}
+                    transactions:
+                      - let: {a: "random(0, 29)", b: "(a + random(1, 29)) % 30"}
+                        steps: [{update: r(a)}, {work: 20ms}, {update: r(b)}]
+                """);
+        assertThat(ran.result().metrics().get("throughput")).isGreaterThan(95);
+        assertThat(ran.result().metrics().get("abort-rate")).isBetween(0.001, 0.006);
+    }
 }

@@ -115,6 +115,23 @@ class MultiAzTest {
     }
 
     @Test
+    void aDeadCopyIsRebuiltOnlyFromAReadQuorum() {
+        String faults = """
+                faults:
+                  - {id: zone, at: 5s, zone-outage: us-east-1c}
+                  - {id: copy, at: 10s, crash: {role: storage, zone: us-east-1b, pick: 0}}
+                """;
+        Ran ran = Ran.of(TEXT + faults, "aurora.segment-repair=14s");
+        assertThat(ran.rto("copy", "us-east-1", "write")).isBetween(13.5, 16.0);
+        assertThat(ran.cause("copy")).contains("aurora.segment-repair = 14s");
+        assertThat(ran.lost()).isZero();
+        assertThat(Ran.of(TEXT + faults, "aurora.segment-repair=1h").cause("copy"))
+                .contains("no quorum");
+        assertThat(Ran.of(TEXT + faults.replace(", pick: 0", "")).at("replica-replaced"))
+                .isNegative();
+    }
+
+    @Test
     void aLostCopyIsRepairedFromTheOthers() {
         Ran ran = Ran.of(TEXT + "faults: [{id: lost, at: 10s, disk: {role: storage, pick: 0, lose: true}}]\n");
         assertThat(ran.rto("lost", "us-east-1", "write")).isZero();

@@ -5,6 +5,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.WorkloadResult;
+import dsqlsim.report.internal.OutageCause;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
@@ -45,6 +46,15 @@ record Ran(RunResult result) {
                 .findFirst()
                 .orElseThrow()
                 .seconds();
+    }
+
+    /** Returns the cause of a fault's first write outage. */
+    String cause(String fault) {
+        return fault(fault).rto().stream()
+                .filter(each -> each.operation().equals("write") && each.downtime() != null)
+                .map(each -> OutageCause.of(result, each).clause())
+                .findFirst()
+                .orElseThrow();
     }
 
     long lost() {

@@ -49,6 +49,7 @@ class SettingConditionTest {
             aurora-multi-az; TWO; rds.deployment=instance; backup.copy-to=us-east-2; rds.backup-replication=on; rds.promotion-time=9s; rds.dns-update=1s; rds.minor-upgrade-time=9s
             aurora-global; TWO; FAILOVER; workload.app.application={standby: us-east-2, switch: accelerator}
             aurora-global; TWO; FAILOVER; aurora.driver=wrapper; aurora-global.db-rpo=20s; aurora-global.write-forwarding=session; aurora-global.endpoint=regional; monitoring=[{region: us-east-2, watches: us-east-1}]
+            aurora-global; TWO; FAILOVER; aurora.acu-range=0.5..64
             self-managed; backup.every=1h
             self-managed; self-managed.standby=sync; operator.decision-time=1s
             self-managed; self-managed.standby=sync; self-managed.failover=automatic
@@ -68,7 +69,7 @@ class SettingConditionTest {
 
     /** Settings that a run reads only if the scenario sets them. */
     private static final String READ_IF_SET =
-            "backup.(assumed-size|copy-to|every|retention|start-window)|aurora.planned-dns-update|backup.restore-time"
+            "aurora.acu-range|backup.(assumed-size|copy-to|every|retention|start-window)|aurora.planned-dns-update|backup.restore-time"
                     + "|self-managed.(data-size|detect|decide|promote-time|restart-time)";
 
     static Stream<List<String>> systems() {
@@ -92,7 +93,7 @@ class SettingConditionTest {
     private static List<String> values(Assumption setting) {
         List<String> values = new ArrayList<>(List.of(setting.high(), setting.low()));
         values.addAll(setting.words());
-        values.addAll(List.of("7s", "7", "7%", "7KiB"));
+        values.addAll(List.of("7s", "7", "7%", "7KiB", "1..7"));
         values.remove(setting.awsSingle());
         values.add(setting.awsSingle());
         values.removeIf(each -> each.isEmpty() || setting.problem(each).isPresent());

@@ -1,0 +1,51 @@
+package dsqlsim.ledger.internal;
+
+import dsqlsim.ledger.Settings;
+import dsqlsim.yaml.Quantity;
+import java.util.Optional;
+
+/** The capacity range of serverless Aurora instances, in Aurora capacity units. */
+public record AcuRange(double min, double max) {
+    public static final String SETTING = "aurora.acu-range";
+    public static final String PER_PROCESSOR = "aurora.acu-per-processor";
+    public static final String UTILIZATION = "aurora.acu-utilization";
+
+    /** A running instance has at least this capacity. The pause at 0 ACU is not modelled. */
+    private static final double SMALLEST = 0.5;
+
+    private static final double LARGEST = 256;
+
+    /** Reads a text such as {@code 0.5..64}. Returns nothing unless it is a valid range. */
+    public static Optional<AcuRange> parse(String text) {
+        String[] ends = text.split("[.][.]", -1);
+        double min = Quantity.number(ends[0].trim()).orElse(-1);
+        double max = ends.length == 2 ? Quantity.number(ends[1].trim()).orElse(-1) : -1;
+        return min >= 0 && Math.max(SMALLEST, min) <= max && max <= LARGEST
+                ? Optional.of(new AcuRange(Math.max(SMALLEST, min), max))
+                : Optional.empty();
+    }
+
+    /** Returns the range that a scenario sets. */
+    public static Optional<AcuRange> of(Settings settings) {
+        return settings.overridden(SETTING) ? parse(settings.text(SETTING)) : Optional.empty();
+    }
+
+    /** Returns the promotion tier of a reader, counted from 0, for a value of {@code aurora.reader-tiers}. */
+    public static int tier(String tiers, int reader, int readers) {
+        return switch (tiers) {
+            case "rising" -> reader;
+            case "falling" -> readers - reader;
+            case "independent" -> 2;
+            default -> 0;
+        };
+    }
+
+    /** Returns true if a reader of a promotion tier is at least as large as its cluster's writer. */
+    public static boolean followsWriter(int tier) {
+        return tier <= 1;
+    }
+
+    public double clamp(double acu) {
+        return Math.max(min, Math.min(max, acu));
+    }
+}
