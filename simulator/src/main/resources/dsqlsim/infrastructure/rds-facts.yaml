@@ -5,11 +5,14 @@
 large-instances:
   t3: 0.164
   t4g: 0.146
+  m5: 0.171
+  m6g: 0.152
+  m7g: 0.168
   r5: 0.29
   r6g: 0.26
   r7g: 0.276
   r8g: 0.276
-  source: Aurora pricing, as quoted by a public cost estimator (second hand)
+  source: Aurora pricing, as quoted by a public cost estimator; Aurora has no m family, so those are prices of RDS for MySQL (all second hand)
 
 io-optimized:
   instance-factor: 1.3
@@ -32,6 +35,12 @@ connections:
   bytes: 9531392
   most: 5000
   source: RDS user guide, maximum number of database connections (read in quotation)
+
+# The lock settings of Aurora MySQL. Each field is the value of the parameter engine.FIELD.
+innodb:
+  deadlock-timeout: 0ms
+  lock-timeout: 50s
+  source: MySQL reference manual, deadlock detection and innodb_lock_wait_timeout
 
 # The first minor version of each major version whose readers keep running when the writer restarts, by value of aurora.reader-restart.
 # No version of an older major version has the feature, and every version of a newer one has it.

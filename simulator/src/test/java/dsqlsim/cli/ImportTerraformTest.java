@@ -181,7 +181,7 @@ class ImportTerraformTest {
         InfrastructureRun run = run(plan("state"));
         assertThat(run.topology()).isEqualTo("aurora-global us-west-2 us-east-1");
         assertThat(run.settings())
-                .contains("aurora.readers: 2", "aurora-global.headless: on", "cost.acu-least: 2")
+                .contains("aurora.readers: 2", "aurora-global.headless: on", "aurora.acu-range: 2..16")
                 .contains("aurora.driver: assumed proxy", "aurora.proxy-wait: 30s");
         assertThat(run.text()).contains("Aurora MySQL");
     }

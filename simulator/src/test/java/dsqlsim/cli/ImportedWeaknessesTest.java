@@ -293,4 +293,39 @@ class ImportedWeaknessesTest {
                 .contains("route53.interval: 300s", "route53.failure-threshold: 12");
         assertThat(failover(check).refusal()).contains("cloudwatch_alarm_name=none");
     }
+
+    @Test
+    void theRangeHasTheLowestMinimumAndLateTiersScaleAlone() throws IOException {
+        String range = ", 'serverlessv2_scaling_configuration': [{'min_capacity': %s, 'max_capacity': 64}]";
+        String first = primary("db.serverless", "17.4", range.formatted(8));
+        assertThat(terraform(first, secondary("db.serverless", "17.4", range.formatted(0.5)))
+                        .settings())
+                .contains("aurora.acu-range: 0.5..64", "cost.acu-least-global: 8")
+                .doesNotContain("aurora.reader-tiers: independent");
+        assertThat(terraform(first.replace("'instance_class'", "'promotion_tier': 2, 'instance_class'"))
+                        .settings())
+                .contains("aurora.acu-range: 8..64", "aurora.reader-tiers: independent");
+        assertThat(terraform(primary("db.serverless", "17.4", range.formatted(65)))
+                        .refusal())
+                .contains("min_capacity");
+    }
+
+    @Test
+    void anUnknownClassHasThePriceOfTheNearestFamily() throws IOException {
+        assertThat(terraform(primary("db.m6g.4xlarge", "17.4", "")).text())
+                .contains("instance-price: assumed 1.216")
+                .doesNotContain("no price");
+        assertThat(terraform(primary("db.m8gd.large", "17.4", "")).text())
+                .contains("instance-price: assumed 0.168", "family m7g");
+        assertThat(terraform(primary("db.r7i.large", "17.4", "")).text())
+                .contains("instance-price: assumed 0.29", "family r5");
+    }
+
+    @Test
+    void onlyMySqlHasTheLockTimersOfInnoDb() throws IOException {
+        String cluster = primary(LARGE, "17.4", "");
+        assertThat(terraform(cluster).text()).doesNotContain("lock-timeout");
+        assertThat(terraform(cluster.replace("postgresql", "mysql")).text())
+                .contains("engine.deadlock-timeout: assumed 0ms", "engine.lock-timeout: assumed 50s");
+    }
 }

@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 record InfrastructureRun(int status, String text, String messages) {
     /** The settings that Terraform or CloudFormation can state. Add one only if no estimate enters its value. */
     private static final String READABLE =
-            "aurora[.](readers|reader-restart|proxy-wait)|rds[.](multi-az-instance|deployment|backup-replication)"
+            "aurora[.](acu-range|reader-tiers|readers|reader-restart|proxy-wait)|rds[.](multi-az-instance|deployment|backup-replication)"
                     + "|application[.](health-check|keep-alive)|backup[.]start-window"
                     + "|aurora-global[.](headless|db-rpo|db-rpo-in|write-forwarding)|engine[.]capacity|routing[.]dns-ttl"
-                    + "|backup[.](every|retention|copy-to|point-in-time-window)|cost[.](acu-least|acu-least-global|aurora-io-price)"
+                    + "|backup[.](every|retention|copy-to|point-in-time-window)|cost[.](acu-least-global|aurora-io-price)"
                     + "|route53[.](interval|failure-threshold|probe|checkers)";
 
     static InfrastructureRun of(Object... arguments) {

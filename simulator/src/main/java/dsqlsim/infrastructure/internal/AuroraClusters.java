@@ -4,6 +4,8 @@ import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import dsqlsim.infrastructure.internal.AttributeValue.UnknownValue;
 import dsqlsim.infrastructure.internal.ResourceInventory.ResourceFate;
+import dsqlsim.infrastructure.internal.SystemSketch.SketchedSetting;
+import dsqlsim.ledger.internal.AssumedValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -131,7 +133,12 @@ final class AuroraClusters {
                 .equals("aurora-postgresql")) {
             sketch.approximate(
                     primary,
-                    "the cluster runs Aurora MySQL, but the model follows PostgreSQL's isolation, locks and failover times");
+                    "the cluster runs Aurora MySQL, but only InnoDB's lock timers are modelled, and not its gap locks or repeatable read");
+            // A parameter group or a session can change these, so a value in the user's scenario is kept.
+            for (String each : RdsFacts.fields("innodb")) {
+                String value = AssumedValue.of(RdsFacts.text("innodb", each).orElseThrow());
+                sketch.fallbacks.put("engine." + each, new SketchedSetting(value, primary.address()));
+            }
         }
     }
 

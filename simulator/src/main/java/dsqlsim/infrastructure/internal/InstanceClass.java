@@ -1,6 +1,8 @@
 package dsqlsim.infrastructure.internal;
 
 import com.google.common.base.Preconditions;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,9 +30,19 @@ record InstanceClass(String family, double larges) {
         return (int) Math.max(2, 2 * larges);
     }
 
-    /** Returns Aurora's price per hour in us-east-1, if the family has a known one. */
-    Optional<Double> price() {
-        return scaled("large-instances", family);
+    /** Returns the price per hour in us-east-1. */
+    double price() {
+        return scaled("large-instances", pricedFamily()).orElseThrow();
+    }
+
+    /** Returns the nearest family with a known price: first by its kind, then by its processor (g is Graviton), then by generation. */
+    String pricedFamily() {
+        char kind = family.startsWith("t") ? 't' : family.matches("[cm].*") ? 'm' : 'r';
+        return Collections.min(
+                RdsFacts.fields("large-instances"),
+                Comparator.comparing((String each) -> each.charAt(0) != kind)
+                        .thenComparing(each -> each.startsWith("g", 2) != family.startsWith("g", 2))
+                        .thenComparingInt(each -> Math.abs(each.charAt(1) - family.charAt(1))));
     }
 
     Optional<Double> memoryGib() {

@@ -1,7 +1,10 @@
 package dsqlsim.infrastructure.internal;
 
 import dsqlsim.infrastructure.internal.SystemSketch.SketchedSetting;
+import dsqlsim.ledger.Ledger;
+import dsqlsim.ledger.internal.AcuRange;
 import dsqlsim.ledger.internal.AssumedValue;
+import dsqlsim.yaml.internal.YamlScalar;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -12,8 +15,8 @@ import java.util.Optional;
 final class InstanceSizes {
     private static final String SERVERLESS = "db.serverless";
 
-    /** The ratio that the parameter cost.acu-per-statement assumes. */
-    private static final double ACU_PER_PROCESSOR = 4;
+    private static final double ACU_PER_PROCESSOR =
+            Double.parseDouble(Ledger.find(AcuRange.PER_PROCESSOR).orElseThrow().awsSingle());
 
     private final SystemSketch sketch;
     private final CloudResource primary;
@@ -34,7 +37,7 @@ final class InstanceSizes {
      * @param simulated the number of instances that the model bills in all regions
      */
     void translate(List<CloudResource> instances, int undeclared, int simulated) {
-        sketch.cleared.add("cost.aurora-instance-price");
+        sketch.cleared.addAll(List.of("cost.aurora-instance-price", AcuRange.SETTING));
         if (ioOptimized) {
             sketch.set("cost.aurora-io-price", 0, primary);
             sketch.assume("cost.aurora-storage-price", RdsFacts.number("io-optimized", "storage-price"), primary);
@@ -59,7 +62,7 @@ final class InstanceSizes {
         connections(writer);
         if (classOf(writer).equals(SERVERLESS)) {
             sketch.assume("engine.capacity", processors(writer, primary), primary);
-            serverless(writer);
+            serverless(writer, instances);
         } else {
             sketch.set("engine.capacity", processors(writer, primary), writer);
             price(writer, billed, simulated);
@@ -118,7 +121,7 @@ final class InstanceSizes {
     }
 
     private static double acusMax(CloudResource cluster) {
-        return cluster.get("max_capacity").number(0.5, 1024);
+        return cluster.get("max_capacity").number(0.5, 256);
     }
 
     private static int tier(CloudResource instance) {
@@ -139,22 +142,25 @@ final class InstanceSizes {
     private static Optional<Double> priceOf(CloudResource instance) {
         return classOf(instance).equals(SERVERLESS)
                 ? Optional.empty()
-                : InstanceClass.of(classOf(instance)).price();
+                : Optional.of(InstanceClass.of(classOf(instance)).price());
     }
 
     private void price(CloudResource writer, List<CloudResource> billed, int simulated) {
-        if (priceOf(writer).isEmpty()) {
-            sketch.approximate(
-                    writer,
-                    "no price is known for " + classOf(writer)
-                            + ", so costs assume Serverless v2 until you set cost.aurora-instance-price");
-            return;
-        }
         double total = 0;
         for (CloudResource each : billed) {
             total += priceOf(each).orElse(priceOf(writer).orElseThrow());
             if (priceOf(each).isEmpty()) {
                 sketch.approximate(each, "no hourly price is known for " + classOf(each) + ", so it has the writer's");
+                sketch.caveats.add(
+                        "beside a provisioned writer, a serverless instance is simulated without the time that it needs to grow");
+                continue;
+            }
+            InstanceClass own = InstanceClass.of(classOf(each));
+            if (!own.pricedFamily().equals(own.family())) {
+                sketch.approximate(
+                        each,
+                        "no price is known for " + classOf(each) + ", so it has that of the family "
+                                + own.pricedFamily() + " until you set cost.aurora-instance-price");
             }
         }
         double factor = ioOptimized ? RdsFacts.number("io-optimized", "instance-factor") : 1;
@@ -169,18 +175,33 @@ final class InstanceSizes {
         }
     }
 
-    private void serverless(CloudResource writer) {
-        double least = primary.get("min_capacity").number(0, 1024);
-        sketch.set("cost.acu-least", least, primary);
-        if (sketch.database.clusters().size() > 1) {
-            sketch.set("cost.acu-least-global", least, primary);
+    private static double acusMin(CloudResource cluster) {
+        return cluster.get("min_capacity").number(0, acusMax(cluster));
+    }
+
+    /** The model has one range. It takes the lowest minimum, because a failover can promote that cluster. */
+    private void serverless(CloudResource writer, List<CloudResource> instances) {
+        double least = acusMin(primary);
+        for (CloudResource cluster : sketch.database.clusters()) {
+            if (cluster != primary && cluster.get("min_capacity").isPresent() && acusMin(cluster) < least) {
+                least = acusMin(cluster);
+                sketch.set("cost.acu-least-global", acusMin(primary), primary);
+                sketch.approximate(
+                        cluster, "all regions are simulated with the lowest minimum capacity of any cluster");
+            }
+        }
+        sketch.set(AcuRange.SETTING, YamlScalar.number(least) + ".." + YamlScalar.number(acusMax(primary)), primary);
+        if (instances.size() > 1
+                && instances.stream()
+                        .allMatch(each -> each == writer
+                                || (classOf(each).equals(SERVERLESS) && !AcuRange.followsWriter(tier(each))))) {
+            sketch.set("aurora.reader-tiers", "independent", primary);
         }
         if (ioOptimized) {
             sketch.assume("cost.acu-price", RdsFacts.number("io-optimized", "acu-price"), primary);
         }
-        sketch.approximate(
-                writer,
-                "Serverless v2 is simulated at its maximum capacity, without scaling delays or pauses, and all"
-                        + " instances are billed by capacity");
+        if (least == 0) {
+            sketch.approximate(writer, "an idle instance keeps 0.5 ACU, because its pause at 0 ACU is not modelled");
+        }
     }
 }

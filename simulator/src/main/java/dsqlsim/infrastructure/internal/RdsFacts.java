@@ -1,6 +1,7 @@
 package dsqlsim.infrastructure.internal;
 
 import dsqlsim.yaml.FactFile;
+import java.util.List;
 import java.util.Optional;
 
 /** The bundled prices and limits of Aurora and RDS. The file gives the source of each. */
@@ -18,5 +19,14 @@ final class RdsFacts {
 
     static double number(String section, String field) {
         return Double.parseDouble(text(section, field).orElseThrow());
+    }
+
+    /** Returns the fields of a section, without its source. */
+    static List<String> fields(String section) {
+        return FILE.entries().stream()
+                .filter(each -> each.name().equals(section))
+                .flatMap(each -> each.fields().stream())
+                .filter(each -> !each.equals("source"))
+                .toList();
     }
 }
