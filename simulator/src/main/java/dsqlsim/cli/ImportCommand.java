@@ -115,6 +115,11 @@ final class ImportCommand implements Callable<Integer> {
     private int clients = 1;
 
     @Option(
+            names = {"-C", "--connect"},
+            description = "Open a new connection for each transaction.")
+    private boolean reconnects;
+
+    @Option(
             names = {"-R", "--rate"},
             paramLabel = "N",
             description = "Script runs per second. Default: each client runs without a pause.")
@@ -202,7 +207,15 @@ final class ImportCommand implements Callable<Integer> {
         require(seconds == null || seconds >= 1, "-T must be at least 1");
         require(maxTries >= 0, "--max-tries must be at least 0");
         return new ImportOptions(
-                scale, defines, clients, rate == null ? 0 : rate, seconds == null ? 0 : seconds, maxTries);
+                scale,
+                defines,
+                clients,
+                rate == null ? 0 : rate,
+                seconds == null ? 0 : seconds,
+                maxTries,
+                true,
+                maxTries != 1,
+                reconnects);
     }
 
     /** Returns the options for {@code --into}. Without -c and -R they describe the scenario's own load, which gives client_id its range. */
@@ -229,7 +242,8 @@ final class ImportCommand implements Callable<Integer> {
                 given.seconds(),
                 maxTries,
                 replacesLoad,
-                matched.hasMatchedOption("--max-tries"));
+                matched.hasMatchedOption("--max-tries"),
+                reconnects);
     }
 
     private List<SqlFile> scripts() throws InvalidScenario {

@@ -13,6 +13,7 @@ import java.util.Map;
  * @param maxTries {@code --max-tries}; 0 for no limit
  * @param replacesLoad true if {@code clients} and {@code rate} replace the load of a base scenario; false if they describe that load
  * @param replacesAttempts true if {@code maxTries} replaces the attempts of a base scenario
+ * @param reconnects {@code -C}: each transaction opens its own connection
  */
 public record ImportOptions(
         long scale,
@@ -22,7 +23,21 @@ public record ImportOptions(
         long seconds,
         int maxTries,
         boolean replacesLoad,
-        boolean replacesAttempts) {
+        boolean replacesAttempts,
+        boolean reconnects) {
+    /** Options without {@code -C}. */
+    public ImportOptions(
+            long scale,
+            Map<String, String> defines,
+            int clients,
+            double rate,
+            long seconds,
+            int maxTries,
+            boolean replacesLoad,
+            boolean replacesAttempts) {
+        this(scale, defines, clients, rate, seconds, maxTries, replacesLoad, replacesAttempts, false);
+    }
+
     /** Options that replace the load of a base scenario, and its attempts unless {@code maxTries} is 1. */
     public ImportOptions(
             long scale, Map<String, String> defines, int clients, double rate, long seconds, int maxTries) {

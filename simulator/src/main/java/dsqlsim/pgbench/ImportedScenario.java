@@ -69,6 +69,7 @@ final class ImportedScenario {
         int firstClient = 0;
         for (YamlMap workload : workloads) {
             putTransactions(workload.remove("keys").remove("schedule"), imported, firstClient);
+            applyReconnects(workload);
             if (options.replacesAttempts()) {
                 workload.put("retry", retry(workload.get("retry")));
             }
@@ -83,8 +84,15 @@ final class ImportedScenario {
                         "connections",
                         new YamlMap().flow().put("pool", options.clients()).put("wait", "never"))
                 .put("retry", retry(null));
+        applyReconnects(workload);
         putTransactions(workload, imported, 0);
         return workload;
+    }
+
+    private void applyReconnects(YamlMap workload) {
+        if (options.reconnects()) {
+            workload.map("connections").put("max-age", "0s");
+        }
     }
 
     /** Autocommit applies to every transaction of one statement without client work, so such a BEGIN block gets some. */

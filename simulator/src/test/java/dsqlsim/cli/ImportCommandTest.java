@@ -138,4 +138,10 @@ class ImportCommandTest {
                 .isEqualTo(2);
         assertThat(out).doesNotExist();
     }
+
+    @Test
+    void eachTransactionCanOpenItsOwnConnection() {
+        assertThat(run("import", "pgbench", "-S", "-C", "-c", 4, "--out", out)).isZero();
+        assertThat(out).content().contains("pool: 4", "max-age: 0s");
+    }
 }
