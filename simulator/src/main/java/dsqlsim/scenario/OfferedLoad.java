@@ -72,7 +72,10 @@ final class OfferedLoad {
             return schedule.transactions().size() * factor;
         }
         // A fitted pool grows with any load, so it cannot show that the database keeps up.
-        int pool = (workload.client().poolOrigin().isFitted() ? WorkloadSpec.ConnectionsSpec.DEFAULT : workload.connections()).pool();
+        int pool = (workload.client().poolOrigin().isFitted()
+                        ? WorkloadSpec.ConnectionsSpec.DEFAULT
+                        : workload.connections())
+                .pool();
         double excess = perSecond * factor - pool * CONNECTION_PER_SECOND;
         double patienceNanos = Math.min(
                 (double) workload.deadlineNanos(),

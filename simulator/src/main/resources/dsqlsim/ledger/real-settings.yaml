@@ -387,6 +387,12 @@ saturation-3:
   cause: The database has too few processors for its load
   setting: "The instance size, such as DBInstanceClass in RDS"
 
+saturation-4:
+  keys: "aurora.acu-range"
+  if: postgres
+  cause: The serverless instances have too little capacity after the failure
+  setting: "The cluster's ServerlessV2ScalingConfiguration: MinCapacity and MaxCapacity"
+
 client-delay:
   keys: "retry.(base|cap|delay)"
   if: any

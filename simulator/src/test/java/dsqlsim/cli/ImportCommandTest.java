@@ -114,7 +114,8 @@ class ImportCommandTest {
         assertThat(run("import", "pgbench", "-f", script, "--into", base, "--out", out))
                 .isZero();
         assertThat(Library.load(out.toString(), List.of()).workloads())
-                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("transactions", "tables", "keys")
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields(
+                        "transactions", "tables", "keys", "autocommit")
                 .isEqualTo(Library.load(base.toString(), List.of()).workloads());
         assertThat(out)
                 .content()
@@ -136,5 +137,11 @@ class ImportCommandTest {
         assertThat(run("import", "pgbench", "-f", script, "--out", out, "--partial"))
                 .isEqualTo(2);
         assertThat(out).doesNotExist();
+    }
+
+    @Test
+    void eachTransactionCanOpenItsOwnConnection() {
+        assertThat(run("import", "pgbench", "-S", "-C", "-c", 4, "--out", out)).isZero();
+        assertThat(out).content().contains("pool: 4", "max-age: 0s");
     }
 }

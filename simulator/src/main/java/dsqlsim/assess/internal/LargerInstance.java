@@ -5,6 +5,7 @@ import dsqlsim.assess.internal.SystemChange.ChangeEffort;
 import dsqlsim.ledger.internal.AssumedValue;
 import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.internal.RecoveryPhase;
+import dsqlsim.scenario.internal.RdsInstance;
 import dsqlsim.yaml.internal.YamlScalar;
 import java.util.List;
 
@@ -17,7 +18,9 @@ final class LargerInstance implements Remedy {
     public List<SystemChange> propose(Symptom symptom) {
         SystemFile system = symptom.system();
         double processors = 2 * system.settings().number("engine.capacity");
-        boolean applies = isSaturated(symptom) && processors <= MAX_PROCESSORS;
+        boolean applies = isSaturated(symptom)
+                && processors <= MAX_PROCESSORS
+                && HigherCapacityRange.rangeOf(system).isEmpty();
         boolean provisioned = system.is(Family.AURORA) && system.settings().number(PRICE) > 0;
         SystemChange change = SystemChange.ofFile(
                 "Use larger instances (engine.capacity: " + (long) processors + ")",
@@ -34,7 +37,9 @@ final class LargerInstance implements Remedy {
                 });
         return applies
                 ? List.of(change.withCaveat(
-                        provisioned ? null : "The cost estimate does not depend on the instance size."))
+                        provisioned || RdsInstance.isIn(system.scenario())
+                                ? null
+                                : "The cost estimate does not depend on the instance size."))
                 : List.of();
     }
 

@@ -39,6 +39,7 @@ final class Remedies {
             new AutomaticPromotion(),
             new FasterHealthCheck(),
             new LargerInstance(),
+            new HigherCapacityRange(),
             WorkingAlarm.REGION,
             WorkingAlarm.METRIC,
             WorkingAlarm.PROBE,

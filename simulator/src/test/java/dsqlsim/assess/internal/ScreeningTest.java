@@ -81,6 +81,24 @@ class ScreeningTest {
                 .anyMatch(each -> each.contains("Enlarge the pool"));
     }
 
+    @Test
+    void aSecondaryThatGrowsTooSlowlyGetsAHigherMinimum() {
+        SystemFile system = Assessments.system("""
+                dsqlsim: 1
+                topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+                settings: {aurora.acu-range: 0.5..128, engine.statement-time: 400ms, aurora-global.failover-time: 10s, compare.decision-time: 0s}
+                workload: [{region: us-east-2, arrivals: 20/s, transactions: {writes: 1}, application: external}]
+                objectives: {region: {rto: 90s}}
+                """, Assessments.FEW_RUNS);
+        Symptom slow = Symptom.of(Assessments.firstTarget(system, "region")).get(0);
+
+        assertThat(RemedyCombination.against(Assessments.trials().screening(List.of(slow)), slow, List.of()))
+                .extracting(SystemChange::text)
+                .singleElement()
+                .asString()
+                .startsWith("Raise the minimum capacity");
+    }
+
     private static List<String> rows(SystemFile system) {
         return system.failures().stream().map(FailureRow::name).toList();
     }
