@@ -36,7 +36,8 @@ final class HigherCapacityRange implements Remedy {
     /** Returns the range of a system whose instances scale. */
     static Optional<AcuRange> rangeOf(SystemFile system) {
         return AcuRange.of(system.settings())
-                .filter(each -> system.is(Family.AURORA) && !RdsInstance.isIn(system.scenario()));
+                .filter(each -> system.is(Family.AURORA)
+                        && !RdsInstance.of(system.scenario()).isRds());
     }
 
     private static SystemChange change(String subject, double min, double max) {

@@ -37,7 +37,7 @@ final class LargerInstance implements Remedy {
                 });
         return applies
                 ? List.of(change.withCaveat(
-                        provisioned || RdsInstance.isIn(system.scenario())
+                        provisioned || RdsInstance.of(system.scenario()).isRds()
                                 ? null
                                 : "The cost estimate does not depend on the instance size."))
                 : List.of();
