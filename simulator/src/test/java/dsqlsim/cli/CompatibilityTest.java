@@ -808,7 +808,7 @@ class CompatibilityTest {
             throws IOException {
         var missing = JsonKeys.ofDocument(release.file(released));
         assertThat(missing).isNotEmpty();
-        List.of(emptied).forEach(missing::remove);
+        missing.removeAll(List.of(emptied));
         missing.removeAll(JsonKeys.ofDocument(sixth.file(current)));
         assertThat(missing)
                 .as("keys of %s that are no longer written, and lists ([]) that are now empty", released)
