@@ -221,8 +221,13 @@ public final class ResultBuilder {
     }
 
     /** Returns the most connections that a workload's load needed in a state of the run; 0 without a measurement. */
-    public double connectionsNeeded(int workload) {
-        return new SettledStates(recorder).connectionsNeeded(workload);
+    public double connectionsNeeded(int workload, int pool) {
+        SettledStates states = new SettledStates(recorder);
+        double busy = states.connectionsNeeded(workload);
+        // The throughput of a full pool also reflects the time to connect, and attempts that have not ended.
+        return busy <= pool && waitForConnection(workload) > 0
+                ? Math.max(busy, pool * states.lastArrivalRatio(workload))
+                : busy;
     }
 
     /** Workloads that are kept out by their own connections; {@code letIn} a second by an endpoint. */

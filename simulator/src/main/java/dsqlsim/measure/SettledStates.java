@@ -117,6 +117,14 @@ final class SettledStates {
         return most;
     }
 
+    /** Returns a workload's arrivals per finished transaction in the last slices of the run; 0 without a measurement. */
+    double lastArrivalRatio(int workload) {
+        long origin = slices.all.get(slices.all.size() - 1).origin;
+        List<TimeSlice> series = within(origin, recorder.endNanos());
+        StateCounts counts = sum(series.subList(3 * series.size() / 4, series.size()), workload);
+        return counts.released == 0 ? 0 : (double) counts.offered / counts.released;
+    }
+
     private Selection during(Injection injection) {
         return select(injection.at(), Math.min(injection.healed(), recorder.windows.next(injection.at() + 1)));
     }

@@ -35,11 +35,12 @@ record PoolFindings(Experiment run, ResultBuilder measured) {
         PoolOrigin origin = load.client().poolOrigin();
         var scales = run.scenario.settings().scale().workloads();
         double scale = workload < scales.size() ? scales.get(workload).connections() : 1;
+        int size = (int) Math.round(load.connections().pool() * scale);
         int needed = load.arrivals() instanceof ArrivalsSpec.Closed
                 ? origin.needed()
-                : (int) Math.ceil(measured.connectionsNeeded(workload));
+                : (int) Math.ceil(measured.connectionsNeeded(workload, size));
         return new PoolSize(
-                (int) Math.round(load.connections().pool() * scale),
+                size,
                 origin.source().name().toLowerCase(Locale.ROOT),
                 needed > 0 ? (Integer) needed : null,
                 origin.limit());

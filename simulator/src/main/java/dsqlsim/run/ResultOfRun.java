@@ -30,6 +30,8 @@ import dsqlsim.report.Verdict;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.internal.AbortSample;
 import dsqlsim.report.internal.DetectorNotes;
+import dsqlsim.report.internal.OutageCause;
+import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.scenario.internal.UnusedSettings;
@@ -268,7 +270,7 @@ final class ResultOfRun {
         // More capacity does not replace a degraded part.
         if (undetected.isEmpty()) {
             warnings.addAll(builder.saturationWarnings());
-            if (!endsOverloaded()) {
+            if (!endsOverloaded(faults)) {
                 warnings.addAll(new PoolFindings(of, builder).warnings());
             }
         }
@@ -351,9 +353,15 @@ final class ResultOfRun {
     }
 
     /** More connections do not help a saturated database. */
-    private boolean endsOverloaded() {
+    private boolean endsOverloaded(List<FaultResult> faults) {
         ScalingResult scaling = builder.scaling();
-        return scaling != null && scaling.overloads().stream().anyMatch(each -> each.to() == null);
+        return (scaling != null && scaling.overloads().stream().anyMatch(each -> each.to() == null))
+                || faults.stream()
+                        .flatMap(each -> each.rto().stream())
+                        .filter(each -> each.seconds() == null)
+                        .map(OutageCause::waitOf)
+                        .anyMatch(each ->
+                                each != null && RecoveryPhase.SATURATION.is(each.phase()) && each.setting() == null);
     }
 
     /** The entries of the ledger that a run was made of. */

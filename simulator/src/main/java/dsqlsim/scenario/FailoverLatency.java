@@ -2,6 +2,7 @@ package dsqlsim.scenario;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Topology;
+import dsqlsim.fault.Impair.Impairment;
 import dsqlsim.ledger.Settings;
 import dsqlsim.scenario.Rules.LeaseRule;
 import dsqlsim.txn.Plan;
@@ -16,10 +17,10 @@ import java.util.List;
  * endpoint, and a synchronous commit waits for the farthest region.
  */
 final class FailoverLatency {
-    /** Steps can be conditional or repeated, so their length is sampled. These limits bound the cost for each type. */
-    private static final int SAMPLED_TRANSACTIONS = 50;
+    /** Steps can be conditional or repeated, so their length is sampled. The types of a workload share these limits. */
+    private static final int SAMPLED_TRANSACTIONS = 1_000;
 
-    private static final int SAMPLED_ROWS = 2_000;
+    private static final int SAMPLED_ROWS = 20_000;
 
     private final Topology topology;
     private final List<WorkloadSpec> workloads;
@@ -39,21 +40,32 @@ final class FailoverLatency {
         family = topology.design().family();
     }
 
-    /** Returns the regions that can serve the workload. A single writer takes its clients along when it moves. */
+    /** Returns the regions that can serve the workload. Clients follow a single writer, and a restored backup. */
     List<String> endpoints() {
+        List<String> all = topology.places().fullRegionNames();
         if (!topology.design().span().several()) {
-            return List.of(topology.places().regionName(0));
+            String copy = settings.text("backup.copy-to");
+            return all.contains(copy) ? List.of(all.get(0), copy) : all.subList(0, 1);
         }
         if (family != Family.DSQL && family != Family.ACTIVE_ACTIVE) {
-            return topology.places().fullRegionNames();
+            return all;
         }
         List<String> regions = new ArrayList<>(workload.routing().failover());
         regions.add(workload.routing().home());
         return regions;
     }
 
+    /** Returns the mean latency if an impairment delays every commit, and every statement if it includes clients. */
+    double meanNanos(Impairment impairment) {
+        double added = 2 * (impairment.delay().mean() + impairment.jitter().mean());
+        return added + meanNanos(roundTripNanos() + (impairment.clients() ? added : 0));
+    }
+
     double meanNanos() {
-        double roundTrip = roundTripNanos();
+        return meanNanos(roundTripNanos());
+    }
+
+    private double meanNanos(double roundTrip) {
         double weights = 0;
         double sum = 0;
         for (int kind = 0; kind < workload.transactions().size(); kind++) {
@@ -76,7 +88,9 @@ final class FailoverLatency {
         if (type.script() == null) {
             return type.work().mean() + databaseNanos(type.statements(), type.writes(), roundTrip);
         }
-        List<Plan> sample = Clients.samplePlans(workloads, index, kind, SAMPLED_TRANSACTIONS, SAMPLED_ROWS);
+        int types = workload.transactions().size();
+        List<Plan> sample =
+                Clients.samplePlans(workloads, index, kind, 1 + SAMPLED_TRANSACTIONS / types, 1 + SAMPLED_ROWS / types);
         double sum = 0;
         for (Plan plan : sample) {
             sum += (double) plan.workNanos + databaseNanos(plan.statements, plan.writes(), roundTrip);

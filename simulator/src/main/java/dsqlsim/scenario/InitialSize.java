@@ -55,7 +55,8 @@ final class InitialSize {
         if (isAutomatic()) {
             LeaseRule delays = new LeaseRule(topology, settings, network, clocks);
             long roundTrip = 2 * delays.farthestOneWay();
-            List<WorkloadSpec> fitted = new PoolSizes(topology, workloads, settings, delays, each -> 1).workloads();
+            List<WorkloadSpec> fitted =
+                    new PoolSizes(topology, workloads, settings, delays, List.of(), each -> 1).workloads();
             for (int i = 0; i < workloads.size(); i++) {
                 int index = i;
                 demands.add(new WorkloadDemand(fitted.get(i), () -> samples().get(index), settings, roundTrip));

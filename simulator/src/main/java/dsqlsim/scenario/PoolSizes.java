@@ -2,6 +2,8 @@ package dsqlsim.scenario;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Topology;
+import dsqlsim.fault.Fault;
+import dsqlsim.fault.Impair;
 import dsqlsim.ledger.Settings;
 import dsqlsim.scenario.Rules.LeaseRule;
 import dsqlsim.workload.ArrivalsSpec;
@@ -30,6 +32,8 @@ final class PoolSizes {
         }
     }
 
+    private static final int LEAST = ConnectionsSpec.DEFAULT.pool();
+
     private final Topology topology;
     private final Settings settings;
     private final boolean dsql;
@@ -41,6 +45,7 @@ final class PoolSizes {
             List<WorkloadSpec> workloads,
             Settings settings,
             LeaseRule delays,
+            List<Fault> faults,
             ToDoubleFunction<WorkloadSpec> surge) {
         this.topology = topology;
         this.settings = settings;
@@ -54,8 +59,15 @@ final class PoolSizes {
                 needed = Math.ceil(closed.count() * surge.applyAsDouble(workload));
                 wanted = needed;
             } else if (workload.arrivals() instanceof ArrivalsSpec.OpenLoop open) {
-                needed = open.ratePerSecond() * surge.applyAsDouble(workload) * latency.meanNanos() / 1e9;
-                wanted = 10 * Math.ceil(withSpare(needed) / 10);
+                double perNano = open.ratePerSecond() * surge.applyAsDouble(workload) / 1e9;
+                needed = bounded(perNano * latency.meanNanos());
+                wanted = Math.max(LEAST, withSpare(needed));
+                for (Fault fault : faults) {
+                    if (fault.action() instanceof Impair impair) {
+                        wanted = Math.max(wanted, 2 * bounded(perNano * latency.meanNanos(impair.impairment())));
+                    }
+                }
+                wanted = 10 * Math.ceil(bounded(wanted) / 10);
             }
             if (!isFitted(workload)) {
                 int pool = workload.connections().pool();
@@ -74,12 +86,18 @@ final class PoolSizes {
                 scenario.workloads(),
                 scenario.settings(),
                 delays,
+                scenario.faults(),
                 each -> new OfferedLoad(scenario, each).peakFactor);
         return scenario.toBuilder().workloads(sizes.workloads()).build();
     }
 
     List<WorkloadSpec> workloads() {
         return demands.stream().map(this::sized).toList();
+    }
+
+    /** A distribution with a heavy tail has no finite mean. */
+    private static double bounded(double connections) {
+        return connections < ConnectionsSpec.POOL_MAX ? connections : ConnectionsSpec.POOL_MAX;
     }
 
     /** A pool grows to its size during a stall. DSQL refuses growth beyond its burst allowance, so a larger pool gets fewer spares. */
@@ -104,12 +122,10 @@ final class PoolSizes {
                     new PoolOrigin(origin.source(), origin.size(), needed, origin.limit()));
         }
         String limit = dsql ? "router.max-connections" : "engine.max-connections";
-        double room = share(
-                demand,
-                demands.stream()
-                        .filter(each -> !Collections.disjoint(each.endpoints, demand.endpoints))
-                        .toList(),
-                settings.number(limit));
+        List<PoolDemand> sharing = demands.stream()
+                .filter(each -> !Collections.disjoint(each.endpoints, demand.endpoints))
+                .toList();
+        double room = share(demand, sharing, settings.number(limit));
         if (forwardsWrites(demand)) {
             double forwarded = share(
                     demand,
@@ -120,7 +136,9 @@ final class PoolSizes {
                 limit = "aurora-global.forwarding-share";
             }
         }
-        int size = (int) Math.max(ConnectionsSpec.DEFAULT.pool(), Math.min(room, ConnectionsSpec.POOL_MAX - 1));
+        // Pools that fill during a stall must not lock another workload out.
+        boolean divided = sharing.size() > 1 && room >= Math.max(1, needed) && room < demand.wanted;
+        int size = (int) Math.max(divided ? 1 : LEAST, Math.min(room, ConnectionsSpec.POOL_MAX - 1));
         boolean limited = Math.max(room, size) < demand.wanted;
         return workload.withPool(
                 size,

@@ -71,6 +71,34 @@ class FittedPoolTest {
     }
 
     @Test
+    void smallPoolsTogetherStayWithinTheLimit() throws InvalidScenario {
+        String load = "arrivals: 100/s, transactions: {writes: 1}";
+        assertThat(pools(scenario(String.join("}, {", load, load, load), "settings: {router.max-connections: 200}")))
+                .containsExactly(66, 66, 66);
+    }
+
+    /** Each load keeps over 100 connections busy, by Little's law. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {writes: 1, statements: 7} | topology: {architecture: aurora-multi-az, regions: [us-east-1, eu-west-1]};settings: {backup.copy-to: eu-west-1}
+            {writes: 1}                | faults: [{at: 5s, impair: {isolate: [us-east-1], delay: 200ms}}]
+            {steps: [{insert: t}, {work: 20s, when: "random(1, 100) <= 2"}]} | tables: {t: {}}
+            """)
+    void restoresDelaysAndRareStepsCount(String transactions, String rest) throws InvalidScenario {
+        assertThat(pools(scenario("arrivals: 300/s, transactions: " + transactions, rest.replace(';', '\n')))
+                        .get(0))
+                .isGreaterThan(240);
+    }
+
+    @Test
+    void theNeedOfASaturatedPoolIncludesTheTimeToConnect() throws InvalidScenario {
+        RunResult result = run(scenario(
+                "arrivals: 40/s, routing: {home: us-east-2}, connections: {max-age: 0s, pool: 2}, transactions: {reads: 1}",
+                ""));
+        assertThat(result.workloads().get(0).pool().needed()).isBetween(4, 7);
+    }
+
+    @Test
     void anotherArchitectureGetsThePoolOfItsOwnFile() throws InvalidScenario {
         String load = "arrivals: 3000/s, transactions: {writes: 1, work: 500ms}";
         Scenario aurora = scenario(load, "topology: {architecture: aurora-multi-az, regions: [us-east-1]}");
@@ -165,6 +193,9 @@ class FittedPoolTest {
                 fault += ", for: 20s";
                 recoverySeconds = 120;
             }
+        }
+        if (several && seed % 5 == 4) {
+            fault = "impair: {isolate: [us-east-1], clients: true, delay: " + random.nextInt(10, 100) + "ms}";
         }
         String limit = design.family() == Architecture.Family.DSQL ? "router" : "engine";
         return """

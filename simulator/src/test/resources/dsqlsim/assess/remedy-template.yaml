@@ -24,6 +24,7 @@ Resources:
     Condition: <Aurora=Never>
     Properties:
       Engine: aurora-postgresql
+      ServerlessV2ScalingConfiguration: {MinCapacity: 0.5, MaxCapacity: <MaxCapacity=8>}
       GlobalClusterIdentifier: !If [Home, !Ref AWS::NoValue, all]
       DBClusterParameterGroupName: !Ref Parameters
   Parameters:
@@ -32,7 +33,7 @@ Resources:
   First:
     Type: AWS::RDS::DBInstance
     Condition: <instance=Never>
-    Properties: {DBClusterIdentifier: !Ref Aurora, DBInstanceClass: db.r6g.large}
+    Properties: {DBClusterIdentifier: !Ref Aurora, DBInstanceClass: <DBInstanceClass=db.r6g.large>}
   Second:
     Type: AWS::RDS::DBInstance
     Condition: <second=Never>

@@ -51,7 +51,8 @@ public final class PoolNotes {
     /** Returns a sentence on a size that the scenario does not state, in the form of {@link #shortage}. */
     public static String source(PoolSize pool) {
         if (pool.limit() != null) {
-            return ". The database's connection limit allows no larger pool (" + pool.limit() + ")";
+            return ". The database would refuse a larger pool with SQLSTATE " + ConnectionLimit.NUMBER.sqlState + " ("
+                    + pool.limit() + ")";
         }
         return switch (pool.source()) {
             case "library" -> ". The pool size is the library's default for one process";
