@@ -5,6 +5,7 @@ import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.RunResult.RegionResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
+import dsqlsim.report.internal.BilledInstances;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -190,6 +191,17 @@ final class ComparisonColumns {
         }
         if (!comparison.passing().isEmpty()) {
             shares().stream().findFirst().ifPresent(each -> notes.add(each.rule()));
+        }
+        return notes;
+    }
+
+    /** Returns a sentence with the billed instances of each Aurora or RDS architecture. */
+    List<String> billedSizes() {
+        List<String> notes = new ArrayList<>();
+        for (WorstCase each : ran) {
+            Optional.ofNullable(comparison.hardest(each).cost())
+                    .flatMap(cost -> BilledInstances.of(cost.items()))
+                    .ifPresent(size -> notes.add(each.architecture() + " is billed for " + size + "."));
         }
         return notes;
     }

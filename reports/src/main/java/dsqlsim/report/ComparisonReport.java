@@ -196,6 +196,9 @@ public final class ComparisonReport {
         blocks.add(table.table("Worst result of each architecture").asRecords());
         blocks.add(new ReportText(Tone.SOFT, String.join(" ", columns.legend())).only(BRIEF));
         blocks.add(new ReportText(Tone.SOFT, String.join(" ", columns.footnotes())).only(DETAIL));
+        if (!columns.billedSizes().isEmpty()) {
+            blocks.add(new ReportText(Tone.SOFT, String.join(" ", columns.billedSizes())));
+        }
         summary.tradeOff().ifPresent(each -> blocks.add(new ReportText(each).only(DETAIL)));
         summary.assumption().ifPresent(each -> blocks.add(new ReportText(each).only(DETAIL)));
         return new Section("summary", "", blocks);

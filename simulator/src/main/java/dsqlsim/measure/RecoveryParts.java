@@ -208,7 +208,12 @@ final class RecoveryParts {
                     .filter(each -> each.from() >= reached && each.to() < end - RULES.lastingNanos())
                     .map(WaitSlice::state)
                     .allMatch(each -> each == null || each == WaitState.FAILED || each == WaitState.RETRIED);
-            part(DNS, refused ? lastFailure(slices, false) : reached);
+            // Requests also fail at the pool while its connections wait for an instance to grow.
+            long growingNanos = slices.stream()
+                    .filter(each -> OutageCause.GROWING_INSTANCE.equals(each.queue()))
+                    .mapToLong(each -> each.to() - each.from())
+                    .sum();
+            part(DNS, refused && 2 * growingNanos <= end - reached ? lastFailure(slices, false) : reached);
             helped = refused;
         }
         byEvidence(end, helped || (explained && !all.struck(end)) ? Stage.RECOVERED : Stage.IMPAIRED);

@@ -40,11 +40,13 @@ public final class Bill {
     private final RdsDeployment rds;
     private final boolean server;
     private final boolean planned;
+    private final boolean readsOnReaders;
     private final double month;
     private final double times;
     private final List<CostEstimate.Item> items = new ArrayList<>();
 
-    private Bill(Footprint footprint, Usage usage, long rows, Settings settings, String home) {
+    private Bill(Footprint footprint, Usage usage, long rows, Settings settings, String home, boolean readsOnReaders) {
+        this.readsOnReaders = readsOnReaders;
         prices = new RegionalPrices(settings, home);
         this.footprint = footprint;
         this.usage = usage;
@@ -62,15 +64,16 @@ public final class Bill {
 
     /** The estimate for a run; {@code rows} is how many are stored. Null when nothing ran for any time. */
     public static CostEstimate of(Footprint footprint, Usage usage, long rows, Settings settings) {
-        return of(footprint, usage, rows, settings, RegionalPrices.BASE_REGION);
+        return of(footprint, usage, rows, settings, RegionalPrices.BASE_REGION, false);
     }
 
     /** The estimate at the prices of the database's first region. */
-    static CostEstimate of(Footprint footprint, Usage usage, long rows, Settings settings, String home) {
+    static CostEstimate of(
+            Footprint footprint, Usage usage, long rows, Settings settings, String home, boolean readsOnReaders) {
         if (usage.seconds() <= 0) {
             return null;
         }
-        Bill bill = new Bill(footprint, usage, rows, settings, home);
+        Bill bill = new Bill(footprint, usage, rows, settings, home, readsOnReaders);
         switch (footprint.compute()) {
             case REQUESTS -> bill.requests();
             case CAPACITY -> bill.capacity();
@@ -186,14 +189,9 @@ public final class Bill {
 
     /** Bills instances that scale in the run. The writer and its followers have the size for the whole load. */
     private double scaling(AcuRange range) {
-        double cpuNanos = usage.statements()
-                        * settings.distribution("engine.statement-time").mean()
-                + Math.min(usage.statements(), usage.rowsWritten())
-                        * settings.distribution("engine.write-time").mean();
-        double busy = cpuNanos
-                / 1e9
+        double busy = AcuRange.busyAcu(settings, (double) usage.statements(), (double)
+                        Math.min(usage.statements(), usage.rowsWritten()))
                 / usage.seconds()
-                * settings.number(AcuRange.PER_PROCESSOR)
                 / settings.number(AcuRange.UTILIZATION);
         if (footprint.sentTo() > 0 && settings.overridden(LEAST_GLOBAL)) {
             busy = Math.max(busy, settings.number(LEAST_GLOBAL));
@@ -205,7 +203,8 @@ public final class Bill {
                 large++;
             }
         }
-        return serverless(large, range.clamp(busy), range.min(), "");
+        return serverless(
+                large, range.clamp(busy), range.min(), readsOnReaders ? ", as if the writer served all reads" : "");
     }
 
     /** Bills instances that have their full size in the run, as if they scaled without delay. */

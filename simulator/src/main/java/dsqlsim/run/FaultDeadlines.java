@@ -1,6 +1,7 @@
 package dsqlsim.run;
 
 import dsqlsim.application.internal.ApplicationTier;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultDetail;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Judge;
@@ -26,8 +27,10 @@ record FaultDeadlines(Experiment run, List<Deadline> pending) {
         for (FaultResult fault : faults) {
             boolean open = fault.rto().stream().anyMatch(each -> each.seconds() == null);
             List<Deadline> own = pending.stream()
-                    .filter(each ->
-                            open ? isInformative(each, fault) : each.threatens() && answersFor(fault, each, faults))
+                    .filter(each -> open
+                            ? isInformative(each, fault)
+                            : (each.threatens() && answersFor(fault, each, faults))
+                                    || (fault.downtime().kind() != ExtentKind.MEASURED && isUnderWay(each)))
                     .map(each -> open ? each.threatening(Threat.NONE) : each)
                     .toList();
             Set<PendingChange> changes = new LinkedHashSet<>();
@@ -42,6 +45,11 @@ record FaultDeadlines(Experiment run, List<Deadline> pending) {
             all.add(judges ? Judge.beforeDeadline(listed, risksData) : listed);
         }
         return all;
+    }
+
+    /** Returns true for a gradual step, during which some requests succeed although the recovery is not complete. */
+    private boolean isUnderWay(Deadline step) {
+        return step.kind() == DeadlineKind.RECOVERY_STEP && step.dueNanos() == run.simulation.now();
     }
 
     /** Returns true for a change that can end an open outage. Some timers run after every fault, and say nothing about it. */

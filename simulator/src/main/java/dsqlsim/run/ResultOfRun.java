@@ -36,6 +36,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.scenario.internal.UnusedSettings;
 import dsqlsim.txn.internal.Deadline;
+import dsqlsim.workload.RoutingSpec.Reads;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +90,8 @@ final class ResultOfRun {
                 builder.usage(),
                 of.keyspace.rows(),
                 scenario.settings(),
-                of.world.geography().regionName(0));
+                of.world.geography().regionName(0),
+                scenario.workloads().stream().anyMatch(each -> each.routing().reads() == Reads.READER));
         Measures measures = new Measures(of.listeners.recorder, safety, cost == null ? null : (Double) cost.total());
         QualifiedVerdicts qualified = new QualifiedVerdicts(of, builder::events);
         List<FaultResult> measured = new ArrayList<>(builder.faults(objectives()).stream()

@@ -15,6 +15,7 @@ import dsqlsim.report.MarkdownReport;
 import dsqlsim.report.ReportPage;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorstCase;
+import dsqlsim.report.internal.BilledInstances;
 import dsqlsim.testing.Campaign;
 import dsqlsim.testing.FullOnly;
 import java.nio.file.Path;
@@ -105,6 +106,9 @@ class ComparisonAgreesTest {
                 .map(each -> Figures.value(each.costMonth(), "USD"))
                 .toList();
         for (String document : List.of(terminal, markdown, page)) {
+            comparison.hardest().stream()
+                    .flatMap(each -> BilledInstances.of(each.cost().items()).stream())
+                    .forEach(size -> assertThat(document).containsIgnoringWhitespaces(size));
             String unlabelled = document.replaceFirst("(?s)ifferences from \\S+ in run.*", "");
             assertThat(COST.matcher(unlabelled).results().map(MatchResult::group))
                     .hasSameElementsAs(costs);

@@ -305,6 +305,13 @@ class ImportedWeaknessesTest {
         assertThat(terraform(first.replace("'instance_class'", "'promotion_tier': 2, 'instance_class'"))
                         .settings())
                 .contains("aurora.acu-range: 8..64", "aurora.reader-tiers: independent");
+        String reader = "'region': 'us-east-1', 'cluster_identifier': 'db', 'instance_class': ";
+        assertThat(terraform(
+                                first,
+                                resource("rds_cluster_instance.c", reader + "'db.serverless'"),
+                                resource("rds_cluster_instance.d", reader + "'db.r6g.8xlarge'"))
+                        .text())
+                .contains("aurora.reader-tiers: equal", "db.r6g.8xlarge is billed as a serverless instance");
         assertThat(terraform(primary("db.serverless", "17.4", range.formatted(65)))
                         .refusal())
                 .contains("min_capacity");

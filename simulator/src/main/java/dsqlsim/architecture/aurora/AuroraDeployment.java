@@ -117,7 +117,7 @@ final class AuroraDeployment implements Deployment, DeadlineSource, Survivors {
                 config.dbRpo != Long.MAX_VALUE && global != null; // Replication lag can block commits at any time.
         long deadline = global == null ? Outlook.NONE : global.deadlineNanos();
         deadline = Math.min(deadline, endpoints.forwarding.deadlineNanos());
-        if (maintenance.canEnd() || endpoints.movesToGreen()) {
+        if (maintenance.canEnd() || endpoints.movesToGreen() || isGrowing()) {
             deadline = world.now();
         }
         for (AuroraCluster cluster : clusters) {
@@ -126,9 +126,6 @@ final class AuroraDeployment implements Deployment, DeadlineSource, Survivors {
             for (DbInstance each : cluster.instances) {
                 writerUp |= each.up() && each.state() == DbInstance.InstanceState.WRITER;
                 deadline = Math.min(deadline, each.bootsAtNanos());
-                if (each.serverless != null && each.serverless.isGrowing(world.now())) {
-                    deadline = world.now();
-                }
                 busy |= each.serverless != null && each.serverless.isShrinking(world.now());
             }
             deadline = Math.min(deadline, cluster.volume.replacementDueNanos());
@@ -159,6 +156,16 @@ final class AuroraDeployment implements Deployment, DeadlineSource, Survivors {
                 "a storage copy is rebuilt",
                 "aurora.segment-repair",
                 primary().volume.replacementDueNanos());
+        if (isGrowing()) {
+            Deadline.addStep(all, "the serverless instance grows", "aurora.acu-doubling-time", world.now());
+        }
+    }
+
+    private boolean isGrowing() {
+        return config.serverless != null
+                && clusters.stream()
+                        .anyMatch(cluster ->
+                                cluster.instances.stream().anyMatch(each -> each.serverless.isGrowing(world.now())));
     }
 
     @Override

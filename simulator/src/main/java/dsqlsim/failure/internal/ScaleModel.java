@@ -9,12 +9,14 @@ import dsqlsim.fault.Slow;
 import dsqlsim.kernel.Durations;
 import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.ledger.Settings;
+import dsqlsim.ledger.internal.AcuRange;
 import dsqlsim.report.FaultResult;
 import dsqlsim.run.ShortRun;
 import dsqlsim.run.internal.LatencyMargin;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -64,6 +66,11 @@ public record ScaleModel(
 
     /** A load from this rate on is slow enough to need an explanation if it is not scaled. */
     private static final double HEAVY_RATE = 1_000;
+
+    private static final String DEADLOCKS = "its transactions can deadlock on busy rows";
+
+    /** A serverless instance reaches this capacity at once, with any plausible {@code aurora.acu-burst}. */
+    private static final double PROMPT_ACU = 3;
 
     private static final long MILLISECOND = 1_000_000L;
     private static final long HEARTBEAT_NANOS = 100 * MILLISECOND;
@@ -128,7 +135,11 @@ public record ScaleModel(
             return unscaled(heartbeatNanos, slowLeaders, null);
         }
         LoadSearch search = new LoadSearch(scenario);
+        boolean grows = mayWaitForGrowth(scenario);
         if (search.mayDeadlock()) {
+            if (grows) {
+                return unscaled(0, false, rate < HEAVY_RATE ? null : DEADLOCKS);
+            }
             SmallerLoad wholePools = search.near(LIGHT_RATE, Integer.MAX_VALUE, false);
             return new ScaleModel(
                     SmallerLoad.REAL,
@@ -136,7 +147,7 @@ public record ScaleModel(
                     search.forWatching(wholePools, LIGHT_RATE, Integer.MAX_VALUE),
                     heartbeatNanos,
                     slowLeaders,
-                    rate < HEAVY_RATE ? null : "its transactions can deadlock on busy rows");
+                    rate < HEAVY_RATE ? null : DEADLOCKS);
         }
         SmallerLoad scaled = search.near(SCALED_RATE, SCALED_POOL, true);
         SmallerLoad light = search.near(LIGHT_RATE, LIGHT_POOL, false);
@@ -145,7 +156,7 @@ public record ScaleModel(
                     ? "most of its transactions contend for rows that a smaller load would leave idle"
                     : "its pools, token buckets or contended rows are too few to shrink";
         }
-        if (light.factor() < scaled.factor()) {
+        if (grows || light.factor() < scaled.factor()) {
             return new ScaleModel(scaled, scaled, scaled, heartbeatNanos, slowLeaders, obstacle);
         }
         return new ScaleModel(
@@ -155,6 +166,27 @@ public record ScaleModel(
                 heartbeatNanos,
                 slowLeaders,
                 obstacle);
+    }
+
+    /** Returns true if the growth of a serverless instance can be part of a recovery. The light form would omit that time. */
+    private static boolean mayWaitForGrowth(Scenario scenario) {
+        Settings settings = scenario.settings();
+        if (scenario.topology().design().family() != Family.AURORA
+                || AcuRange.of(settings).isEmpty()) {
+            return false;
+        }
+        double statements = 0;
+        for (WorkloadSpec each : scenario.workloads()) {
+            statements += LoadEstimate.rate(each)
+                    * Math.max(
+                            each.rowsMax(),
+                            each.transactions().stream()
+                                    .mapToInt(TransactionSpec::statements)
+                                    .max()
+                                    .orElse(0));
+        }
+        return AcuRange.busyAcu(settings, statements, statements)
+                > Math.min(PROMPT_ACU, settings.number("aurora.acu-burst"));
     }
 
     private static ScaleModel unscaled(long heartbeatNanos, boolean slowLeaders, @Nullable String obstacle) {

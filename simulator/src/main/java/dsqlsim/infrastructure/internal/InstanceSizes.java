@@ -63,6 +63,9 @@ final class InstanceSizes {
         if (classOf(writer).equals(SERVERLESS)) {
             sketch.assume("engine.capacity", processors(writer, primary), primary);
             serverless(writer, instances);
+            billed.stream()
+                    .filter(each -> priceOf(each).isPresent())
+                    .forEach(each -> sketch.approximate(each, classOf(each) + " is billed as a serverless instance"));
         } else {
             sketch.set("engine.capacity", processors(writer, primary), writer);
             price(writer, billed, simulated);
@@ -196,6 +199,11 @@ final class InstanceSizes {
                         .allMatch(each -> each == writer
                                 || (classOf(each).equals(SERVERLESS) && !AcuRange.followsWriter(tier(each))))) {
             sketch.set("aurora.reader-tiers", "independent", primary);
+        } else if (instances.stream()
+                        .filter(each -> each != writer && AcuRange.followsWriter(tier(each)))
+                        .count()
+                > 2) {
+            sketch.set("aurora.reader-tiers", "equal", primary); // By default, only two readers follow the writer.
         }
         if (ioOptimized) {
             sketch.assume("cost.acu-price", RdsFacts.number("io-optimized", "acu-price"), primary);

@@ -19,7 +19,9 @@ public record AcuRange(double min, double max) {
     public static Optional<AcuRange> parse(String text) {
         String[] ends = text.split("[.][.]", -1);
         double min = Quantity.number(ends[0].trim()).orElse(-1);
-        double max = ends.length == 2 ? Quantity.number(ends[1].trim()).orElse(-1) : -1;
+        double max = ends.length == 2 && !text.contains("...")
+                ? Quantity.number(ends[1].trim()).orElse(-1)
+                : -1;
         return min >= 0 && Math.max(SMALLEST, min) <= max && max <= LARGEST
                 ? Optional.of(new AcuRange(Math.max(SMALLEST, min), max))
                 : Optional.empty();
@@ -43,6 +45,14 @@ public record AcuRange(double min, double max) {
     /** Returns true if a reader of a promotion tier is at least as large as its cluster's writer. */
     public static boolean followsWriter(int tier) {
         return tier <= 1;
+    }
+
+    /** Returns the capacity that some statements per second keep busy. {@code writes} of them write. */
+    public static double busyAcu(Settings settings, double statements, double writes) {
+        double cpuNanos =
+                statements * settings.distribution("engine.statement-time").mean()
+                        + writes * settings.distribution("engine.write-time").mean();
+        return cpuNanos / 1e9 * settings.number(PER_PROCESSOR);
     }
 
     public double clamp(double acu) {

@@ -24,7 +24,7 @@ record Ran(RunResult result) {
         return new Ran(Experiment.run(scenario, scenario.topology().design(), seed, Options.STANDARD));
     }
 
-    private static Scenario read(String text, String... overrides) {
+    static Scenario read(String text, String... overrides) {
         try {
             return ScenarioReader.read("test.yaml", "dsqlsim: 1\n" + text, List.of(overrides));
         } catch (InvalidScenario e) {

@@ -5,17 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dsqlsim.architecture.aurora.ServerlessCapacity.ScalingRules;
+import dsqlsim.failure.internal.RunFidelity;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.internal.AcuRange;
 import dsqlsim.report.CostEstimate.Item;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Serverless instances grow with their load, and are billed at their size. */
@@ -87,6 +93,44 @@ class ServerlessTest {
         assertThat(ran.result().cost().items().get(0).from()).endsWith(" and 1 at 0.5 ACU");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"duration=45s", "duration=60s"})
+    void growthIsPendingWhenTheRunEndsFirst(String duration) {
+        Ran ran = Ran.of(CRASH, "aurora.reader-tiers=independent", duration);
+
+        assertThat(ran.cause("f")).contains("needs time to grow");
+        assertThat(ran.fault("f").findings().questions().pending())
+                .anyMatch(each -> each.clause().contains("instance grows"));
+    }
+
+    @Test
+    void rejectionsByThePoolAreNotBlamedOnDns() {
+        Ran ran = Ran.of(
+                CRASH,
+                "aurora.reader-tiers=independent",
+                "aurora.dns-update=3s",
+                "engine.statement-time=20ms",
+                "workload.app.arrivals=300/s",
+                "workload.app.connections={pool: 20, wait: 100ms}");
+
+        assertThat(ran.cause("f")).contains("needs time to grow");
+    }
+
+    @ParameterizedTest
+    @EnumSource(RunFidelity.class)
+    void noScaleModelOmitsTheGrowth(RunFidelity form) {
+        Scenario real = Ran.read(
+                CRASH,
+                "aurora.reader-tiers=independent",
+                "engine.statement-time=12ms",
+                "workload.app.arrivals=500/s",
+                "workload.app.connections.pool=100");
+        Scenario model = ScaleModel.of(real).apply(real, form);
+
+        assertThat(rto(new Ran(Experiment.run(model, model.topology().design(), 1, Options.STANDARD))))
+                .isGreaterThan(70);
+    }
+
     private static double rto(Ran ran) {
         return ran.rto("f", "us-east-1", "write");
     }
@@ -100,13 +144,14 @@ class ServerlessTest {
         assertThat(instances("aurora.readers=1").quantity()).isCloseTo(2 * 48 * 720, withinPercentage(10));
         assertThat(instances("aurora.acu-range=0..32").from()).isEqualTo("2 instances at 32 ACU");
         assertThat(instances("aurora.acu-range=none").from()).endsWith("0.5 ACU, simulated with 16 vCPUs");
+        assertThat(instances("workload.app.routing={reads: reader}").from()).endsWith("the writer served all reads");
         Item rds = instances("rds.deployment=instance");
         assertThat(rds.from()).startsWith("2 provisioned instances of 16 vCPUs");
         assertThat(rds.amount()).isCloseTo(2995, withinPercentage(1));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"64..2", "0..0", "-1..4", "1..257", "8", "1..2..3", "a..b"})
+    @ValueSource(strings = {"64..2", "0..0", "-1..4", "1..257", "8", "1..2..3", "a..b", "0...64"})
     void aBadRangeIsALocatedError(String range) {
         assertThatThrownBy(
                         () -> ScenarioReader.read("a.yaml", "dsqlsim: 1\n" + TEXT.replace("0.5..64", range), List.of()))
