@@ -225,6 +225,9 @@ public final class UserSystem {
                         + "}");
             }
         }
+        if (seed % 11 == 10) {
+            objectives.add("rto: 25s, rpo: 48h");
+        }
         if (seed % 5 == 4) {
             objectives.add("failures: {zone: {rto: 30s}, mistake: {rpo: 48h}}");
         }

@@ -18,7 +18,7 @@ public final class UnusedSettings {
     /** Behind the proxy, that setting still delays a restore. It therefore gets a warning, but does not count as unused. */
     private static final SettingCondition FAILOVER_REPOINTS = new SettingCondition(
             Pattern.compile(REPOINT),
-            "!self-managed.repoint, !architecture=self-managed, !agents, self-managed.proxy=off",
+            "!self-managed.repoint, !agents, self-managed.proxy=off",
             "It delays only recoveries by an operator. If no proxy follows the leader, set self-managed.proxy to off",
             false);
 
@@ -31,7 +31,7 @@ public final class UnusedSettings {
     public UnusedSettings(Scenario scenario) {
         source = scenario.source();
         Settings values = scenario.settings().remembering();
-        proxyRepoints = !FAILOVER_REPOINTS.holds(scenario, values);
+        proxyRepoints = scenario.topology().design().selfOperated() && !FAILOVER_REPOINTS.holds(scenario, values);
         for (Settings.Setting setting : values.all()) {
             String id = setting.assumption().id();
             if (setting.overridden()) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record PoolOrigin(
         PoolSource source, int size, int needed, @Nullable String limit) {
-    /** Where a pool size comes from. */
+    /** The sources of a pool size. */
     public enum PoolSource {
         STATED,
         /** The default of one process of a client library. */

@@ -32,7 +32,7 @@ class RemedyImportTest {
             Rds Backup CopyActions | region rpo=1h | Replicate | AutomaticBackupReplicationRegion=us-east-2 | RDS: Automatic |
             Rds BackupRetentionPeriod=0 | mistake rto=8h | Turn on | BackupRetentionPeriod=7 | RDS: BackupRetention |
             Rds | surge rto=3s | Use larger | DBInstanceClass=db.r6g.xlarge | The instance size | engine.statement-time=50ms; workload.app.arrivals=30/s; workload.app.timeout=10m; workload.app.connections.pool=500; assess.surge-factor=x2
-            Aurora instance DBInstanceClass=db.serverless | surge rto=10s | Raise the maximum | MaxCapacity=16 | The cluster's Serverless | engine.statement-time=50ms; workload.app.arrivals=30/s; workload.app.timeout=10m; workload.app.connections.pool=500; assess.surge-factor=x2
+            Aurora instance DBInstanceClass=db.serverless | surge rto=3s | Raise the maximum | MaxCapacity=16 | The cluster's Serverless | engine.statement-time=50ms; workload.app.arrivals=30/s; workload.app.timeout=10m; workload.app.connections.pool=500; assess.surge-factor=x2
             Aurora instance | instance rto=60s | Add a reader | second | Aurora: a second |
             Aurora instance second Proxy TargetRole=READ_ONLY | instance rto=60s | Add a second | third | Aurora: a third |
             Aurora instance second Proxy TargetRole=READ_ONLY | zone rto=60s | Add a second | third | Aurora: a third |
