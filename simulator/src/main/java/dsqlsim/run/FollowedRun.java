@@ -4,6 +4,8 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Figures;
 import dsqlsim.report.OpenQuestions.PendingChange;
+import dsqlsim.report.SettledState;
+import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
@@ -23,7 +25,7 @@ record FollowedRun(Scenario scenario, Architecture architecture, long seed) {
     /** Each try is this many times as long as the last one, or more. All tries together thus cost a few budgets at most. */
     private static final double GROWTH = 1.5;
 
-    /** The budget of the longest try. It is spent at the stated load, so neither the seed nor the machine affects it. */
+    /** The budget of the longest try. It counts transactions, so the machine does not affect it. */
     private static final long BUDGET_TRANSACTIONS = 1_000_000;
 
     /** The timers and heartbeats of a database count as this many transactions per second. */
@@ -33,7 +35,7 @@ record FollowedRun(Scenario scenario, Architecture architecture, long seed) {
 
     private static final Options PILOT = Options.STANDARD.withoutChecks();
 
-    private record FinishedTry(Scenario scenario, Trial trial) {}
+    private record FinishedTry(Scenario scenario, Trial trial, long offered) {}
 
     Trial trial(Options options) {
         // An observer must see exactly one run.
@@ -48,7 +50,7 @@ record FollowedRun(Scenario scenario, Architecture architecture, long seed) {
         boolean fixed = !scenario.hasDefaultDuration()
                 || (scenario.faults().isEmpty()
                         && scenario.around().operations().isEmpty())
-                || limitSeconds() * SECOND <= scenario.durationNanos()
+                || limitSeconds(0) * SECOND <= scenario.durationNanos()
                 || ShortRun.of(scenario, architecture, seed, PILOT, Shortening.SETTLED)
                         .settled();
         return fixed ? scenario : last(PILOT).scenario;
@@ -56,12 +58,22 @@ record FollowedRun(Scenario scenario, Architecture architecture, long seed) {
 
     private FinishedTry last(Options options) {
         FinishedTry tried = run(scenario, options);
-        long limit = limitSeconds();
         boolean confirming = false;
+        double latestDue = 0;
         while (true) {
             double end = tried.scenario.durationNanos() / 1e9;
-            Double due = awaited(tried.trial.faults(), end).ceiling(end);
-            confirming = due == null && !confirming && mayBeRecovering(tried.trial, end);
+            long limit = limitSeconds(tried.offered / end);
+            TreeSet<Double> awaited = awaited(tried.trial.faults(), end);
+            if (awaited.isEmpty() && latestDue > end && latestDue < limit && hasOpenOutage(tried.trial)) {
+                awaited.add(latestDue); // The last step did not end the outage, so its objective is still open.
+            } else if (!awaited.isEmpty()) {
+                latestDue = awaited.last();
+            }
+            Double due = awaited.ceiling(end);
+            confirming = due == null
+                    && !confirming
+                    && (mayBeRecovering(tried.trial, end)
+                            || tried.trial.result().faults().stream().anyMatch(each -> isSettling(each, end)));
             double step = due == null ? end : due;
             if ((due == null && !confirming) || step >= limit) {
                 return tried;
@@ -74,13 +86,27 @@ record FollowedRun(Scenario scenario, Architecture architecture, long seed) {
     private FinishedTry run(Scenario tried, Options options) {
         Experiment experiment = new Experiment(tried, architecture, seed, options);
         experiment.followed = this;
-        return new FinishedTry(tried, experiment.run());
+        return new FinishedTry(tried, experiment.run(), experiment.clients.offered());
+    }
+
+    private static boolean hasOpenOutage(Trial trial) {
+        return trial.faults().stream().anyMatch(fault -> fault.rto().stream().anyMatch(each -> each.seconds() == null));
     }
 
     /** Returns true if an outage is open, but the system changed too recently for its clients to show a recovery. */
     private static boolean mayBeRecovering(Trial trial, double end) {
-        return trial.faults().stream().anyMatch(fault -> fault.rto().stream().anyMatch(each -> each.seconds() == null))
+        return hasOpenOutage(trial)
                 && trial.result().events().stream().anyMatch(each -> each.at() > end - AFTER_STEP_SECONDS / 2.0);
+    }
+
+    /** Returns true if a long outage ended too late in the run for the system to settle. */
+    private static boolean isSettling(FaultResult fault, double end) {
+        SettledState state = fault.findings().settled();
+        return state != null
+                && state.status() == SettledStatus.TOO_SHORT
+                && state.to() >= end
+                && fault.rto().stream()
+                        .anyMatch(each -> each.seconds() != null && each.seconds() > AFTER_STEP_SECONDS / 2.0);
     }
 
     /** Returns the seconds at which open outages take their next steps, or miss their objectives while they wait. */
@@ -102,21 +128,23 @@ record FollowedRun(Scenario scenario, Architecture architecture, long seed) {
         return times;
     }
 
-    private long limitSeconds() {
-        double rate = scenario.workloads().stream()
-                .mapToDouble(each -> RunSize.perSecond(each.arrivals()))
+    /** The stated load counts, unless a try had over twice as much. A closed loop that fails before its work can do that. */
+    private long limitSeconds(double measuredPerSecond) {
+        double stated = scenario.workloads().stream()
+                .mapToDouble(each -> RunSize.perSecond(scenario, each))
                 .sum();
+        double rate = measuredPerSecond > 2 * stated ? measuredPerSecond : stated;
         double idle = architecture.family() == Architecture.Family.DSQL ? DSQL_IDLE_RATE : IDLE_RATE;
         return (long) (BUDGET_TRANSACTIONS / (rate + idle));
     }
 
     /** Returns the warning for a last try that leaves a recovery pending. */
-    Optional<String> budgetWarning(List<FaultResult> faults, double end) {
+    Optional<String> budgetWarning(List<FaultResult> faults, double end, long offered) {
         return awaited(faults, end).isEmpty()
                 ? Optional.empty()
                 : Optional.of("The recovery was not followed to its end. A run without 'duration' has a budget of "
-                        + Figures.count(BUDGET_TRANSACTIONS) + " transactions, which lasts "
-                        + Figures.duration((double) limitSeconds())
+                        + Figures.count(BUDGET_TRANSACTIONS) + " transactions, which lasts about "
+                        + Figures.duration((double) limitSeconds(offered / end))
                         + " for this system. Set 'duration' beyond the pending step.");
     }
 }

@@ -257,7 +257,9 @@ final class ResultOfRun {
     private List<String> warnings(List<FaultResult> faults, Measures measures) {
         List<String> warnings = new ArrayList<>(new UnusedSettings(scenario).warnings());
         if (of.followed != null) {
-            of.followed.budgetWarning(faults, of.simulation.now() / 1e9).ifPresent(warnings::add);
+            of.followed
+                    .budgetWarning(faults, of.simulation.now() / 1e9, of.clients.offered())
+                    .ifPresent(warnings::add);
         }
         warnings.addAll(builder.warnings());
         if (scenario.settings().asked("router.connect-rate")) {

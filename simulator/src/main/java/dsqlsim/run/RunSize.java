@@ -2,8 +2,13 @@ package dsqlsim.run;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.txn.Plan;
 import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.Clients;
 import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.TransactionSpec;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /** A guess, before a run, at how much there is to simulate. Its rates also set the budget of a {@link FollowedRun}. */
 public final class RunSize {
@@ -14,6 +19,9 @@ public final class RunSize {
     /** A guess at how long a client waits for a transaction, in nanoseconds. */
     private static final double ANSWER_NANOS = 2e7;
 
+    private static final int SAMPLED_TRANSACTIONS = 50;
+    private static final int SAMPLED_ROWS = 2_000;
+
     private RunSize() {}
 
     /** Returns the work of one run in steps. A step is the cost of one row or statement. */
@@ -22,9 +30,9 @@ public final class RunSize {
         double steps = (IDLE_STEPS + HEARTBEAT_STEPS * heartbeatsPerSecond(scenario))
                 * scenario.topology().shards();
         for (WorkloadSpec each : scenario.workloads()) {
-            transactions += perSecond(each.arrivals());
-            steps += perSecond(each.arrivals())
-                    * (each.rowsMax() + each.transactions().get(0).statements());
+            double rate = perSecond(scenario, each);
+            transactions += rate;
+            steps += rate * (each.rowsMax() + each.transactions().get(0).statements());
         }
         double seconds = scenario.durationNanos() / 1e9;
         return steps
@@ -39,10 +47,38 @@ public final class RunSize {
         return intervalNanos == 0 ? 0 : 1e9 / intervalNanos;
     }
 
-    static double perSecond(ArrivalsSpec arrivals) {
+    static double perSecond(Scenario scenario, WorkloadSpec workload) {
+        ArrivalsSpec arrivals = workload.arrivals();
         if (arrivals instanceof ArrivalsSpec.Closed closed) {
-            return closed.count() * 1e9 / (closed.think().mean() + ANSWER_NANOS);
+            return closed.count()
+                    * 1e9
+                    / (closed.think().mean() + meanWorkNanos(scenario.workloads(), workload) + ANSWER_NANOS);
         }
         return arrivals instanceof ArrivalsSpec.OpenLoop open ? open.ratePerSecond() : 0;
+    }
+
+    /** The {@code work} of a transaction with steps is an upper bound, so its mean is sampled. */
+    private static double meanWorkNanos(List<WorkloadSpec> all, WorkloadSpec workload) {
+        double weights = 0;
+        double sum = 0;
+        for (int kind = 0; kind < workload.transactions().size(); kind++) {
+            TransactionSpec type = workload.transactions().get(kind);
+            double nanos = type.work().mean();
+            if (type.script() != null && nanos > 0) {
+                List<Plan> sample =
+                        Clients.samplePlans(all, all.indexOf(workload), kind, SAMPLED_TRANSACTIONS, SAMPLED_ROWS);
+                nanos = sample.stream().mapToDouble(RunSize::workNanos).sum() / sample.size();
+            }
+            weights += type.weight();
+            sum += type.weight() * nanos;
+        }
+        return sum / weights;
+    }
+
+    private static double workNanos(Plan plan) {
+        return (double) plan.workNanos
+                + IntStream.range(0, plan.statements)
+                        .mapToDouble(plan::pauseBefore)
+                        .sum();
     }
 }

@@ -29,6 +29,8 @@ class FollowedRunTest {
     @ValueSource(
             strings = {
                 "seed=1",
+                "workload=[{name: w, arrivals: 2/s, transactions: {writes: 1}}];settings={};faults=[{at: 2m, drop-table: {}}, {at: 3m, restore: {decision-time: 10m}}]",
+                "workload.app={name: app, clients: 100, transactions: {writes: 1, work: 9s}}",
                 "faults=[{at: 20s, drop-table: {}}, {at: 20s, restore: {decision-time: 1m}}]",
                 "topology.architecture=self-managed;settings={};faults=[{at: 20s, disk: {role: database, lose: true}}]"
             })
@@ -37,6 +39,8 @@ class FollowedRunTest {
         RunResult result = run(scenario, Options.STANDARD);
         assertThat(result.faults().get(0).rto()).isNotEmpty().allMatch(RecoveryTime::recovered);
         assertThat(result.faults().get(0).downtime().seconds()).isGreaterThan(400);
+        assertThat(result.faults().get(0).findings().settled().status().isSteady())
+                .isTrue();
         assertThat(run(scenario.lasting(Math.round(result.run().simulated() * 1e9)), Options.STANDARD))
                 .isEqualTo(result);
 
@@ -54,6 +58,9 @@ class FollowedRunTest {
             assertThat(result.faults().get(0).objective().rtoVerdict())
                     .as("%d s", seconds)
                     .isEqualTo(Verdict.MET);
+            assertThat(result.faults().get(0).findings().settled().status().isSteady())
+                    .as("%d s", seconds)
+                    .isTrue();
         }
     }
 
@@ -63,6 +70,26 @@ class FollowedRunTest {
         RunResult result = run(read(override), Options.STANDARD);
         assertThat(result.run().simulated()).isEqualTo(320);
         assertThat(result.warnings()).noneMatch(each -> each.contains("budget"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{writes: 1, work: 1s}",
+                "{steps: [{read: 't(1)'}, {work: 4s, when: 'random(1, 4) = 1'}, {read: 't(2)'}]}"
+            })
+    void theBudgetUsesTheRateOfAClosedLoop(String transactions) throws InvalidScenario {
+        Scenario scenario = read(
+                "tables={t: {key: [1..9]}}",
+                "workload.app={name: app, clients: 100, transactions: " + transactions + "}");
+        assertThat(RunSize.perSecond(scenario, scenario.workloads().get(0))).isBetween(60.0, 160.0);
+    }
+
+    @Test
+    void aStepThatFailsIsFollowedToTheObjective() throws InvalidScenario {
+        RunResult result =
+                run(read("faults=[{at: 10s, zone-outage: us-east-1a}]", "objectives.rto=30m"), Options.STANDARD);
+        assertThat(result.faults().get(0).objective().rtoVerdict()).isEqualTo(Verdict.MISSED);
     }
 
     @Test
