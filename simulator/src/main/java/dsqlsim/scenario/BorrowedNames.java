@@ -20,6 +20,11 @@ final class BorrowedNames {
 
     static void inWorkload(Cursor fields) {
         advise(fields, "use 'timeout'", "socket-timeout", "statement-timeout", "query-timeout");
+        advise(
+                fields,
+                "it belongs to a closed loop, as in 'clients: {count: 10, think: 1s}', which replaces 'arrivals'",
+                "think",
+                "think-time");
         advise(fields, "use 'retry: {attempts: 4}', which also counts the first attempt", "retries", "max-retries");
     }
 
@@ -40,6 +45,10 @@ final class BorrowedNames {
                 "use 'wait' for the time to get a connection from the pool, as in HikariCP, or 'connect-timeout' for the time to open one",
                 "connection-timeout");
         advise(fields, "use 'wait'", "acquire-timeout", "pool-timeout", "checkout-timeout");
+        advise(
+                fields,
+                "use 'connect-timeout' to open a connection, 'wait' to get one from the pool, or the workload's 'timeout' for an attempt",
+                "timeout");
         advise(
                 fields,
                 "a pool is either kept full ('fill: full') or grows on demand",

@@ -87,10 +87,27 @@ public final class ScenarioReader {
         Scenario.Source source = new Scenario.Source(path, text, sha256(), overrides);
         SweepParser sweeps = new SweepParser(
                 (where, value) -> trials ? trial(document, source, where + "=" + value) : Optional.empty());
-        return Optional.of(document.read(
+        Scenario scenario = document.read(
                 new ScenarioParser(ScenarioName.ofFile(path), source, sweeps)::parse,
                 new ScenarioParser(ScenarioName.ofFile(path), source, UNTRIED)::parse,
-                trials ? ScenarioVocabulary::of : null));
+                trials ? ScenarioVocabulary::of : null);
+        if (trials && !problems.isEmpty() && !scenario.workloads().isEmpty()) {
+            problems.replaceAll(each -> withWorkloadPath(each, document, scenario));
+        }
+        return Optional.of(scenario);
+    }
+
+    /** Shows the full path of an unknown override, if the first workload accepts it. */
+    private Problem withWorkloadPath(Problem problem, Document document, Scenario scenario) {
+        if (!problem.file().startsWith("--set ") || !problem.message().startsWith("unknown ")) {
+            return problem;
+        }
+        String moved = "workload." + scenario.workloads().get(0).name() + "."
+                + problem.file().substring("--set ".length());
+        String message = problem.message().split("; ", 2)[0] + "; write '--set " + moved + "'";
+        return trial(document, scenario.source(), moved).isPresent()
+                ? problem
+                : new Problem(problem.file(), 0, 0, message);
     }
 
     private static void override(Document document, String override, List<Problem> problems) {

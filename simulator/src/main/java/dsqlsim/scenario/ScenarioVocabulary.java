@@ -58,6 +58,7 @@ final class ScenarioVocabulary {
             for: 30s
             at: 20s
             keys: {space: 1000}
+            client: hikaricp
             retry: {attempts: 4}
             connections: {pool: 100}
             routing: {failover: [us-east-2]}

@@ -29,6 +29,10 @@ final class Corrections {
 
     /** A mapping of the document, or one that {@code newKeys} would create inside it. */
     private record KeyPlace(MappingNode holder, String name, List<String> newKeys, Schema schema) {
+        String ownKey() {
+            return newKeys.isEmpty() ? name : newKeys.get(newKeys.size() - 1);
+        }
+
         String entry(String key, String value) {
             StringBuilder text = new StringBuilder();
             newKeys.forEach(each -> text.append(each).append(": {"));
@@ -63,7 +67,7 @@ final class Corrections {
         KeyPlace owner = place(at.parent);
         for (NodeTuple entry : owner.holder.getValue()) {
             if (entry.getValueNode().equals(value) && YamlTree.key(entry).equals(at.name)) {
-                Search search = new Search(owner, entry);
+                Search search = new Search(owner, entry, value);
                 return mistake.kind() == MistakeKind.KEY
                         ? search.ofKey(at.parent)
                         : search.ofValue(at.name, mistake.kind() == MistakeKind.FORM);
@@ -120,10 +124,10 @@ final class Corrections {
         private final Node value;
         private final String text;
 
-        Search(KeyPlace owner, NodeTuple wrong) {
+        Search(KeyPlace owner, NodeTuple wrong, Node value) {
             this.owner = owner;
             this.wrong = wrong;
-            this.value = wrong.getValueNode();
+            this.value = value;
             this.text = YamlTree.flow(value);
         }
 
@@ -150,7 +154,7 @@ final class Corrections {
             String meant = List.of("type", "kind", "fault", "action").contains(key) ? text : key;
             for (String other : vocabulary.related(meant, owner.schema.keys())) {
                 if (found.isEmpty() && YamlTree.value(owner.holder, other) == null) {
-                    found = ofValue(other, true);
+                    found = meant.equals(key) ? ofValue(other, true) : ofKind(other);
                 }
             }
             List<KeyPlace> inner = List.copyOf(places);
@@ -160,6 +164,9 @@ final class Corrections {
                     places.add(place(outer));
                     places.addAll(inside(place(outer), false));
                 }
+            }
+            if (found.isEmpty() && key.contains(".")) {
+                found = ofPath(key, places);
             }
             if (found.isEmpty()) {
                 found = moved(vocabulary.meanings(key)::contains, places, false);
@@ -182,6 +189,30 @@ final class Corrections {
                 found = moved(each -> each.endsWith("-" + key), List.of(owner), false);
             }
             return found.isEmpty() ? moved(each -> each.endsWith("." + key), places, false) : found;
+        }
+
+        /** In 'type: crash, role: journal', another unknown key holds the value. */
+        private String ofKind(String kind) {
+            for (NodeTuple other : owner.holder.getValue()) {
+                if (!other.equals(wrong) && flawed.contains(other.getKeyNode())) {
+                    String found = new Search(owner, wrong, other.getValueNode()).ofValue(kind, false);
+                    if (found.startsWith("; write")) {
+                        return found;
+                    }
+                }
+            }
+            return ofValue(kind, true);
+        }
+
+        /** Looks for the last two names of a dotted key, up to two levels below the given places. */
+        private String ofPath(String key, List<KeyPlace> near) {
+            List<KeyPlace> places = new ArrayList<>(near);
+            for (int level = 0; level < 2; level++) {
+                List.copyOf(places).forEach(each -> places.addAll(inside(each, true)));
+            }
+            String[] names = key.split("\\.", -1);
+            places.removeIf(each -> !each.ownKey().equals(names[names.length - 2]));
+            return moved(names[names.length - 1]::equals, places, false);
         }
 
         /** Tries the user's value, or an example, under each matching key. No other entry beside the wrong one is replaced. */

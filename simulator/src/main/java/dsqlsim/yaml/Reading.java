@@ -270,7 +270,8 @@ final class Reading extends Cursor {
         } else if (key.matches("[^:= ]+[:=].+")) {
             hint = "; write 'name: value', with a space after the colon";
         }
-        boolean explained = !hint.isEmpty();
+        // A dotted key may be an exact path, which is better than a similar key.
+        boolean explained = !hint.isEmpty() && !(near.isPresent() && key.contains("."));
         if (hint.isEmpty() && !missing.isEmpty()) {
             hint = "; expected one of " + missing;
         } else if (hint.isEmpty() && unknownNoun.equals("field") && !asked.isEmpty() && asked.size() <= LISTED_MAX) {

@@ -65,10 +65,35 @@ class CorrectionsTest {
             top | expect: availability > 99% | write 'expect: [availability > 99%]'
             top | topology: aurora-global | write 'topology: {architecture: aurora-global}'
             top | settings: {membership: {detect: 2s}} | 'membership.detect: 2s'
+            top | connections.pool: 100 | write 'connections: {pool: 100}' in 'workload'
+            top | settings: {connections.pool: 100} | write 'connections: {pool: 100}' in 'workload'
+            top | settings: {connections.wiat: 1s} | did you mean 'connections.wait'?
+            top | topology.shards: 2 | write 'topology: {shards: 2}'
+            workload | connections.pool: 100 | write 'connections: {pool: 100}'
+            workload | retry.attempts: 2 | write 'retry: {attempts: 2}'
+            workload | client: {name: hikaricp, pool: 20} | for example, 'client: hikaricp'
+            workload | think: 1s | 'clients: {count: 10, think: 1s}'
+            workload | connections: {timeout: 2s} | 'connect-timeout' to open a connection, 'wait'
             top | pool: 5 | write 'connections: {pool: 5}' in 'workload'
             """)
     void aGuessLeadsToItsFix(String place, String guess, String advice) {
         assertThat(errors(file(place, guess))).singleElement().asString().contains(advice);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"connections.pool=100", "retry.attempts=2", "timeout=2s"})
+    void anOverrideGetsItsPath(String override) {
+        assertThat(errors(file("top", ""), override))
+                .singleElement()
+                .asString()
+                .endsWith("; write '--set workload.app." + override + "'");
+    }
+
+    @Test
+    void aFaultWithATypeKeepsItsTarget() {
+        assertThat(shown(file("kind", "type: region-outage, region: us-east-1")))
+                .containsOnly("region-outage: us-east-1");
+        assertThat(shown(file("kind", "type: crash, role: storage"))).containsOnly("crash: {role: storage}");
     }
 
     @Test
@@ -145,7 +170,18 @@ class CorrectionsTest {
         }
         SECTIONS.forEach(each -> keys.add(List.of("top", each)));
         for (String each : List.of(
-                "keys", "retry", "connections", "routing", "application", "failover", "pool", "space", "standby")) {
+                "keys",
+                "retry",
+                "connections",
+                "routing",
+                "application",
+                "failover",
+                "pool",
+                "space",
+                "standby",
+                "client",
+                "connections.pool",
+                "routing.failover")) {
             keys.add(List.of("workload", each));
         }
         return Arbitraries.of(keys);
