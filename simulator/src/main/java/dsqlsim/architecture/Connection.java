@@ -2,6 +2,7 @@ package dsqlsim.architecture;
 
 import dsqlsim.txn.Attempt;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntToDoubleFunction;
 
 /** One connection of a client's pool to the endpoint of a region. The client owns it; the design keeps its end in {@link #server}. */
 public final class Connection {
@@ -35,6 +36,8 @@ public final class Connection {
     public long initialUntilNanos;
     /** True if it stands for a connection from before the run. It does not count towards the connection rate. */
     public boolean established;
+    /** Gives the rate per second of such connections to an endpoint, or NaN while it is unknown. Null if no stated load sets it. */
+    public IntToDoubleFunction offeredRate;
     /** The time that the round trips after the first add to its opening; 0 until a server has accepted it. */
     public long handshakeNanos;
     /** True if a proxy next to the database opened it, so that its handshake does not travel to the client. */

@@ -331,6 +331,7 @@ final class Pool {
         slot.connection.keptWhenReadOnly = spec.policy().keepsReadOnly();
         slot.connection.initialUntilNanos = region.initialUntilNanos();
         slot.connection.established = region.takeEstablished();
+        slot.connection.offeredRate = !trial && region.demand.claim(to) ? region.demand : null;
         slot.askedAt = at.now();
         slot.firstAskedAt = at.now();
         slot.requester = null;

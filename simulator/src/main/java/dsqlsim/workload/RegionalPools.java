@@ -15,6 +15,7 @@ final class RegionalPools {
     private static final long LONG_LIVED_NANOS = 60 * START_NANOS;
 
     final PoolSlots slots;
+    final ConnectionDemand demand;
     final StaleConnections stale;
     /** True if a connection timed out mostly because of the round trips of its handshake. */
     boolean handshakeTimedOut;
@@ -38,7 +39,8 @@ final class RegionalPools {
 
     private int reroutedTo = -1;
 
-    RegionalPools(ClientSide at, Function<ClientSide, Router> routers) {
+    RegionalPools(ClientSide at, Function<ClientSide, Router> routers, ConnectionDemand demand) {
+        this.demand = demand;
         this.at = at;
         slots = new PoolSlots(at.workload(), at.clientRegion() != at.region());
         stale = new StaleConnections(at, slots);

@@ -33,6 +33,7 @@ final class Workload {
     private final ScriptPlans scripts;
     private final Arrivals arrivals;
     private final RegionalPools pool;
+    private final ConnectionDemand demand;
 
     /** Null for external clients. */
     private final Hosting hosting;
@@ -81,13 +82,14 @@ final class Workload {
                         table == null ? null : new RowDraws(table, spec, laws.apply(spec.keys()), hotKeys, shardOfRow),
                         scripts);
         this.arrivals = arrivals(spec.arrivals());
-        this.pool = new RegionalPools(at, routers);
+        this.demand = new ConnectionDemand(at);
+        this.pool = new RegionalPools(at, routers, demand);
         this.current = pool;
         this.hosting = hosting;
         ClientSide standby = hosting == null || hosting.fleets().size() < 2
                 ? null
                 : at.on(hosting.fleets().get(1));
-        this.standbyPool = standby == null ? null : new RegionalPools(standby, routers);
+        this.standbyPool = standby == null ? null : new RegionalPools(standby, routers, demand);
         this.backoff = new Backoff(spec.retry().backoff());
         this.budget = new RetryBudget(spec.retry().bucket());
         this.retryKey = Randomness.key(at.key(), "retry");
@@ -139,12 +141,14 @@ final class Workload {
     void throttle(double perSecond) {
         if (!stopped) {
             arrivals.throttle(perSecond);
+            demand.limitPerSecond = perSecond;
         }
     }
 
     private void applyLoad() {
         if (!stopped) {
             arrivals.scale(load.factor());
+            demand.factor = load.factor();
         }
     }
 
@@ -189,6 +193,7 @@ final class Workload {
 
     private void offer(long serial, Plan plan, Arrivals.User user) {
         offered++;
+        demand.arrived(open());
         fingerprint = PlanHash.add(fingerprint, at.now(), plan);
         Transaction transaction = free.poll();
         if (transaction == null) {

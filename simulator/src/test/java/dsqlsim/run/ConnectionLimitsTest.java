@@ -42,7 +42,7 @@ class ConnectionLimitsTest {
 
     private static RunResult run(String text, String... overrides) throws InvalidScenario {
         Scenario scenario = ScenarioReader.read("limits.yaml", text, List.of(overrides));
-        return Experiment.run(scenario, scenario.topology().design(), 1, Options.STANDARD);
+        return Experiment.run(scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD);
     }
 
     private static RecoveryTime reads(RunResult result) {
@@ -102,6 +102,38 @@ class ConnectionLimitsTest {
     void anAllowanceThatRunsOutPreventsAPass(String rate, String duration, Verdict verdict) throws InvalidScenario {
         RunResult result = run(FAILOVER.replace("RATE", rate), "duration=" + duration);
         assertThat(result.faults().get(0).objective().rtoVerdict()).isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"49.5, MET", "50.5, UNKNOWN"})
+    void theSeedDoesNotDecideNearTheQuota(String rate, Verdict verdict) throws InvalidScenario {
+        for (int seed = 1; seed <= 5; seed++) {
+            RunResult surge = run(
+                    ONE_REGION,
+                    "seed=" + seed,
+                    "duration=20s",
+                    "workload.w.arrivals=" + rate + "/s",
+                    "faults=[{at: 10s, load: {factor: x2}}]",
+                    "objectives.rto=30s");
+            RunResult failover = run(FAILOVER.replace("RATE", rate), "seed=" + seed);
+            assertThat(List.of(surge, failover))
+                    .as("seed %d", seed)
+                    .extracting(each -> each.faults().get(0).objective().rtoVerdict())
+                    .containsOnly(verdict);
+        }
+    }
+
+    @Test
+    void aClosedLoopAddsToTheOfferedRateAndAFullPoolLimitsIt() throws InvalidScenario {
+        assertThat(run(
+                                ONE_REGION,
+                                "duration=20s",
+                                "workload+={name: c, clients: {count: 30, think: 1s}, transactions: {reads: 1}, connections: {max-age: 0s}}")
+                        .warnings())
+                .anyMatch(each -> each.contains("router.connect-burst"));
+        assertThat(run(ONE_REGION, "workload.w.arrivals=115/s", "workload.w.connections.pool=1")
+                        .warnings())
+                .noneMatch(each -> each.contains("router.connect-burst"));
     }
 
     @Test

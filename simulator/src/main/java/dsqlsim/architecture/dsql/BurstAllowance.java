@@ -4,6 +4,7 @@ import dsqlsim.kernel.TokenBucket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.IntToDoubleFunction;
 
 /** The quota on the rate of new connections to an endpoint. It also predicts when a lasting excess uses up the burst allowance. */
 final class BurstAllowance {
@@ -21,6 +22,8 @@ final class BurstAllowance {
 
     /** The requests in each second since {@link #fullAtNanos}. */
     private final List<Integer> requests = new ArrayList<>();
+    /** The part of {@link #requests} that no known rate includes, such as retries and closed loops. */
+    private final List<Integer> otherRequests = new ArrayList<>();
     /** The time of the last request that found the allowance full. */
     private long fullAtNanos;
 
@@ -35,17 +38,22 @@ final class BurstAllowance {
         this.perSecond = perSecond;
     }
 
-    /** Returns true if the quota admits one more connection. */
-    boolean take(long now) {
+    /** Returns true if the quota admits one more connection. {@code known} is true if a known rate includes it. */
+    boolean take(long now, boolean known) {
         if (tokens.available(now) >= burst) {
             requests.clear();
+            otherRequests.clear();
             fullAtNanos = now;
         }
         int second = secondsSinceFull(now);
         while (requests.size() <= second) {
             requests.add(0);
+            otherRequests.add(0);
         }
         requests.set(second, requests.get(second) + 1);
+        if (!known) {
+            otherRequests.set(second, otherRequests.get(second) + 1);
+        }
         if (tokens.take(now)) {
             return true;
         }
@@ -61,17 +69,15 @@ final class BurstAllowance {
         tokens.skipTo(now);
     }
 
-    /** Returns the time at which refusals begin or began. It is empty if the excess has ended, as after a reconnection of all pools. */
-    OptionalLong runsOutAtNanos(long now) {
-        int seconds = secondsSinceFull(now);
-        if (seconds < 2 || tokens.available(now) >= burst) {
-            return OptionalLong.empty();
-        }
-        int half = seconds / 2;
-        int quarter = (half + 1) / 2;
-        double drainPerSecond = excess(now, half) / half;
-        boolean significant = seconds >= LASTING_SECONDS || excess(now, seconds) > chance(seconds);
-        if (!significant || drainPerSecond <= 0 || excess(now, quarter) < -chance(quarter)) {
+    /**
+     * Returns the time at which refusals begin or began. It is empty if the excess has ended, as after a reconnection of all pools.
+     * If the known rate is NaN, the whole rate is estimated from the requests.
+     */
+    OptionalLong runsOutAtNanos(long now, double knownPerSecond) {
+        double drainPerSecond = Double.isNaN(knownPerSecond)
+                ? drainPerSecond(now, requests, perSecond)
+                : drainPerSecond(now, otherRequests, perSecond - knownPerSecond);
+        if (drainPerSecond <= 0 || Double.isInfinite(burst)) {
             return OptionalLong.empty();
         }
         double leftNanos = Math.min(tokens.available(now) / drainPerSecond, Integer.MAX_VALUE) * SECOND_NANOS;
@@ -82,18 +88,27 @@ final class BurstAllowance {
         return (int) ((now - fullAtNanos) / SECOND_NANOS);
     }
 
-    /** Returns the requests above the quota in the last whole seconds. */
-    private double excess(long now, int seconds) {
-        long first = secondsSinceFull(now) - (long) seconds;
-        return requests.stream()
-                        .skip(first)
-                        .limit(seconds)
+    /** Returns the lasting excess of sampled requests over the rate that the quota leaves for them. */
+    private double drainPerSecond(long now, List<Integer> sample, double spare) {
+        int seconds = secondsSinceFull(now);
+        if (seconds < 2 || tokens.available(now) >= burst) {
+            return -spare;
+        }
+        IntToDoubleFunction excessOfLast = last -> sample.stream()
+                        .skip((long) seconds - last)
+                        .limit(last)
                         .mapToLong(each -> each)
                         .sum()
-                - perSecond * seconds;
+                - spare * last;
+        int half = seconds / 2;
+        int quarter = (half + 1) / 2;
+        boolean significant =
+                seconds >= LASTING_SECONDS || excessOfLast.applyAsDouble(seconds) > chance(spare * seconds);
+        boolean ended = excessOfLast.applyAsDouble(quarter) < -chance(spare * quarter);
+        return significant && !ended ? excessOfLast.applyAsDouble(half) / half : 0;
     }
 
-    private double chance(int seconds) {
-        return CHANCE_DEVIATIONS * Math.sqrt(perSecond * seconds);
+    private static double chance(double expected) {
+        return CHANCE_DEVIATIONS * Math.sqrt(Math.max(0, expected));
     }
 }

@@ -73,8 +73,7 @@ final class DsqlOutlook {
                         .threatening(Threat.UNTIL_REPAIR));
             }
             layout.routers[region]
-                    .connects
-                    .runsOutAtNanos(world.now())
+                    .allowanceRunsOutAtNanos()
                     .ifPresent(
                             due -> all.add(Deadline.at(DeadlineKind.CONNECTION_BURST, name, "router.connect-rate", due)
                                     .threatening(Threat.UNTIL_REPAIR)));

@@ -5,10 +5,15 @@ import dsqlsim.architecture.ClientMessages.Opening;
 import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
 import dsqlsim.world.World;
+import java.util.LinkedHashSet;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.IntToDoubleFunction;
 
 /** A region's endpoint: lends a query processor of the client's zone to each new connection, within the documented limits. */
 final class SessionRouter extends DsqlNode {
-    final BurstAllowance connects;
+    private final BurstAllowance connects;
+    private final Set<IntToDoubleFunction> offeredRates = new LinkedHashSet<>();
     private long refusesUntil;
 
     SessionRouter(World world, Layout layout, String name, int region) {
@@ -20,10 +25,21 @@ final class SessionRouter extends DsqlNode {
         refusesUntil = until;
     }
 
+    OptionalLong allowanceRunsOutAtNanos() {
+        double offered = offeredRates.stream()
+                .mapToDouble(each -> each.applyAsDouble(region))
+                .reduce(0, Double::sum);
+        return connects.runsOutAtNanos(world.now(), up() ? offered : Double.NaN);
+    }
+
     private void onConnect(Connection connection, ClientSite site) {
+        boolean known = connection.offeredRate != null;
+        if (known) {
+            offeredRates.add(connection.offeredRate);
+        }
         boolean serves = world.now() >= refusesUntil && !layout.injections.refuses(connection.id, region);
         boolean full = serves && layout.known.connections(region) >= config.maxConnections;
-        if (full || (serves && !connection.established && !connects.take(world.now()))) {
+        if (full || (serves && !connection.established && !connects.take(world.now(), known))) {
             connection.exceededRate = !full;
             send(site, Connected.full(connection, Kinds.CONNECTED), world.now());
             return;

@@ -23,11 +23,11 @@ class BurstAllowanceTest {
 
     private static boolean runsOut(int seed, int perSecond, int storm) {
         BurstAllowance allowance = new BurstAllowance(1000, 100);
-        IntStream.range(0, storm).forEach(each -> allowance.take(0));
+        IntStream.range(0, storm).forEach(each -> allowance.take(0, false));
         SplittableRandom random = new SplittableRandom(seed);
         for (long now = 0; now < END_NANOS; now += (long) (1e9 * random.nextExponential() / perSecond)) {
-            allowance.take(now);
+            allowance.take(now, false);
         }
-        return allowance.runsOutAtNanos(END_NANOS).isPresent();
+        return allowance.runsOutAtNanos(END_NANOS, Double.NaN).isPresent();
     }
 }
