@@ -4,7 +4,6 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Figures;
 import dsqlsim.report.OpenQuestions.PendingChange;
-import dsqlsim.report.SettledState;
 import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.Scenario;
@@ -70,10 +69,8 @@ record FollowedRun(Scenario scenario, Architecture architecture, long seed) {
                 latestDue = awaited.last();
             }
             Double due = awaited.ceiling(end);
-            confirming = due == null
-                    && !confirming
-                    && (mayBeRecovering(tried.trial, end)
-                            || tried.trial.result().faults().stream().anyMatch(each -> isSettling(each, end)));
+            confirming =
+                    due == null && !confirming && (mayBeRecovering(tried.trial, end) || isSettling(tried.trial, end));
             double step = due == null ? end : due;
             if ((due == null && !confirming) || step >= limit) {
                 return tried;
@@ -100,13 +97,11 @@ record FollowedRun(Scenario scenario, Architecture architecture, long seed) {
     }
 
     /** Returns true if a long outage ended too late in the run for the system to settle. */
-    private static boolean isSettling(FaultResult fault, double end) {
-        SettledState state = fault.findings().settled();
-        return state != null
-                && state.status() == SettledStatus.TOO_SHORT
-                && state.to() >= end
-                && fault.rto().stream()
-                        .anyMatch(each -> each.seconds() != null && each.seconds() > AFTER_STEP_SECONDS / 2.0);
+    private static boolean isSettling(Trial trial, double end) {
+        return trial.longestOutages().entrySet().stream()
+                .filter(each -> WorstReplications.seconds(each.getValue()) > AFTER_STEP_SECONDS / 2.0)
+                .map(each -> trial.settledStates().get(each.getKey()))
+                .anyMatch(state -> state != null && state.status() == SettledStatus.TOO_SHORT && state.to() >= end);
     }
 
     /** Returns the seconds at which open outages take their next steps, or miss their objectives while they wait. */
