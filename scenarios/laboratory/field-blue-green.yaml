@@ -13,6 +13,6 @@ workload:
     autocommit: true
     retry: none
     timeout: 3s
-    connections: {pool: 1, max-age: 1ms, connect-timeout: 3s}
+    connections: {pool: 1, max-age: 0s, connect-timeout: 3s}
 faults:
   - {id: switch, at: 20s, blue-green: {timeout: 5m}}

@@ -10,6 +10,6 @@ workload:
     clients: {count: 1, think: 500ms}
     transactions: {inserts: 1}
     retry: none
-    connections: {pool: 1, max-age: 1ms}
+    connections: {pool: 1, max-age: 0s}
 faults:
   - {id: drill, at: 20s, failover: {to: ap-northeast-1, decision-time: 0s}}
