@@ -10,7 +10,9 @@ import java.util.Map;
  */
 final class SettingsDice {
     /** The entries that DSQL reads and that are never drawn, and why. */
-    static final Map<String, String> LEFT_OUT = Map.of("connections.pool-utilization", "the generator draws the size of the pool itself",
+    static final Map<String, String> LEFT_OUT = Map.of(
+            "connections.pool-utilization",
+            "the generator draws the size of the pool itself",
             "adjudicator.fencing",
             "off is wrong on purpose: the planted bug no-fencing",
             "adjudicator.lease-on-promises",

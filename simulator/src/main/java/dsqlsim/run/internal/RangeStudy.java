@@ -176,16 +176,22 @@ public final class RangeStudy {
         int fastest = seedsDiffer() ? seeds.indexOf(sorted.get(0)) : 0;
         double fast = least == 0 ? 0 : end(false, wide ? extremeSeed(false, endSeeds) : fastest);
         List.of(least, most, slow, fast).forEach(this::cover);
-        // An end gets an allowance for the seeds that it did not have.
-        if (Double.isFinite(most)) {
-            cover(slow + Math.max(LEAST_ALLOWANCE * slow, Math.min(most - least, MINOR_SHARE * slow)));
-        }
+        coverSlowEnd(slow);
         if (Double.isFinite(fast)) {
             cover(fast - Math.min(median - least, MINOR_SHARE * fast));
         }
         // A stall near the limit for a served request is no outage with most seeds.
         if (fast < UNNOTICED_LIMITS * scenario.settings().nanos("measure.served-within") / 1e9) {
             cover(0);
+        }
+    }
+
+    /** Covers a run with slow parameters, and an allowance for the seeds that it did not have. */
+    private void coverSlowEnd(double seconds) {
+        double spread = Math.max(typical.seconds(), Collections.max(seeds))
+                - Math.min(typical.seconds(), Collections.min(seeds));
+        if (Double.isFinite(spread)) {
+            cover(seconds + Math.max(LEAST_ALLOWANCE * seconds, Math.min(spread, MINOR_SHARE * seconds)));
         }
     }
 
@@ -304,6 +310,9 @@ public final class RangeStudy {
             double alone = outage(Variation.toEnd(scenario, ids, each.slow), each.replication)
                     .seconds();
             cover(alone);
+            if (each.slow) {
+                coverSlowEnd(alone);
+            }
             // The caller's own run of this seed may have had another load.
             if (differ(alone, outage(Variation.NONE, each.replication).seconds())) {
                 named.addAll(ids);
