@@ -220,7 +220,9 @@ public final class ResultBuilder {
         return recorder.poolWaits.shareAtTheEnd(workload, recorder.endNanos());
     }
 
-    /** Returns the most connections that a workload's load needed in a state of the run; 0 without a measurement. */
+    /** Returns the most connections that a workload's load needed in a state of the run; 0 without a measurement.
+     * @param pool the size of its pool; 0 if some of its connections hang
+     */
     public double connectionsNeeded(int workload, int pool) {
         SettledStates states = new SettledStates(recorder);
         double busy = states.connectionsNeeded(workload);

@@ -50,15 +50,16 @@ final class OutageWait {
     }
 
     /** Returns a fault in which each outage of a client region names its wait. */
-    static FaultResult addTo(FaultResult fault, Experiment run, List<SystemEvent> events, List<Deadline> pending) {
+    static FaultResult addTo(
+            FaultResult fault, Experiment run, PoolFindings pools, List<SystemEvent> events, List<Deadline> pending) {
         return fault.with(fault.rto().stream()
                 .map(each -> each.downtime() == null
                         ? each
-                        : each.explainedBy(new OutageWait(run, each, events, pending).explain()))
+                        : each.explainedBy(new OutageWait(run, each, events, pending).explain(pools)))
                 .toList());
     }
 
-    private OutageEvidence explain() {
+    private OutageEvidence explain(PoolFindings pools) {
         RecoveryPhase phase = mainPhase();
         Map<String, Double> soFar = new LinkedHashMap<>(evidence.soFar());
         String timer = time.downtime().timers().get(phase.id());
@@ -68,6 +69,10 @@ final class OutageWait {
         boolean damaged = phase == RecoveryPhase.MISSING_TABLE || phase == RecoveryPhase.WRONG_DATA;
         Optional<Deadline> next =
                 blocked || damaged || phase == RecoveryPhase.SATURATION ? nextStep() : Optional.empty();
+        if (phase == RecoveryPhase.SATURATION) {
+            // Giving up dead connections does not end the outage of a pool that is too small.
+            next = next.filter(step -> step.kind() != DeadlineKind.DEAD_CONNECTION || !pools.isTooSmall(workload));
+        }
         if (next.isPresent()) {
             timer = next.get().setting();
             phase = phaseOf(next.get());

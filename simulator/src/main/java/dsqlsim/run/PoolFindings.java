@@ -30,6 +30,12 @@ record PoolFindings(Experiment run, ResultBuilder measured) {
         return all;
     }
 
+    /** Returns true if an open loop needs more connections than its pool has, even if none of them hangs. */
+    boolean isTooSmall(WorkloadSpec load) {
+        PoolSize pool = size(run.scenario.workloads().indexOf(load));
+        return load.arrivals() instanceof ArrivalsSpec.OpenLoop && pool.needed() != null && pool.needed() > pool.size();
+    }
+
     private PoolSize size(int workload) {
         WorkloadSpec load = run.scenario.workloads().get(workload);
         PoolOrigin origin = load.client().poolOrigin();
@@ -38,7 +44,7 @@ record PoolFindings(Experiment run, ResultBuilder measured) {
         int size = (int) Math.round(load.connections().pool() * scale);
         int needed = load.arrivals() instanceof ArrivalsSpec.Closed
                 ? origin.needed()
-                : (int) Math.ceil(measured.connectionsNeeded(workload, size));
+                : (int) Math.ceil(measured.connectionsNeeded(workload, run.clients.hangs(load.name()) ? 0 : size));
         return new PoolSize(
                 size,
                 origin.source().name().toLowerCase(Locale.ROOT),
@@ -52,7 +58,7 @@ record PoolFindings(Experiment run, ResultBuilder measured) {
         for (int i = 0; i < run.scenario.workloads().size(); i++) {
             WorkloadSpec load = run.scenario.workloads().get(i);
             int size = load.connections().pool();
-            if (run.clients.hangs(load.name()) || run.clients.connections(load.name()) < size) {
+            if ((run.clients.hangs(load.name()) && !isTooSmall(load)) || run.clients.connections(load.name()) < size) {
                 continue;
             }
             PoolSize pool = size(i);

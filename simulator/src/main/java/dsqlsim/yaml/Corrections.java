@@ -24,7 +24,7 @@ final class Corrections {
     /** The limits on repeated readings, and on the characters that they cover, keep a file with many errors fast. */
     private static final int READINGS_MAX = 300;
 
-    private static final int CHARACTERS_MAX = 2_000_000;
+    private static final int CHARACTERS_MAX = 1_000_000;
     private static final int SHOWN_LENGTH_MAX = 200;
 
     /** A mapping of the document, or one that {@code newKeys} would create inside it. */

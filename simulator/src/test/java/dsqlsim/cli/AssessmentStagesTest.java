@@ -63,6 +63,15 @@ class AssessmentStagesTest {
         return status;
     }
 
+    @Test
+    void theAdviceHasTheRemediesOfRisks() throws Exception {
+        assess(
+                "--until advice --only region --set backup.data-size=5GB --set operator.decision-time=2m --json @risks.json");
+
+        assertThat(ResultJson.readAssessment(text("risks.json")).advice().risks())
+                .anyMatch(each -> each.remedy() != null);
+    }
+
     private String text(String file) {
         try {
             return Files.readString(root.resolve(file));

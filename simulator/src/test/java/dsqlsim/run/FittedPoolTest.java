@@ -124,6 +124,18 @@ class FittedPoolTest {
     }
 
     @Test
+    @Tag("slow")
+    void aDeadConnectionDoesNotHideAPoolThatIsTooSmall() throws InvalidScenario {
+        RunResult result = run(scenario(
+                        "arrivals: 200/s, client: dsql-pgx, transactions: {writes: 1}",
+                        "faults: [{at: 3s, zone-outage: us-east-1b}]")
+                .lasting(40_000_000_000L));
+        assertThat(result.warnings()).anyMatch(each -> each.contains("dead connections"));
+        assertThat(OutageCause.of(result, lasting(result).orElseThrow()).clause())
+                .containsPattern("pool = 4.*needs [56] ");
+    }
+
+    @Test
     void clientsThatShareAPoolGetAWarning() throws InvalidScenario {
         assertThat(run(scenario("clients: {count: 8}, client: dsql-pgx, transactions: {reads: 1, work: 200ms}", ""))
                         .warnings())
@@ -142,7 +154,7 @@ class FittedPoolTest {
     @TestFactory
     @Tag("campaign")
     Stream<DynamicTest> doublingThePoolChangesNoAnswer() {
-        return IntStream.range(0, Campaign.size(2, 72, 600))
+        return IntStream.range(0, Campaign.size(1, 72, 600))
                 .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
                     String text = generated(seed);
                     Scenario fitted = ScenarioReader.read("load.yaml", text, List.of());

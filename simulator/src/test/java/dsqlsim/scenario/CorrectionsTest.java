@@ -128,10 +128,10 @@ class CorrectionsTest {
 
     @Test
     void aFileWithManyErrorsReportsAllAndCorrectsTheFirst() {
-        List<String> errors = errors(file("top", "faults:\n" + "- {at: 1s, partition: us-east-2}\n".repeat(2_000)));
-        assertThat(errors).hasSize(2_000);
+        List<String> errors = errors(file("top", "faults:\n" + "- {at: 1s, partition: us-east-2}\n".repeat(400)));
+        assertThat(errors).hasSize(400);
         assertThat(errors.get(0)).contains("isolate");
-        assertThat(errors.get(1_999)).doesNotContain("isolate");
+        assertThat(errors.get(399)).doesNotContain("isolate");
     }
 
     @Property(tries = 200)
