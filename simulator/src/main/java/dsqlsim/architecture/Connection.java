@@ -59,7 +59,7 @@ public final class Connection {
     /** True if the server has refused the running attempt because it is read-only (SQLSTATE 25006). */
     public boolean refusedWrite;
 
-    /** True if it was turned away because of the rate of new connections, and not their number. */
+    /** True if the limit on the connection rate refused it, and not the limit on open connections. */
     public boolean exceededRate;
 
     /** Tests whether a retransmission of its request would reach the same host now; null if the host is unknown. */
