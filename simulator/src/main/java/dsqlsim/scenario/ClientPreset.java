@@ -38,6 +38,9 @@ record ClientPreset(
     private static final RetrySpec SLOW_RETRY = conflicts(4, 100, 5_000, 0.25);
     private static final RetrySpec FAST_RETRY = conflicts(4, 1, 100, 0.25);
 
+    /** Released scenarios rely on the wait limit of these pools overriding the setting {@code connections.wait}. */
+    private static final List<String> OWN_WAIT = List.of("hikaricp", "dsql-ruby-pg");
+
     /** The limits on a driver's wait for a silent server. */
     record DriverTimers(long connectNanos, long deadAfterNanos) {}
 
@@ -147,7 +150,7 @@ record ClientPreset(
     }
 
     /** Reads one library or a list. Later ones override earlier ones, and without a connector nothing is retried.
-     * A stated setting {@code connections.wait} applies to a library without such a limit. */
+     * A stated setting {@code connections.wait} applies unless the pool is in {@link #OWN_WAIT}. */
     static ClientSpec parse(Cursor yaml, ClientSpec usual, boolean statesWait) {
         List<ClientPreset> chosen = yaml.byForm(
                 "a client library or a list of them",
@@ -159,12 +162,14 @@ record ClientPreset(
         }
         RetrySpec retry = new RetrySpec(1, usual.retry().backoff(), null, false);
         LibraryPool pool = null;
+        boolean keepsWait = false;
         for (ClientPreset each : chosen) {
             retry = each.retry == null ? retry : each.retry;
             pool = each.pool == null ? pool : each.pool;
+            keepsWait = each.pool == null ? keepsWait : OWN_WAIT.contains(each.name);
         }
         ConnectionsSpec connections = connections(chosen.get(chosen.size() - 1).driver, pool, usual.connections());
-        if (statesWait && connections.waitNanos() == NONE) {
+        if (statesWait && !keepsWait) {
             connections = connections.waitingFor(usual.connections().waitNanos());
         }
         return new ClientSpec(chosen.stream().map(ClientPreset::id).toList(), retry, connections);

@@ -1767,7 +1767,7 @@ aurora-global.forwarding-idle:
 # Client connections and routing
 
 connections.wait:
-  note: "Maximum time that a transaction waits for a connection. A workload's `connections: {wait: ...}` overrides it, and so does the limit of a client library. A library without a limit gets only a stated value."
+  note: "Maximum time that a transaction waits for a connection. A workload's `connections: {wait: ...}` overrides it, and so does the limit of `hikaricp` or `dsql-ruby-pg`. Other libraries get only a stated value."
   duration: 30s
   or: never
   ideal: never
