@@ -1,5 +1,6 @@
 package dsqlsim.surroundings;
 
+import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Event.Deferred;
 import dsqlsim.kernel.Randomness;
@@ -21,6 +22,7 @@ public final class Monitor extends Node {
     public static final String ROLE = "monitor";
 
     private final MonitorSpec spec;
+    private final Occurrences occurrences = new Occurrences();
     private final Respondent watched;
     private final Consumer<Order> operator;
     private final Supplier<String> state;
@@ -159,7 +161,7 @@ public final class Monitor extends Node {
 
     private void inform() {
         if (spec.order() != null) {
-            long key = Randomness.key(randomKey, world.now());
+            long key = occurrences.next(Randomness.key(randomKey, "alarm"));
             long reaction = spec.reaction().sample(Randomness.mix(key + 1));
             actsAtNanos = (long) ((double) world.now() + spec.notification().sample(key) + reaction);
             new Timer(

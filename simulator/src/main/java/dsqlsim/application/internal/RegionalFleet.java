@@ -1,5 +1,6 @@
 package dsqlsim.application.internal;
 
+import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.architecture.Connection;
 import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Distribution;
@@ -83,6 +84,7 @@ final class RegionalFleet implements Hosting.Fleet {
     }
 
     final int region;
+    private final Occurrences occurrences = new Occurrences();
     /** The names of the zones that were degraded at some time. */
     final Set<String> degradedZones = new TreeSet<>();
 
@@ -242,7 +244,7 @@ final class RegionalFleet implements Hosting.Fleet {
 
     /** Samples the time that the load balancer needs to find all its instances unhealthy. */
     long detectionNanos() {
-        return healthCheck.sample(Randomness.key(key, world.now()));
+        return healthCheck.sample(occurrences.next(Randomness.key(key, "detection")));
     }
 
     boolean isServing() {

@@ -1,5 +1,6 @@
 package dsqlsim.architecture.aurora;
 
+import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.architecture.aurora.ClusterMessages.Beat;
 import dsqlsim.architecture.aurora.ClusterMessages.DemotionOrder;
 import dsqlsim.architecture.aurora.ClusterMessages.PromotionOrder;
@@ -26,6 +27,7 @@ final class AuroraControlPlane extends Node {
     private static final long PATIENCE = 30_000_000_000L;
 
     private final AuroraCluster cluster;
+    private final Occurrences occurrences = new Occurrences();
     private final AuroraConfig config;
     private final Endpoints endpoints;
     private final long[] heardAt;
@@ -389,7 +391,7 @@ final class AuroraControlPlane extends Node {
     }
 
     long draw(long purpose) {
-        return Randomness.key(Randomness.key(randomKey, purpose), world.now());
+        return occurrences.next(randomKey, purpose);
     }
 
     void onWord(SwitchoverMessage word) {

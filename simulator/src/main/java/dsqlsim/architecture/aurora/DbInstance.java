@@ -1,5 +1,6 @@
 package dsqlsim.architecture.aurora;
 
+import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.architecture.ClientMessages.ClientRequest;
 import dsqlsim.architecture.Connection;
 import dsqlsim.architecture.aurora.ClusterMessages.Beat;
@@ -37,6 +38,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
     private static final long REFUSED_STEP = 1;
 
     final AuroraCluster cluster;
+    private final Occurrences occurrences = new Occurrences();
     /** The lowest is promoted first. */
     final int tier;
 
@@ -260,7 +262,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         readers.catchUp();
         if (wasWriter && aurora.restartsOnDemotion) {
             beat.cancel();
-            boot.set(aurora.demotionTime.sample(draw(21, world.now())));
+            boot.set(aurora.demotionTime.sample(occurrences.next(randomKey, 21)));
         }
         world.observer().happened(EventTypes.WRITER_STEPPED_DOWN, id, 0, epoch, world.now());
     }
@@ -270,7 +272,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         if (up() && state == InstanceState.READER && !boot.isSet()) {
             disconnectClients();
             restartsAsReader = true;
-            boot.set(aurora.restartTime.sample(draw(21, world.now())));
+            boot.set(aurora.restartTime.sample(occurrences.next(randomKey, 21)));
         }
     }
 
@@ -337,7 +339,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
             beat();
         }
         restartsAsReader |= rebooting && state == InstanceState.READER;
-        boot.set((rebooting ? aurora.rebootTime : aurora.restartTime).sample(draw(21, world.now())));
+        boot.set((rebooting ? aurora.rebootTime : aurora.restartTime).sample(occurrences.next(randomKey, 21)));
         rebooting = false;
     }
 

@@ -1,5 +1,6 @@
 package dsqlsim.architecture.aurora;
 
+import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.architecture.aurora.StorageMessages.Claim;
 import dsqlsim.architecture.aurora.StorageMessages.Claimed;
 import dsqlsim.architecture.aurora.StorageMessages.Fill;
@@ -23,6 +24,7 @@ final class StorageCopy extends Node {
     private static final long GOSSIP = 100_000_000L;
 
     private final AuroraConfig config;
+    private final Occurrences occurrences = new Occurrences();
     private final Volume volume;
     final int number;
     private final Timer gossip;
@@ -154,7 +156,9 @@ final class StorageCopy extends Node {
             epochs = m.epochs;
             granted = Math.max(granted, m.epochs.epoch());
             writer = m.writer;
-            repair.ensure(config.segmentRepair.sample(draw(2, world.now())));
+            if (!repair.isSet()) {
+                repair.set(config.segmentRepair.sample(occurrences.next(randomKey, 2)));
+            }
             return;
         }
         if (m.writer != null && m.epochs.epoch() >= granted) {
@@ -192,7 +196,7 @@ final class StorageCopy extends Node {
     }
 
     private void scheduleReplacement() {
-        long nanos = Math.max(GOSSIP, config.segmentRepair.sample(draw(3, world.now())));
+        long nanos = Math.max(GOSSIP, config.segmentRepair.sample(occurrences.next(randomKey, 3)));
         replacedAtNanos = world.now() + nanos;
         world.simulation().after(nanos, replacement);
     }

@@ -1,5 +1,6 @@
 package dsqlsim.architecture.lww;
 
+import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
 import dsqlsim.architecture.lww.LwwMessages.LwwKinds;
@@ -25,6 +26,7 @@ import java.util.function.Predicate;
  */
 final class Replica extends Node {
     final Placement layout;
+    private final Occurrences occurrences = new Occurrences();
     final LwwConfig config;
     /** Its number as an origin. */
     final int origin;
@@ -171,7 +173,7 @@ final class Replica extends Node {
     }
 
     private void beginRebuilding() {
-        rebuilt.set(config.rebuildTime.sample(draw(7, now())));
+        rebuilt.set(config.rebuildTime.sample(occurrences.next(randomKey, 7)));
     }
 
     /** Copies the replica within reach that knows this one's own log best, nearest first. */

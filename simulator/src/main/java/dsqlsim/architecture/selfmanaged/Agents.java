@@ -1,5 +1,6 @@
 package dsqlsim.architecture.selfmanaged;
 
+import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.architecture.selfmanaged.Machine.MachineUse;
 import dsqlsim.architecture.selfmanaged.SelfManagedMessages.SelfManagedKinds;
 import dsqlsim.architecture.selfmanaged.Site.Desk;
@@ -28,6 +29,7 @@ final class Agents {
     private static final String LAGS = "the standby lags by more than self-managed.max-lag";
 
     private final Site site;
+    private final Occurrences occurrences = new Occurrences();
     private final Desk desk;
     private final World world;
     private final AgentConfig config;
@@ -172,8 +174,8 @@ final class Agents {
             primaryLoop(site.primary);
         }
         site.standbys.stream().filter(Machine::needsStart).forEach(Machine::start);
-        if (former.stream().anyMatch(this::mayRejoin)) {
-            rejoin.ensure(sample(config.restartTime, "rejoin"));
+        if (!rejoin.isSet() && former.stream().anyMatch(this::mayRejoin)) {
+            rejoin.set(sample(config.restartTime, "rejoin"));
         }
         watchStandby();
         campaign();
@@ -397,6 +399,6 @@ final class Agents {
     }
 
     private long sample(Distribution distribution, String purpose) {
-        return distribution.sample(Randomness.key(Randomness.key(world.seed(), "agent-" + purpose), world.now()));
+        return distribution.sample(occurrences.next(Randomness.key(world.seed(), "agent-" + purpose)));
     }
 }

@@ -1,5 +1,6 @@
 package dsqlsim.architecture.selfmanaged;
 
+import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.architecture.selfmanaged.BackupStore.Snapshot;
 import dsqlsim.architecture.selfmanaged.SelfManagedMessages.LogReceived;
 import dsqlsim.architecture.selfmanaged.SelfManagedMessages.SelfManagedKinds;
@@ -29,6 +30,7 @@ final class Machine extends Instance {
     }
 
     final SelfManagedConfig own;
+    private final Occurrences occurrences = new Occurrences();
     private final Shipping shipping;
     private final Backups backups;
     private final Timer ready;
@@ -352,7 +354,7 @@ final class Machine extends Instance {
 
     /** Starts the database process, which first recovers from its disk. */
     void start() {
-        ready.set(own.restartTime.sample(draw(9, world.now())));
+        ready.set(own.restartTime.sample(occurrences.next(randomKey, 9)));
     }
 
     /** Returns the time at which a restart completes, or {@code Long.MAX_VALUE} if none is in progress. */
