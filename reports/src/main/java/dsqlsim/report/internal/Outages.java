@@ -1,0 +1,44 @@
+package dsqlsim.report.internal;
+
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.OutageEvidence;
+import dsqlsim.report.ServiceReturn;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Chooses the outage that stands for a fault. Every command reads open and finished outages through this class. */
+public final class Outages {
+    /** Orders outages by length. An open one is longer than any that ended. Ties go to full outages of transactions, and then to writes. */
+    public static final Comparator<RecoveryTime> BY_LENGTH = Comparator.comparingDouble(
+                    (RecoveryTime each) -> each.seconds() == null ? Double.POSITIVE_INFINITY : each.seconds())
+            .thenComparing(each -> each.downtime() != null)
+            .thenComparing(each -> !each.operation().equals("connect"))
+            .thenComparing(each -> ServiceReturn.of(each).after() == null)
+            .thenComparing(each -> each.operation().equals("write"));
+
+    private Outages() {}
+
+    /** Returns the longest outage of a fault, which can have length 0; empty if the fault has no recovery time. */
+    public static Optional<RecoveryTime> longest(FaultResult fault) {
+        return longest(List.of(fault));
+    }
+
+    public static Optional<RecoveryTime> longest(List<FaultResult> faults) {
+        return faults.stream().flatMap(each -> each.rto().stream()).max(BY_LENGTH);
+    }
+
+    /** Returns the seconds by phase. Those of an open outage count up to the end of the run. */
+    public static Map<String, Double> parts(RecoveryTime time) {
+        return time.parts().isEmpty() ? evidence(time).soFar() : time.parts();
+    }
+
+    /** Returns the findings about an outage. They are empty without an outage, and in older files. */
+    public static OutageEvidence evidence(RecoveryTime time) {
+        return time.downtime() == null || time.downtime().evidence() == null
+                ? new OutageEvidence(Map.of(), List.of(), List.of(), null)
+                : time.downtime().evidence();
+    }
+}
