@@ -4,13 +4,15 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Findings that qualify the measured RTO and RPO of a fault. Each is null, and left out of the file, if it does not apply.
  *
  * @param exposure the data that the fault could have cost at another moment or with another seed
  * @param notCompleted a lower-case clause that says how and why an operation was rejected or rolled back
- * @param failingLoad present if too many requests failed before the first fault to verify an RTO
+ * @param failingLoad present if the load is not served even without faults, so that the run verifies no RTO
  * @param application the recovery of the service beside that of the database; present if a workload's application can fail
  * @param settled the state before and after the fault; present for a simulated fault that is no response to another
  * @param downtime the RTO with its kind; null in older files
@@ -133,19 +135,55 @@ public record FaultDetail(
     }
 
     /**
-     * A load that misses the required share of served requests in normal operation.
+     * A load that misses the required share of served requests without any fault, or whose queue grows.
      *
-     * @param unserved the share of requests that were not served before the first fault
+     * @param unserved the share of its requests that are not served; for a closed loop, the share of client time if that is higher
      * @param required the share that must be served
+     * @param workload the name of the workload, or {@code workload/transaction}; null in older files
+     * @param operation {@code read} or {@code write}; null in older files
+     * @param queueGrows true if requests arrive faster than they finish
+     * @param cause {@code pool}, {@code conflicts}, {@code connections}, {@code capacity} or {@code other}; null in older files
+     * @param remedy the change to make, as an imperative clause; null in older files
      */
+    @JsonPropertyOrder({"unserved", "required", "workload", "operation", "queue-grows", "cause", "remedy"})
     public record FailingLoad(
             @JsonProperty(required = true) double unserved,
-            @JsonProperty(required = true) double required) {
+            @JsonProperty(required = true) double required,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String workload,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String operation,
+
+            @JsonProperty("queue-grows") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+            boolean queueGrows,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) String cause,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String remedy) {
+
+        /** A finding with only its shares. */
+        public FailingLoad(double unserved, double required) {
+            this(unserved, required, null, null, false, null, null);
+        }
+
+        /** Returns the first such finding of a run; empty if its load is served without faults. */
+        public static Optional<FailingLoad> of(RunResult result) {
+            return result.faults().stream()
+                    .map(each -> each.findings().failingLoad())
+                    .filter(Objects::nonNull)
+                    .findFirst();
+        }
+
+        /** Returns the finding and its remedy, as one sentence each. */
+        public String sentences() {
+            return Story.capitalized(clause()) + "." + (remedy == null ? "" : " " + Story.capitalized(remedy) + ".");
+        }
 
         /** Returns the finding as a clause. */
-        String clause() {
-            return Figures.coarseShare(unserved) + " of requests already failed before the fault, although "
-                    + Figures.share(required) + " must be served";
+        public String clause() {
+            String requests = workload == null ? "requests" : operation + "s of " + workload;
+            return "the load fails without any fault: "
+                    + (queueGrows
+                            ? requests + " arrive faster than they finish"
+                            : Figures.coarseShare(unserved) + " of " + requests + " fail or are late, and "
+                                    + Figures.share(required) + " must be served");
         }
     }
 }
