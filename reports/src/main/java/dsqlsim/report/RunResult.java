@@ -309,6 +309,7 @@ public record RunResult(
      * The identity of a run, with all that is needed to run it again.
      *
      * @param measured the facts of a drill on a real system, whose length is in {@code simulated}; null for a simulated run
+     * @param estimate null (and left out) unless the result is an estimate
      * @param selfOperated true if those who use the database also operate it; left out where a provider does
      * @param struck the region that a comparison has struck in this run; null (and left out) elsewhere
      * @param version of dsqlsim
@@ -333,7 +334,8 @@ public record RunResult(
         "events",
         "messages",
         "reproduce",
-        "measured"
+        "measured",
+        "estimate"
     })
     public record RunSummary(
             @JsonProperty(required = true) String architecture,
@@ -355,7 +357,42 @@ public record RunResult(
             @JsonProperty(required = true) long events,
             @JsonProperty(required = true) long messages,
             @JsonProperty(required = true) String reproduce,
-            @JsonInclude(JsonInclude.Include.NON_NULL) DrillFacts measured) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) DrillFacts measured,
+            @JsonInclude(JsonInclude.Include.NON_NULL) RunEstimate estimate) {
+
+        /** The summary of a run that is no estimate. */
+        public RunSummary(
+                String architecture,
+                boolean selfOperated,
+                String struck,
+                long seed,
+                String version,
+                String model,
+                String fingerprint,
+                String workloadFingerprint,
+                double simulated,
+                double warmup,
+                long events,
+                long messages,
+                String reproduce,
+                DrillFacts measured) {
+            this(
+                    architecture,
+                    selfOperated,
+                    struck,
+                    seed,
+                    version,
+                    model,
+                    fingerprint,
+                    workloadFingerprint,
+                    simulated,
+                    warmup,
+                    events,
+                    messages,
+                    reproduce,
+                    measured,
+                    null);
+        }
         /** The summary of a simulated run. */
         public RunSummary(
                 String architecture,
@@ -467,7 +504,8 @@ public record RunResult(
                     events,
                     messages,
                     command,
-                    measured);
+                    measured,
+                    estimate);
         }
     }
 

@@ -97,6 +97,9 @@ public final class RunCommand implements Callable<Integer> {
     @Mixin
     private RepeatOption repeat;
 
+    @Mixin
+    private EstimateOption estimate;
+
     @Option(
             names = "--without",
             paramLabel = "FAULT",
@@ -171,6 +174,7 @@ public final class RunCommand implements Callable<Integer> {
     public Integer call() throws InvalidScenario, UnwritableOutputException, InterruptedException {
         requireUsage();
         repeat.applyTo(governing);
+        estimate.applyTo(governing);
         List<Scenario> scenarios = load();
         files.require(scenarios);
         traces.require(scenarios);

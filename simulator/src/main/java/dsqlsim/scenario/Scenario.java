@@ -77,6 +77,9 @@ public record Scenario(
     /** {@link #durationNanos} of a run that only a count ends. */
     public static final long UNBOUNDED = Long.MAX_VALUE / 4;
 
+    /** The setting that makes a run an estimate. */
+    public static final String ESTIMATE = "measure.estimate";
+
     public Scenario {
         workloads = List.copyOf(workloads);
         faults = List.copyOf(faults);
@@ -326,6 +329,11 @@ public record Scenario(
     /** Returns true if the reader chose the duration. A run then continues while a recovery is pending. */
     public boolean hasDefaultDuration() {
         return source != null && source.defaultDurationNanos == durationNanos;
+    }
+
+    /** Returns true if its runs are estimates. */
+    public boolean isEstimate() {
+        return settings.overridden(ESTIMATE) && settings.on(ESTIMATE);
     }
 
     /** Returns a copy whose runs end at its duration, even if a recovery is pending. Paired runs need the same length. */

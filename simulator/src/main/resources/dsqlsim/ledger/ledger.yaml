@@ -2545,6 +2545,11 @@ measure.scale-model:
   choice: on, off
   inferred: close calls are confirmed at the real load
 
+measure.estimate:
+  note: With 'on', run and sweep estimate their results from a sample of the load. The option --estimate does the same.
+  choice: off, on
+  inferred: a run is exact unless its user asks for an estimate
+
 faults.planted-bug:
   note: Deliberate protocol bug, used to verify that the safety checks detect it.
   choice: <planted-bugs>

@@ -1,0 +1,40 @@
+package dsqlsim.report;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.util.List;
+
+/**
+ * Marks a result as an estimate, and says what was simulated. The result's figures refer to the real load and the whole duration.
+ *
+ * @param scale the real transactions per simulated one, outside the shortened periods; 1 if the load was not scaled
+ * @param shortened the steady periods in which the load was reduced further
+ * @param omittedChecks the safety checks that only the exact run makes
+ * @param exact the command of the exact run
+ * @param unscaled the reason why the load was not scaled, as a clause; null (and left out) if it was scaled
+ */
+@JsonPropertyOrder({"scale", "shortened", "omitted-checks", "exact", "unscaled"})
+public record RunEstimate(
+        @JsonProperty(required = true) double scale,
+        List<ShortenedPeriod> shortened,
+        @JsonProperty("omitted-checks") List<String> omittedChecks,
+        @JsonProperty(required = true) String exact,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String unscaled) {
+
+    public RunEstimate {
+        shortened = Frozen.list(shortened);
+        omittedChecks = Frozen.list(omittedChecks);
+    }
+
+    /** A period at reduced load, in seconds since the start of the run. */
+    public record ShortenedPeriod(
+            @JsonProperty(required = true) double from,
+            @JsonProperty(required = true) double to) {}
+
+    /** Returns the clause for a report's first line, such as "estimate from 1/10 of the load; not checked: linearizable-reads". */
+    public String label() {
+        return "estimate " + (scale > 1 ? "from 1/" + Math.round(scale) + " of the load" : "at full size")
+                + (omittedChecks.isEmpty() ? "" : "; not checked: " + String.join(", ", omittedChecks));
+    }
+}
