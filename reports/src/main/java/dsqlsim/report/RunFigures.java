@@ -229,7 +229,7 @@ final class RunFigures {
                 result, scalar(result, "availability-time", workload), workload.availabilityTime());
     }
 
-    private Optional<Headline> failed() {
+    Optional<Headline> failed() {
         long offered = sum(result, each -> each.transactions().offered());
         if (offered == 0) {
             return Optional.empty();

@@ -27,6 +27,7 @@ import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.StateLane.Windows;
 import dsqlsim.report.Timeline.Series;
 import dsqlsim.report.internal.PoolNotes;
+import dsqlsim.report.internal.Summary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -78,6 +79,11 @@ public final class RunReport {
                         new Section("warnings", "", report.warnings(BRIEF)).atMost(WARNINGS_SHOWN),
                         report.assumptions(),
                         report.again()));
+    }
+
+    /** Returns the summary of a result. Its type is internal, and can change in any release. */
+    public static Summary summary(RunResult result, List<Requirement> requirements) {
+        return new Summarizer(result).summary(requirements);
     }
 
     private ReportHead head(List<Requirement> requirements) {

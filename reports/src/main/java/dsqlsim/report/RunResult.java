@@ -298,12 +298,19 @@ public record RunResult(
      *
      * @param sha256 of the scenario file's bytes, in hexadecimal
      * @param path as it was given, never absolute
+     * @param inputs null (and left out) in results before 0.7.0
      */
     public record ScenarioSource(
             @JsonProperty(required = true) String name,
             @JsonProperty(required = true) String question,
             @JsonProperty(required = true) String sha256,
-            @JsonProperty(required = true) String path) {}
+            @JsonProperty(required = true) String path,
+            @JsonInclude(JsonInclude.Include.NON_NULL) RunInputs inputs) {
+        /** A source without its inputs. */
+        public ScenarioSource(String name, String question, String sha256, String path) {
+            this(name, question, sha256, path, null);
+        }
+    }
 
     /**
      * The identity of a run, with all that is needed to run it again.

@@ -6,6 +6,7 @@ import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.ReportTable.CellKind;
 import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.SettledState.StateChange;
@@ -151,22 +152,19 @@ final class StateReport {
                 .duration("p99", each -> each.figures.commitP99())
                 .only(Importance.DETAIL)
                 .figure("served", each -> Figures.share(each.figures.served(), each.figures.attempts()))
-                .figure(
-                        "connections needed",
-                        StateReport::connections,
-                        each -> lacksConnections(each) ? Tone.BAD : Tone.PLAIN)
+                .column(CellKind.FIGURE, "connections needed", each -> connections(each.figures, each.pool))
                 .table("Before and after");
     }
 
-    private static boolean lacksConnections(StateRow row) {
-        return row.pool != null && row.figures.connections() != null && row.figures.connections() > row.pool;
+    static ReportText connections(StateFigures figures, Integer pool) {
+        boolean lacking = pool != null && orZero(figures.connections()) > pool;
+        return new ReportText(lacking ? Tone.BAD : Tone.PLAIN, needed(figures.connections(), pool));
     }
 
-    private static String connections(StateRow row) {
-        Double needed = row.figures.connections();
-        return needed == null
+    private static String needed(Double connections, Integer pool) {
+        return connections == null
                 ? Figures.NONE
-                : Figures.count((long) Math.ceil(needed)) + (row.pool == null ? "" : " of " + Figures.count(row.pool));
+                : Figures.count((long) Math.ceil(connections)) + (pool == null ? "" : " of " + Figures.count(pool));
     }
 
     private static ReportText explanation(String subject, SettledState state) {
@@ -181,10 +179,14 @@ final class StateReport {
     }
 
     static String label(SettledState state) {
-        return switch (state.status()) {
+        return label(state.status(), isPartlyServed(state));
+    }
+
+    static String label(SettledStatus status, boolean partlyServed) {
+        return switch (status) {
             case SETTLED -> "settled";
             case REPAIRED -> "after the repair";
-            case NOT_RECOVERED -> isPartlyServed(state) ? "still degraded" : "not recovered";
+            case NOT_RECOVERED -> partlyServed ? "still degraded" : "not recovered";
             case QUEUE_GROWS -> "queue grows";
             case TOO_SHORT -> "not yet settled";
         };
@@ -249,7 +251,7 @@ final class StateReport {
         };
     }
 
-    private static double orZero(Double value) {
+    static double orZero(Double value) {
         return value == null ? 0 : value;
     }
 
@@ -278,7 +280,7 @@ final class StateReport {
         String rest = (hasAborts(change) ? error(change) + "; " : "") + label(state) + ": commit p50 "
                 + Figures.duration(change.before().commitP50()) + " -> "
                 + Figures.duration(change.after().commitP50()) + ", needs "
-                + connections(new StateRow("", "", change.after(), change.pool())) + " connections";
+                + needed(change.after().connections(), change.pool()) + " connections";
         return ReportText.drawn(
                 rates + " (" + rest + ")",
                 (rates + "<span class=\"about\">" + rest + "</span>").replace(" -> ", " \u2192 "));

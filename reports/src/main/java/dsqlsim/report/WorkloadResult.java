@@ -20,6 +20,7 @@ import java.util.Map;
  * @param outageWithoutFault null (and left out) if there was none, and in the results of phases
  * @param poolByZone the connections of each zone of an application; empty for external clients, and in the results of phases
  * @param pool null for an unlimited pool, in the results of phases and drills, and in results before 0.7.0
+ * @param periods its states in the order of time; empty in the results of phases, and in results before 0.7.0
  */
 @JsonPropertyOrder({
     "name",
@@ -35,7 +36,8 @@ import java.util.Map;
     "errors",
     "outage-without-fault",
     "pool-by-zone",
-    "pool"
+    "pool",
+    "periods"
 })
 public record WorkloadResult(
         @JsonProperty(required = true) String name,
@@ -62,12 +64,14 @@ public record WorkloadResult(
         @JsonProperty("pool-by-zone") @JsonInclude(JsonInclude.Include.NON_EMPTY)
         Map<String, Integer> poolByZone,
 
-        @JsonInclude(JsonInclude.Include.NON_NULL) PoolSize pool) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) PoolSize pool,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<WorkloadPeriod> periods) {
 
     public WorkloadResult {
         latency = Frozen.map(latency);
         errors = Frozen.list(errors);
         poolByZone = Frozen.map(poolByZone);
+        periods = Frozen.list(periods);
     }
 
     /** Returns this result with the division of its pool. */
@@ -77,6 +81,15 @@ public record WorkloadResult(
 
     /** Returns this result with the size and the division of its pool. */
     public WorkloadResult withPool(PoolSize size, Map<String, Integer> shares) {
+        return with(size, shares, periods);
+    }
+
+    /** Returns this result with its states. */
+    public WorkloadResult withPeriods(List<WorkloadPeriod> states) {
+        return with(pool, poolByZone, states);
+    }
+
+    private WorkloadResult with(PoolSize size, Map<String, Integer> shares, List<WorkloadPeriod> states) {
         return new WorkloadResult(
                 name,
                 region,
@@ -91,7 +104,8 @@ public record WorkloadResult(
                 errors,
                 outageWithoutFault,
                 shares,
-                size);
+                size,
+                states);
     }
 
     /** A result without the size of its pool. */
@@ -123,6 +137,7 @@ public record WorkloadResult(
                 errors,
                 outageWithoutFault,
                 poolByZone,
+                null,
                 null);
     }
 

@@ -1,0 +1,41 @@
+package dsqlsim.report;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * The system, the load and the clients of a run.
+ *
+ * @param system its regions and components, in words
+ * @param yaml the text of the scenario file
+ * @param overrides the arguments of {@code --set}
+ */
+public record RunInputs(
+        @JsonProperty(required = true) String system,
+        @JsonProperty(required = true) List<WorkloadInputs> workloads,
+        @JsonProperty(required = true) String yaml,
+        @JsonProperty(required = true) List<String> overrides) {
+
+    public RunInputs {
+        workloads = Frozen.list(workloads);
+        overrides = Frozen.list(overrides);
+    }
+
+    /**
+     * One workload, in words.
+     *
+     * @param stated the client settings that the scenario or its client library chose
+     * @param defaults the client settings that dsqlsim chose
+     */
+    public record WorkloadInputs(
+            @JsonProperty(required = true) String name,
+            @JsonProperty(required = true) String load,
+            @JsonProperty(required = true) List<String> stated,
+            @JsonProperty(required = true) List<String> defaults) {
+
+        public WorkloadInputs {
+            stated = Frozen.list(stated);
+            defaults = Frozen.list(defaults);
+        }
+    }
+}

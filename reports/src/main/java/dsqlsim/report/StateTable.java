@@ -1,0 +1,182 @@
+package dsqlsim.report;
+
+import dsqlsim.report.ComposedReport.Importance;
+import dsqlsim.report.ComposedReport.ReportText;
+import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.ReportTable.CellKind;
+import dsqlsim.report.ReportTable.TableOf;
+import dsqlsim.report.SettledState.SettledStatus;
+import dsqlsim.report.SettledState.StateFigures;
+import dsqlsim.report.WorkloadPeriod.PeriodKind;
+import dsqlsim.report.WorkloadResult.LatencyStats;
+import dsqlsim.report.internal.AbortSample;
+import dsqlsim.report.internal.Summary.WorkloadStates;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+
+/** The table of a run's workloads by period: before the faults, with each fault, and after its repair. */
+final class StateTable {
+    /** With more periods, a terminal shows only the first, the last and the worst of each workload. */
+    private static final int PERIODS_SHOWN = 4;
+
+    private static final Comparator<WorkloadPeriod> BY_HARM = Comparator.comparing(StateTable::isFailing)
+            .thenComparingDouble(each -> StateReport.orZero(each.figures().abortRate()))
+            .thenComparingDouble(each -> StateReport.orZero(each.commitMean()));
+
+    private record FigureRow(ReportText label, WorkloadStates states, Function<WorkloadPeriod, ReportText> cell) {}
+
+    private StateTable() {}
+
+    static List<WorkloadStates> states(RunResult result) {
+        List<WorkloadStates> states = new ArrayList<>();
+        for (WorkloadResult each : result.workloads()) {
+            Integer pool = each.pool() == null ? null : (Integer) each.pool().size();
+            List<WorkloadPeriod> periods = new ArrayList<>(each.periods());
+            for (FaultResult fault : result.faults()) {
+                SettledState state = StateReport.pooled(result, fault);
+                SettledState.StateChange change =
+                        state == null ? null : state.of(each.name()).orElse(null);
+                if (change != null) {
+                    pool = change.pool();
+                    if (each.periods().isEmpty()) {
+                        addOlder(periods, fault, state, change);
+                    } else if (state.runs() != null) {
+                        periods.replaceAll(period -> pooled(period, state, change));
+                    }
+                }
+            }
+            states.add(new WorkloadStates(
+                    each.name(), pool, periods.isEmpty() ? List.of(wholeRun(result, each)) : periods));
+        }
+        return states;
+    }
+
+    /** Returns a period with the abort rate of all runs, if the pooled state covers that period. */
+    private static WorkloadPeriod pooled(WorkloadPeriod own, SettledState state, SettledState.StateChange change) {
+        boolean before = own.kind() == PeriodKind.BEFORE;
+        StateFigures all = before ? change.before() : change.after();
+        if (all.abortRate() == null || !(before || (own.from() == state.from() && own.to() == state.to()))) {
+            return own;
+        }
+        StateFigures figures = AbortSample.of(all).in(own.figures());
+        return new WorkloadPeriod(own.kind(), own.fault(), own.status(), own.from(), own.to(), own.commitMean(), figures);
+    }
+
+    /** A result before 0.7.0 has one state after each fault, with one status for all workloads. */
+    private static void addOlder(
+            List<WorkloadPeriod> periods, FaultResult fault, SettledState state, SettledState.StateChange change) {
+        if (periods.isEmpty()) {
+            periods.add(normal(fault.at(), null, change.before()));
+        }
+        boolean repaired = fault.healed() != null && state.from() >= fault.healed();
+        PeriodKind kind = repaired ? PeriodKind.AFTER_REPAIR : PeriodKind.WITH_FAULT;
+        SettledStatus status = state.status().isSteady() ? SettledStatus.SETTLED : state.status();
+        periods.add(new WorkloadPeriod(kind, fault.id(), status, state.from(), state.to(), null, change.after()));
+    }
+
+    private static WorkloadPeriod wholeRun(RunResult result, WorkloadResult workload) {
+        LatencyStats commit = workload.latency().getOrDefault("commit", LatencyStats.NONE);
+        long attempts = workload.attempts().committed() + workload.attempts().aborted().total();
+        StateFigures figures = new StateFigures(
+                attempts, workload.abortRate(), commit.p50(), commit.p99(), workload.availability(), null);
+        return normal(result.run().simulated(), commit.mean(), figures);
+    }
+
+    private static WorkloadPeriod normal(double to, Double commitMean, StateFigures figures) {
+        return new WorkloadPeriod(PeriodKind.BEFORE, null, SettledStatus.SETTLED, 0, to, commitMean, figures);
+    }
+
+    /** Every workload has the same periods. */
+    static ReportTable of(RunResult result, List<WorkloadStates> states) {
+        List<FigureRow> rows = new ArrayList<>();
+        states.forEach(each -> rows.addAll(rows(each, states.size() > 1)));
+        String subject = states.size() == 1 ? states.get(0).workload() : "Workload";
+        String runs = result.replications().settled().isEmpty()
+                ? FigureOverRuns.firstRun(result)
+                : " (run 1; aborts pooled)";
+        TableOf<FigureRow> table = new TableOf<>(rows).column(CellKind.NAME, subject + runs, FigureRow::label);
+        List<WorkloadPeriod> periods = states.isEmpty() ? List.of() : states.get(0).periods();
+        for (int i = 0; i < periods.size(); i++) {
+            int index = i;
+            table.column(
+                    CellKind.FIGURE,
+                    periods.size() == 1 ? "Whole run" : title(result, periods.get(i)),
+                    row -> row.cell.apply(row.states.periods().get(index)));
+            boolean worst = states.stream()
+                    .anyMatch(each -> worst(each.periods()).equals(each.periods().get(index)));
+            if (periods.size() > PERIODS_SHOWN && i > 0 && i < periods.size() - 1 && !worst) {
+                table.only(Importance.DETAIL);
+            }
+        }
+        return table.table("Workloads by period");
+    }
+
+    private static WorkloadPeriod worst(List<WorkloadPeriod> periods) {
+        return periods.stream().max(BY_HARM).orElseThrow();
+    }
+
+    static String title(RunResult result, WorkloadPeriod period) {
+        List<FaultResult> faults = result.faults().stream().filter(each -> !Story.isResponse(each)).toList();
+        boolean named = faults.size() != 1 || Story.isOperation(faults.get(0)) || Story.isMaintenance(faults.get(0));
+        return switch (period.kind()) {
+            case BEFORE -> "Before";
+            case WITH_FAULT -> "With " + (named ? period.fault() : "the fault");
+            case AFTER_REPAIR -> "After " + (named ? period.fault() : "the repair");
+        };
+    }
+
+    private static List<FigureRow> rows(WorkloadStates states, boolean named) {
+        List<WorkloadPeriod> periods = states.periods();
+        List<FigureRow> rows = new ArrayList<>();
+        if (named || periods.stream().anyMatch(each -> !each.status().isSteady())) {
+            rows.add(new FigureRow(
+                    named ? new ReportText(Tone.STRONG, states.workload()) : new ReportText("State"),
+                    states,
+                    each -> new ReportText(isFailing(each) ? Tone.BAD : Tone.PLAIN, status(each))));
+        }
+        rows.add(row("Abort rate (95 % CI)", states, StateTable::abortRate));
+        boolean mean = periods.stream().anyMatch(each -> each.commitMean() != null);
+        if (periods.stream().anyMatch(each -> each.figures().commitP99() != null)) {
+            rows.add(row(mean ? "Commit mean, p99" : "Commit p50, p99", states, each -> commit(each, mean)));
+        }
+        if (periods.stream().map(each -> each.figures().served()).anyMatch(each -> each != null && each < 1)) {
+            rows.add(row(
+                    "Served", states, each -> Figures.share(each.figures().served(), each.figures().attempts())));
+        }
+        if (periods.stream().anyMatch(each -> each.figures().connections() != null)) {
+            rows.add(new FigureRow(
+                    new ReportText("Connections needed"),
+                    states,
+                    each -> StateReport.connections(each.figures(), states.pool())));
+        }
+        return rows;
+    }
+
+    private static FigureRow row(String label, WorkloadStates states, Function<WorkloadPeriod, String> cell) {
+        return new FigureRow(new ReportText(label), states, each -> new ReportText(cell.apply(each)));
+    }
+
+    private static boolean isFailing(WorkloadPeriod period) {
+        return period.status() == SettledStatus.NOT_RECOVERED || period.status() == SettledStatus.QUEUE_GROWS;
+    }
+
+    static String status(WorkloadPeriod period) {
+        StateFigures figures = period.figures();
+        return period.kind() == PeriodKind.BEFORE && period.status().isSteady()
+                ? "no fault"
+                : StateReport.label(period.status(), StateReport.orZero(figures.served()) > 0 && figures.commitP50() != null);
+    }
+
+    static String abortRate(WorkloadPeriod period) {
+        return period.figures().abortRate() == null ? Figures.NONE : StateReport.withInterval(period.figures());
+    }
+
+    private static String commit(WorkloadPeriod period, boolean mean) {
+        Double typical = mean ? period.commitMean() : period.figures().commitP50();
+        return typical == null
+                ? Figures.NONE
+                : Figures.duration(typical) + ", " + Figures.duration(period.figures().commitP99());
+    }
+}

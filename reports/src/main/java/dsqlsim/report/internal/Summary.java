@@ -1,0 +1,73 @@
+package dsqlsim.report.internal;
+
+import dsqlsim.report.Extent;
+import dsqlsim.report.Headline;
+import dsqlsim.report.PassStatus;
+import dsqlsim.report.ReportTable;
+import dsqlsim.report.RunReport;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.WorkloadPeriod;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The summary of a run, which every output formats. With replications, the measures are those of the worst run.
+ *
+ * @param reasons a sentence for each check that did not pass
+ * @param subject the scenario, its architecture and the kind of evidence
+ * @param inputs the system, the load, the clients and the faults; an older result has only its faults
+ * @param downtime the longest RTO; null if no fault was tested
+ * @param dataAtRisk the longest span of commits that was lost or could have been; null if no fault was tested
+ * @param cost dollars a month; null if unknown
+ * @param measures RTO, RPO, safety checks, failed transactions and expectations
+ * @param stateTable the {@code states}, with a column for each period
+ * @param cause sentences on the cause of the longest outage, its phases and the pending steps
+ * @param findings other facts that can change a decision, such as hot rows
+ */
+public record Summary(
+        PassStatus status,
+        List<String> reasons,
+        String subject,
+        String headline,
+        List<SummaryLine> inputs,
+        Extent downtime,
+        Extent dataAtRisk,
+        Double cost,
+        List<Headline> measures,
+        List<WorkloadStates> states,
+        ReportTable stateTable,
+        List<String> cause,
+        List<SummaryLine> findings,
+        List<String> assumed,
+        List<String> warnings) {
+
+    /** A statement under a short label, such as {@code Load}. */
+    public record SummaryLine(String label, String text) {}
+
+    /** The periods of one workload, in the order of time. {@code pool} is null without a limit. */
+    public record WorkloadStates(String workload, Integer pool, List<WorkloadPeriod> periods) {}
+
+    public static Summary of(RunResult result) {
+        return RunReport.summary(result, List.of());
+    }
+
+    /** Returns the cause, the findings and the assumptions under their labels. */
+    public List<SummaryLine> explanation() {
+        List<SummaryLine> lines = new ArrayList<>();
+        cause.forEach(each -> lines.add(new SummaryLine("Cause", each)));
+        lines.addAll(findings);
+        assumed.forEach(each -> lines.add(new SummaryLine("Assumed", each)));
+        return lines;
+    }
+
+    /** Returns the headline, the cause, the findings and the warnings as lines of plain text. */
+    public String text() {
+        List<String> lines = new ArrayList<>(List.of(headline));
+        if (!cause.isEmpty()) {
+            lines.add("Cause: " + String.join(" ", cause));
+        }
+        findings.forEach(each -> lines.add(each.label + ": " + each.text));
+        warnings.forEach(each -> lines.add("warning: " + each));
+        return String.join("\n", lines);
+    }
+}
