@@ -23,6 +23,7 @@ class MaintenanceTest {
             "topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}\n" + LOAD;
 
     private static final String BLUE_GREEN = "faults=[{id: m, at: 40s, blue-green: {}}]";
+    private static final String FAST_SWITCH = "aurora.blue-green-time=5s";
     /** Half of the 20 rows per second that the load writes. */
     private static final String SLOW_GREEN = "aurora.green-apply-rate=10/s";
 
@@ -174,7 +175,7 @@ class MaintenanceTest {
         Ran broken = Ran.of(MULTI_AZ, "duration=60s", faults.replace("%s", ""));
         assertWarns(broken, "a schema change broke the replication");
         assertThat(broken.result().warnings()).noneMatch(each -> each.contains("does not apply"));
-        Ran later = Ran.of(MULTI_AZ, "duration=60s", faults.replace("%s", "replicating-for: 20s"));
+        Ran later = Ran.of(MULTI_AZ, "duration=60s", FAST_SWITCH, faults.replace("%s", "replicating-for: 20s"));
         assertThat(later.at("blue-green-done")).isPositive();
     }
 
@@ -197,7 +198,7 @@ class MaintenanceTest {
 
     @Test
     void aSwitchoverThatDoesNotWaitLosesCommits() {
-        Ran ran = Ran.of(MULTI_AZ, BLUE_GREEN, SLOW_GREEN, "faults.planted-bug=blue-green-skips-catch-up");
+        Ran ran = Ran.of(MULTI_AZ, BLUE_GREEN, SLOW_GREEN, FAST_SWITCH, "faults.planted-bug=blue-green-skips-catch-up");
         assertThat(ran.safety("invariants").anomalies()).containsKey("green-has-every-commit");
         assertThat(ran.found("durability")).isPositive();
         assertThat(ran.lost()).isGreaterThan(100);
@@ -216,6 +217,7 @@ class MaintenanceTest {
     void theLossOfASecondaryRegionRollsBack() {
         Ran ran = Ran.of(
                 GLOBAL,
+                "aurora-global.blue-green-time=30s",
                 "faults=[{id: m, at: 20s, blue-green: {timeout: 80s}}, {id: f, at: 25s, region-outage: us-east-2}]");
         assertWarns(ran, "timed out after 80s because us-east-2 was unavailable");
         assertThat(writes(ran, "m").seconds()).as("without the later fault").isLessThan(60);
