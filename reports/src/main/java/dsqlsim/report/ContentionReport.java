@@ -15,6 +15,7 @@ import dsqlsim.report.Contention.TableAborts;
 import dsqlsim.report.Contention.TransactionAborts;
 import dsqlsim.report.ReportTable.CellKind;
 import dsqlsim.report.ReportTable.TableOf;
+import dsqlsim.report.internal.Summary.SummaryLine;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,6 +64,32 @@ final class ContentionReport {
         return new ContentionReport(result).worstPair();
     }
 
+    /** Returns the hot rows and the worst pair of transaction types, if they explain notable aborts. */
+    static List<SummaryLine> findings(RunResult result) {
+        boolean none = result.contention() == null || result.contention().pairs().isEmpty();
+        return none ? List.of() : new ContentionReport(result).findings();
+    }
+
+    private List<SummaryLine> findings() {
+        List<SummaryLine> lines = new ArrayList<>();
+        String end = FigureOverRuns.firstRun(result) + ".";
+        List<String> rows = first(hotRows(), ROWS_SHOWN).stream()
+                .map(each -> label(each) + " causes " + shareText(each.aborts()))
+                .toList();
+        if (!rows.isEmpty()) {
+            lines.add(new SummaryLine("Hot rows", Story.listed(rows) + " of aborts" + end));
+        }
+        if (hasTypes() && aborts > BURST) {
+            lines.add(new SummaryLine("Conflict", worstPair() + end));
+        }
+        return isProminent() ? lines : List.of();
+    }
+
+    /** A pair is a finding only among several tables, or among the types of a mix. */
+    private boolean hasTypes() {
+        return contention.tables().size() > 1 || contention.transactions().size() > result.workloads().size();
+    }
+
     private Section section() {
         String title = "Contention" + FigureOverRuns.firstRun(result);
         if (aborts <= BURST && !isProminent()) {
@@ -72,12 +99,12 @@ final class ContentionReport {
         List<RowAborts> hot = hotRows();
         boolean several = contention.transactions().size() > 1;
         boolean hasPairs = several || contention.tables().size() > 1;
-        String lead = hasPairs
+        String lead = hasTypes()
                 ? worstPair()
                 : hot.isEmpty()
                         ? "No single row stands out among the " + Figures.counted(aborts, "abort") + "."
                         : label(hot.get(0)) + " causes " + shareText(hot.get(0).aborts()) + " of aborts";
-        boolean prominent = isProminent() && (hasPairs || !hot.isEmpty());
+        boolean prominent = isProminent() && (hasTypes() || !hot.isEmpty());
         Importance importance = prominent ? FIRST : DETAIL;
         List<ReportBlock> blocks = new ArrayList<>();
         if (!prominent) {
@@ -195,7 +222,7 @@ final class ContentionReport {
     }
 
     private ReportTable rows(List<RowAborts> hot) {
-        return withShare(new TableOf<>(hot).code("hot row", ContentionReport::label), RowAborts::aborts)
+        return withShare(new TableOf<>(hot).code("hot row", this::label), RowAborts::aborts)
                 .table("Hottest rows")
                 .atMost(ROWS_SHOWN);
     }
@@ -239,8 +266,13 @@ final class ContentionReport {
         return (double) count / Math.max(1, aborts);
     }
 
-    /** Drops the workload from a name if there is only one workload. */
+    /** Drops the workload from a name if there is only one workload. An unnamed sole transaction takes its workload's name. */
     private String name(String fullName) {
+        String workload = fullName.substring(0, Math.max(0, fullName.indexOf('/')));
+        if (fullName.endsWith("/transaction-1")
+                && contention.transactions().stream().filter(each -> each.workload().equals(workload)).count() == 1) {
+            return workload;
+        }
         return result.workloads().size() == 1 ? fullName.substring(fullName.indexOf('/') + 1) : fullName;
     }
 
@@ -248,7 +280,11 @@ final class ContentionReport {
         return transaction.workload() + "/" + transaction.name();
     }
 
-    private static String label(RowAborts row) {
+    /** Names a row as the result's hot keys and causes do. */
+    private String label(RowAborts row) {
+        if (row.key().size() == 1 && result.hotKeys().stream().anyMatch(each -> each.key().startsWith(row.table() + "/"))) {
+            return row.table() + "/" + row.key().get(0);
+        }
         List<String> parts = row.key().stream().map(String::valueOf).toList();
         return row.table() + "(" + String.join(", ", parts) + ")";
     }

@@ -18,7 +18,6 @@ import dsqlsim.report.ReportTable.CellKind;
 import dsqlsim.report.ReportTable.TableOf;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The sections on single faults of a run's report: what each was, what was lost, how long recovery took and why. */
@@ -43,13 +42,12 @@ final class FaultReport {
         if (loss.isNone() && WorstOutage.hadNoEffect(result, List.of(fault))) {
             return section(fault, only, List.of(new ReportText(Tone.UNSURE, Story.untested(fault))));
         }
-        ReportText lost = new ReportText("RPO:").then(loss.tone(), loss.rpo() + " (" + loss.countsAndExposure() + ")");
-        blocks.add(only ? lost.only(DETAIL) : lost);
         if (fault.objective() != null) {
             ReportText objective = objective(fault.disruption(), fault.objective());
             blocks.add(only ? objective.only(DETAIL) : objective);
         }
         if (!only) {
+            blocks.add(new ReportText("RPO:").then(loss.tone(), loss.rpo() + " (" + loss.countsAndExposure() + ")"));
             WorstOutage.of(result, List.of(fault))
                     .filter(each -> each.seconds() > 0)
                     .ifPresent(each -> blocks.add(new ReportText(each.sentence())));
@@ -71,33 +69,17 @@ final class FaultReport {
         } else if (!only && !WorstOutage.isUnknown(fault)) {
             blocks.add(new ReportText("RTO: 0 s (no outage)"));
         }
-        blocks.add(recovery(
-                        "RTO by client region",
-                        "clients in",
-                        fault.rto(),
-                        each -> FigureOverRuns.of(result, fault, each))
-                .only(only || outage ? DETAIL : FULL));
+        blocks.add(recovery(fault).only(outage ? DETAIL : FULL));
         if (!only) {
             Story.range(result, fault).ifPresent(range -> blocks.add(new ReportText(range)));
+            Story.why(result, fault).ifPresent(why -> blocks.add(new ReportText(why)));
         }
-        boolean room = sections <= REASONS_MAX;
-        Story.why(result, fault)
-                .filter(why -> !only || !(WorstOutage.missesRto(fault) || WorstOutage.isUnknown(fault)))
-                .map(ReportText::new)
-                .ifPresent(why -> blocks.add(room ? why : why.only(DETAIL)));
         blocks.add(new TableOf<>(rpo.transactions())
                 .name("transaction", LostTransaction::id)
                 .name("workload", LostTransaction::workload)
                 .moment("acknowledged at", LostTransaction::acknowledged)
                 .prose("keys", each -> String.join(", ", each.keys()))
                 .table("Lost commits (first " + rpo.transactions().size() + ")")
-                .only(FULL));
-        blocks.add(workloads(fault));
-        blocks.add(recovery(
-                        "RTO by regional endpoint" + FigureOverRuns.firstRun(result),
-                        "endpoint",
-                        fault.endpointRto(),
-                        Story::rto)
                 .only(FULL));
         return section(fault, only, blocks);
     }
@@ -139,34 +121,6 @@ final class FaultReport {
         return table.table("RTO by client region").only(BRIEF);
     }
 
-    private ReportTable workloads(FaultResult fault) {
-        return new TableOf<>(fault.workloadRto())
-                .name("workload", each -> each.workload() == null ? Figures.NONE : each.workload())
-                .name("region", RecoveryTime::region)
-                .name("operation", RecoveryTime::operation)
-                .figure("RTO", Story::rto, FaultReport::tone)
-                .count(
-                        "outages",
-                        each -> each.downtime() == null ? 0 : each.downtime().count())
-                .duration(
-                        "total downtime",
-                        each -> each.downtime() == null
-                                ? null
-                                : (Double) each.downtime().total())
-                .share(
-                        "not served",
-                        each -> each.downtime() == null
-                                ? null
-                                : (Double) each.downtime().unserved())
-                .share(
-                        "failed",
-                        each -> each.downtime() == null
-                                ? null
-                                : (Double) each.downtime().failed())
-                .table("RTO by workload" + FigureOverRuns.firstRun(result))
-                .only(FULL);
-    }
-
     private static String degradation(RecoveryTime time) {
         Degradation degradation = ServiceReturn.of(time).degradation();
         return degradation == null ? Figures.NONE : DegradationLabel.of(degradation);
@@ -204,17 +158,19 @@ final class FaultReport {
     }
 
     /** The same with a line for each operation, and all there is to say of it. */
-    private ReportTable recovery(
-            String title, String who, List<RecoveryTime> times, Function<RecoveryTime, String> figure) {
+    private ReportTable recovery(FaultResult fault) {
+        List<RecoveryTime> times = fault.rto().stream()
+                .filter(each -> !each.operation().equals("connect") || FigureOverRuns.seconds(result, fault, each) > 0)
+                .toList();
         double longest = times.stream()
                 .filter(time -> time.seconds() != null)
                 .mapToDouble(RecoveryTime::seconds)
                 .max()
                 .orElse(0);
         TableOf<RecoveryTime> table = new TableOf<>(times)
-                .name(who, RecoveryTime::region)
+                .name("clients in", RecoveryTime::region)
                 .name("operation", RecoveryTime::operation)
-                .figure("RTO", figure, FaultReport::tone);
+                .figure("RTO", each -> FigureOverRuns.of(result, fault, each), FaultReport::tone);
         if (times.stream().anyMatch(each -> ServiceReturn.of(each).degradation() != null)) {
             table.duration("back after", each -> ServiceReturn.of(each).after())
                     .name("degradation", FaultReport::degradation);
@@ -225,7 +181,7 @@ final class FaultReport {
                         time -> repeats(time, times) || time.parts().isEmpty() ? "" : OutageParts.bar(time, longest))
                 .figure("p95 before / during", Story::slower)
                 .only(FULL)
-                .table(title)
+                .table("RTO by client region")
                 .asRecords();
     }
 }

@@ -1,6 +1,7 @@
 package dsqlsim.report;
 
 import dsqlsim.event.EventTypes;
+import dsqlsim.report.FaultDetail.FailingLoad;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
@@ -17,8 +18,6 @@ public final class Gist {
 
     /** Without an outage, an abort rate from this share on is part of the outcome. */
     private static final double NOTABLE_ABORT_RATE = 0.01;
-    /** Two shares are about equal if the smaller is this fraction of the greater. */
-    private static final double SAME_SHARE = 0.8;
 
     /** A smaller slowdown is not reported. */
     private static final double SLOWDOWN_MIN = 1.5;
@@ -46,9 +45,9 @@ public final class Gist {
                     + overwrittenWithoutFault(result, true)
                     + violation(result);
         }
-        String outcome = result.faults().isEmpty() ? withoutFaults(result) : failingBefore(result) + outage(result);
-        return notCompleted(result)
-                + OutageWithoutFault.sentence(result)
+        String outcome = result.faults().isEmpty() ? withoutFaults(result) : outage(result);
+        return normalOperation(result)
+                + notCompleted(result)
                 + outcome
                 + ScalingReport.catchUp(result)
                 + loss(result)
@@ -100,31 +99,17 @@ public final class Gist {
                         + FigureOverRuns.firstRun(result) + ".";
     }
 
-    private static String failingBefore(RunResult result) {
-        return result.faults().stream()
+    /** Returns the sentences on a load that fails without faults, followed by a space; empty if it is served. */
+    private static String normalOperation(RunResult result) {
+        Optional<String> failingBefore = result.faults().stream()
                 .map(FaultResult::failingBefore)
                 .filter(Objects::nonNull)
                 .findFirst()
-                .map(share -> Figures.coarseShare(share) + " of "
-                        + (isOfAllRequests(result, share) ? "requests" : "a workload's reads or writes")
-                        + " were already failing before the fault" + FigureOverRuns.firstRun(result) + ". ")
-                .orElse("");
-    }
-
-    /** The share of {@code failing-before} is that of the worst workload and operation. True if all requests failed about as often. */
-    private static boolean isOfAllRequests(RunResult result, double share) {
-        long offered = 0;
-        long failed = 0;
-        for (RunResult.PhaseResult phase : result.phases()) {
-            if (phase.name().equals("before")) {
-                for (WorkloadResult each : phase.workloads()) {
-                    offered += each.transactions().offered();
-                    failed +=
-                            each.transactions().offered() - each.transactions().succeeded();
-                }
-            }
-        }
-        return failed >= SAME_SHARE * share * offered;
+                .map(share -> Figures.coarseShare(share) + " of a workload's reads or writes were already failing before the fault"
+                        + FigureOverRuns.firstRun(result) + ". ");
+        return FailingLoad.of(result)
+                .map(each -> each.sentences() + " ")
+                .orElseGet(() -> OutageWithoutFault.sentence(result) + failingBefore.orElse(""));
     }
 
     /** The same, split into sentences. */
@@ -175,6 +160,7 @@ public final class Gist {
 
         result.faults().stream()
                 .filter(each -> WorstOutage.isUnknown(each)
+                        && each.findings().failingLoad() == null
                         && !WorstOutage.reason(each).equals(each.findings().notCompleted()))
                 .findFirst()
                 .ifPresent(fault -> sentences.add("The RTO" + (result.faults().size() > 1 ? " of " + fault.id() : "")
@@ -182,12 +168,12 @@ public final class Gist {
         Optional<WorstOutage> worst = WorstOutage.of(result, result.faults()).filter(each -> each.seconds() > 0);
         worst.ifPresent(each -> sentences.add(
                 WorstOutage.isUnknown(each.fault()) ? sentences.size() : 0,
-                ofFault(result, each) + each.sentence() + each.writes()));
+                ofFault(result, each) + each.sentence() + each.other("write") + each.other("read")));
+        if (sentences.isEmpty() && FailingLoad.of(result).isPresent()) {
+            return "The RTO cannot be verified at this load.";
+        }
         if (sentences.isEmpty()) {
-            String none = OutageWithoutFault.worst(result).isPresent()
-                            || !failingBefore(result).isEmpty()
-                    ? "No fault caused a further outage"
-                    : "There was no outage";
+            String none = normalOperation(result).isEmpty() ? "There was no outage" : "No fault caused a further outage";
             return degraded(result)
                             .orElseGet(() -> slowest(result)
                                     .map(time -> none + ", but " + slowdown(result, time))

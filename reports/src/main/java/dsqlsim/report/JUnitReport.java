@@ -36,6 +36,10 @@ public final class JUnitReport {
         if (result.verdict() != RunVerdict.MET && cases.stream().noneMatch(each -> each.ending() == Ending.FAILED)) {
             cases.add(elsewhere(result));
         }
+        String summary = RunReport.summary(result, requirements).text();
+        cases.replaceAll(each -> each.ending != Ending.FAILED
+                ? each
+                : new JUnitCase(each.group, each.name, each.ending, each.message, (each.detail + "\n" + summary).strip()));
         return suite(result.scenario().name(), properties(result), cases);
     }
 
@@ -116,9 +120,7 @@ public final class JUnitReport {
     /** All cases are of the first replication; another may have failed. */
     private static JUnitCase elsewhere(RunResult result) {
         String verdict = result.verdict().name().toLowerCase(Locale.ROOT);
-        List<String> reasons = new ArrayList<>(Story.failures(result));
-        reasons.addAll(result.warnings());
-        return new JUnitCase("run", "overall result", Ending.FAILED, verdict, String.join("\n", reasons));
+        return new JUnitCase("run", "overall result", Ending.FAILED, verdict, String.join("\n", Story.failures(result)));
     }
 
     private static void write(String name, Map<String, String> properties, List<JUnitCase> cases, XMLStreamWriter xml)

@@ -125,7 +125,7 @@ final class RunFigures {
                 && WorstOutage.of(result, faults).map(WorstOutage::seconds).orElse(0.0) == 0;
     }
 
-    private Headline rto(String label, List<FaultResult> faults) {
+    Headline rto(String label, List<FaultResult> faults) {
         if (WorstOutage.hadNoEffect(result, faults)) {
             return untested(label, "rto", faults);
         }
@@ -236,7 +236,8 @@ final class RunFigures {
         }
         long failed = Math.round(FigureOverRuns.highest(result, "gave-up", (double)
                 sum(result, each -> each.transactions().gaveUp())));
-        String note = (FigureOverRuns.isRepeated(result) ? "of about " : "of ") + Figures.count(offered)
+        String note = (FigureOverRuns.isRepeated(result) ? "of about " : "of ")
+                + Figures.count(offered - sum(result, each -> each.transactions().open()))
                 + ", after retries" + unfinished(result);
         return Optional.of(new Headline("Failed transactions", "transaction", Figures.count(failed), note, Tone.PLAIN));
     }
@@ -245,7 +246,7 @@ final class RunFigures {
     private static String unfinished(RunResult result) {
         long open = sum(result, each -> each.transactions().open());
         return hasBacklog(result)
-                ? "; " + Figures.count(open) + " unfinished at the end" + FigureOverRuns.firstRun(result)
+                ? "; " + Figures.count(open) + " more unfinished at the end" + FigureOverRuns.firstRun(result)
                 : "";
     }
 

@@ -6,19 +6,22 @@ import java.util.List;
 /**
  * The system, the load and the clients of a run.
  *
- * @param system its regions and components, in words
+ * @param system its regions, in words
  * @param yaml the text of the scenario file
  * @param overrides the arguments of {@code --set}
+ * @param assumptions those warnings of the result that state an assumption, and ask for no correction
  */
 public record RunInputs(
         @JsonProperty(required = true) String system,
         @JsonProperty(required = true) List<WorkloadInputs> workloads,
         @JsonProperty(required = true) String yaml,
-        @JsonProperty(required = true) List<String> overrides) {
+        @JsonProperty(required = true) List<String> overrides,
+        List<String> assumptions) {
 
     public RunInputs {
         workloads = Frozen.list(workloads);
         overrides = Frozen.list(overrides);
+        assumptions = Frozen.list(assumptions);
     }
 
     /**

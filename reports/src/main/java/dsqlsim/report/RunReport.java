@@ -1,11 +1,9 @@
 package dsqlsim.report;
 
-import static dsqlsim.report.ComposedReport.Importance.BRIEF;
 import static dsqlsim.report.ComposedReport.Importance.DETAIL;
 import static dsqlsim.report.ComposedReport.Importance.FULL;
 
 import dsqlsim.report.ComposedReport.CommandToRepeat;
-import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.KeyFigures;
 import dsqlsim.report.ComposedReport.Points;
 import dsqlsim.report.ComposedReport.ReportBlock;
@@ -16,7 +14,6 @@ import dsqlsim.report.ComposedReport.ShareLine;
 import dsqlsim.report.ComposedReport.SharesOverTime;
 import dsqlsim.report.ComposedReport.Stretches;
 import dsqlsim.report.ComposedReport.Tone;
-import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.RunResult.AssumptionUse;
@@ -26,7 +23,7 @@ import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.StateLane.Windows;
 import dsqlsim.report.Timeline.Series;
-import dsqlsim.report.internal.PoolNotes;
+import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.Summary;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,7 +31,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -45,27 +41,29 @@ public final class RunReport {
     /** The faults on a first screen. */
     static final int FAULTS_SHOWN = 4;
 
-    private static final int FAULTS_NAMED = 3;
     private static final int EVIDENCE_SHOWN = 2;
     private static final int EXPECTATIONS_SHOWN = 12;
     private static final int REPLICATED_SHOWN = 8;
-    private static final int WARNINGS_SHOWN = 5;
     private static final int EVENTS_MAX = 300;
 
     private final RunResult result;
+    private final Summary summary;
 
-    private RunReport(RunResult result) {
+    private RunReport(RunResult result, List<Requirement> requirements) {
         this.result = result;
+        this.summary = summary(result, requirements);
     }
 
     /** The report of a result, with what the command line required besides. */
     public static ComposedReport of(RunResult result, List<Requirement> requirements) {
-        RunReport report = new RunReport(result);
+        RunReport report = new RunReport(result, requirements);
         return new ComposedReport(
-                report.head(requirements),
+                report.head(),
                 List.of(
+                        new Section("inputs", "System and load", SummaryScreen.blocks(report.summary.inputs())),
                         report.answer(requirements),
-                        StateReport.of(result),
+                        StateReport.of(result, report.summary),
+                        new Section("cause", "", report.explanation()),
                         report.errors(),
                         report.faults(),
                         ContentionReport.of(result),
@@ -76,7 +74,6 @@ public final class RunReport {
                         report.safety(),
                         report.expectations(),
                         report.replications(),
-                        new Section("warnings", "", report.warnings(BRIEF)).atMost(WARNINGS_SHOWN),
                         report.assumptions(),
                         report.again()));
     }
@@ -86,80 +83,60 @@ public final class RunReport {
         return new Summarizer(result).summary(requirements);
     }
 
-    private ReportHead head(List<Requirement> requirements) {
-        Ruling ruling = Judge.of(result, requirements);
-        PassStatus status = ruling.status();
-        String statistic = FigureOverRuns.statistic(result);
-        return new ReportHead(
-                Gist.of(result),
-                status.tone(),
-                status.label(),
-                result.scenario().name() + " on " + DatabaseName.of(result) + " ("
-                        + result.run().origin() + (statistic.isEmpty() ? "" : ", " + statistic) + ")",
-                result.scenario().question(),
-                Story.verdict(result),
-                ruling.reasons());
+    /** Returns the summary alone. For one fault and one workload, it fits a screen of 36 lines and 100 columns. */
+    public static ComposedReport brief(RunResult result, List<Requirement> requirements) {
+        RunReport report = new RunReport(result, requirements);
+        List<ReportBlock> strip = result.faults().isEmpty() ? List.of() : report.availability().blocks();
+        return new SummaryScreen(result, report.summary).fitted(strip, report.again());
     }
 
+    private ReportHead head() {
+        return new ReportHead(
+                summary.headline(),
+                summary.status().tone(),
+                summary.status().label(),
+                summary.subject(),
+                result.scenario().question(),
+                Story.verdict(result),
+                summary.reasons());
+    }
+
+    /** A page has the explanation here, below its cards. Text has it after the states. */
     private Section answer(List<Requirement> requirements) {
         List<ReportBlock> blocks = new ArrayList<>();
-        result.faults().stream()
-                .limit(FAULTS_NAMED)
-                .forEach(each -> blocks.add(new ReportText(Story.title(each) + ": " + Story.what(each))));
-        if (result.faults().size() > FAULTS_NAMED) {
-            blocks.add(
-                    new ReportText("... and " + Figures.counted(result.faults().size() - FAULTS_NAMED, "more fault")));
-        }
         blocks.add(new KeyFigures(Headline.of(result), FigureOverRuns.statistic(result)));
-        Optional<WorstOutage> explained = WorstOutage.explained(result);
-        explained
-                .filter(each -> !OutageParts.sum(each.time()).isEmpty())
-                .ifPresent(worst -> blocks.add(breakdown(worst)));
-        explained
-                .filter(each -> each.time().seconds() == null || WorstOutage.missesRto(each.fault()))
-                .flatMap(WorstOutage::cause)
-                .ifPresent(cause -> blocks.add(new ReportText(cause + " To test remedies, run 'dsqlsim assess'.")));
-        explained.flatMap(WorstOutage::pending).ifPresent(each -> blocks.add(new ReportText(each)));
-        ServiceScope.of(result).stream().limit(FAULTS_NAMED).forEach(each -> blocks.add(new ReportText(each)));
-        MistakeStory.of(result).stream().limit(FAULTS_NAMED).forEach(each -> blocks.add(new ReportText(each)));
-        SuspectedPart.story(result).forEach(each -> blocks.add(new ReportText(each)));
-        Story.certainty(result).ifPresent(assumed -> blocks.add(new ReportText(assumed)));
-        PoolNotes.unstated(result.workloads()).forEach(each -> blocks.add(new ReportText(each)));
-        if (result.run().measured() != null) {
-            blocks.add(new ReportText(result.run().measured().sentences()));
-        }
         for (Requirement each : requirements) {
             ReportText name = new ReportText("Requirement: " + each.name());
             blocks.add(each.isMet() ? name.then(Tone.GOOD, "PASS") : name.then(Tone.BAD, "FAIL"));
             blocks.add(evidence(each.unmet()));
         }
-        blocks.addAll(warnings(DETAIL));
+        List<ReportText> explanation = explanation();
+        WorstOutage.explained(result).ifPresent(worst -> {
+            int index = summary.cause().indexOf(Summarizer.phases(worst));
+            if (index >= 0) {
+                explanation.set(index, breakdown(worst));
+            }
+        });
+        explanation.forEach(each -> blocks.add(each.only(FULL)));
         return new Section("answer", "", blocks);
     }
 
-    private ReportText breakdown(WorstOutage worst) {
-        RecoveryTime time = worst.time();
-        if (time.seconds() == null) {
-            return new ReportText("Downtime so far" + worst.run() + ": " + OutageParts.sum(time));
-        }
-        String title = "RTO breakdown" + worst.run() + ": ";
+    private static ReportText breakdown(WorstOutage worst) {
+        double seconds = Outages.parts(worst.time()).values().stream().reduce(0.0, Double::sum);
         return ReportText.drawn(
-                title + OutageParts.sum(time),
-                "<span class=\"breakdown\">" + title + Figures.duration(time.seconds())
-                        + OutageParts.bar(time, time.seconds()) + "</span>");
+                Summarizer.phases(worst),
+                "<span class=\"breakdown\">" + Summarizer.phasesTitle(worst) + Figures.duration(seconds)
+                        + OutageParts.bar(worst.time(), seconds) + "</span>");
+    }
+
+    private List<ReportText> explanation() {
+        List<ReportText> blocks = new ArrayList<>(SummaryScreen.blocks(summary.explanation()));
+        summary.warnings().forEach(each -> blocks.add(new ReportText(Tone.UNSURE, SummaryScreen.WARNING).then(Tone.PLAIN, each)));
+        return blocks;
     }
 
     private Section errors() {
         return new Section("errors", "Errors by cause", List.of(ErrorTable.of(result)));
-    }
-
-    /** A terminal has them at its end, where it is read first; everything else at its top. */
-    private List<ReportText> warnings(Importance importance) {
-        return result.warnings().stream()
-                .map(each -> new ReportText(Tone.UNSURE, "warning:")
-                        .then(Tone.PLAIN, each)
-                        .only(importance))
-                .toList();
     }
 
     private Section faults() {
@@ -175,6 +152,7 @@ public final class RunReport {
 
     private Section events() {
         List<ReportBlock> blocks = new ArrayList<>();
+        SuspectedPart.story(result).forEach(each -> blocks.add(new ReportText(each)));
         Story.leaders(result).ifPresent(sentence -> blocks.add(new ReportText(sentence)));
         List<List<SystemEvent>> all = grouped(result.events());
         blocks.add(events("Key events", grouped(highlights())).only(DETAIL));

@@ -38,6 +38,14 @@ final class ScalingReport {
                 : new ScalingReport(result).section();
     }
 
+    /** Returns the shards for the description of the system, after a comma; empty for other architectures. */
+    static String shards(ScalingResult scaling) {
+        List<ClusterSize> sizes = scaling == null ? List.of() : scaling.sizes();
+        return sizes.isEmpty()
+                ? ""
+                : ", " + growth(sizes.get(0).shards(), sizes.get(sizes.size() - 1).shards(), "shard", scaling.autoShards());
+    }
+
     /** For the headline: a space and a sentence on the surge with the longest overload; empty without one. */
     static String catchUp(RunResult result) {
         if (result.scaling() == null || !result.replications().scalars().isEmpty()) {

@@ -53,12 +53,17 @@ final class Screen {
 
     /** Adds a sentence, broken between words; what follows is indented two more. */
     void wrap(String sentence, String indent) {
-        StringBuilder line = new StringBuilder(indent);
+        wrap(sentence, indent, indent + "  ");
+    }
+
+    /** Adds a sentence after {@code start}. Its further lines begin with {@code indent}. */
+    void wrap(String sentence, String start, String indent) {
+        StringBuilder line = new StringBuilder(start);
         boolean first = true;
         for (String word : GAP.split(sentence, -1)) {
             if (!first && TextTable.width(line.toString()) + 1 + TextTable.width(word) > width) {
                 lines.add(line.toString());
-                line = new StringBuilder(indent).append("  ").append(word);
+                line = new StringBuilder(indent).append(word);
             } else {
                 line.append(first ? "" : " ").append(word);
             }
@@ -78,7 +83,7 @@ final class Screen {
             int code = line.lastIndexOf("\u001b", end);
             end = code >= 0 && line.indexOf("m", code) >= end ? code : end;
             lines.add(line.substring(0, end));
-            line.replace(0, end, indent + "  ");
+            line.replace(0, end, indent);
         }
     }
 

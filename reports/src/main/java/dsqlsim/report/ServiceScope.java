@@ -7,7 +7,7 @@ import java.util.List;
 final class ServiceScope {
     private ServiceScope() {}
 
-    /** The two figures of each fault with an outage. Without them, a caveat if a zone or region failed. */
+    /** The two figures of each fault with an outage. */
     static List<String> of(RunResult result) {
         List<FaultResult> faults =
                 result.faults().stream().filter(each -> !Story.isResponse(each)).toList();
@@ -17,17 +17,20 @@ final class ServiceScope {
             if (figures != null
                     && figures.serviceUnknown() == null
                     && (figures.service() == null || figures.service() > 0)) {
-                String subject = (faults.size() > 1 ? fault.id() : "Recovery") + FigureOverRuns.firstRun(result);
-                lines.add(subject + ": " + figures.sentences());
+                String subject = ((faults.size() > 1 ? fault.id() : "") + FigureOverRuns.firstRun(result)).strip();
+                lines.add((subject.isEmpty() ? "" : subject + ": ") + figures.sentences());
             }
         }
-        boolean placeFailed = faults.stream()
-                .anyMatch(each ->
-                        each.kind().equals("region-outage") || each.kind().equals("zone-outage"));
-        if (placeFailed && faults.stream().allMatch(each -> each.findings().application() == null)) {
-            lines.add(
-                    "These figures cover only the database: no fault stops the clients (workload key 'application').");
-        }
         return lines;
+    }
+
+    /** True if a zone or region failed, and no workload says where its application runs. */
+    static boolean coversOnlyDatabase(RunResult result) {
+        return result.faults().stream().anyMatch(ServiceScope::isOutageOfPlace)
+                && result.faults().stream().allMatch(each -> each.findings().application() == null);
+    }
+
+    static boolean isOutageOfPlace(FaultResult fault) {
+        return fault.kind().equals("region-outage") || fault.kind().equals("zone-outage");
     }
 }

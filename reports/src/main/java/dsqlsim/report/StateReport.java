@@ -12,6 +12,7 @@ import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.internal.AbortSample;
+import dsqlsim.report.internal.Summary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -19,8 +20,6 @@ import java.util.Optional;
 
 /** The state before and after faults, as a table and as single figures. */
 final class StateReport {
-    private static final int ROWS_SHOWN = 8;
-
     private static final String NO_CHANGE = "no measurable change";
 
     /** A narrower interval is usable, however few aborts it rests on. */
@@ -39,39 +38,26 @@ final class StateReport {
 
     private StateReport() {}
 
-    /** The section of a run: for each workload, the state before the faults and after each of them. */
-    static Section of(RunResult result) {
-        List<FaultResult> faults = result.faults().stream()
-                .filter(each -> each.findings().settled() != null)
-                .toList();
-        List<StateRow> rows = new ArrayList<>();
-        for (WorkloadResult workload : result.workloads()) {
-            int first = rows.size();
-            for (FaultResult fault : faults) {
-                SettledState state = pooled(result, fault);
-                state.of(workload.name()).ifPresent(change -> {
-                    if (rows.size() == first) {
-                        rows.add(new StateRow(workload.name(), "before", change.before(), change.pool()));
-                    }
-                    String name = label(state) + (faults.size() > 1 ? " (" + fault.id() + ")" : "");
-                    rows.add(new StateRow(workload.name(), name, change.after(), change.pool()));
-                });
+    /** The section of a run: its table of states, and the times that the figures cover. */
+    static Section of(RunResult result, Summary summary) {
+        List<ReportBlock> blocks = new ArrayList<>(List.of(summary.stateTable()));
+        if (result.run().measured() == null) {
+            advice(worst(result), result.replications().count()).ifPresent(blocks::add);
+        }
+        for (Summary.WorkloadStates states : summary.states()) {
+            List<String> times = states.periods().stream()
+                    .skip(1)
+                    .map(each -> "'" + StateTable.title(result, each) + "' covers " + period(each.from(), each.to()))
+                    .toList();
+            if (!times.isEmpty()) {
+                blocks.add(new ReportText(Tone.SOFT, states.workload() + ": " + String.join("; ", times) + "."));
             }
         }
-        List<ReportBlock> blocks =
-                new ArrayList<>(List.of(table("workload", rows).atMost(ROWS_SHOWN)));
-        for (int i = 0; i < faults.size(); i++) {
-            SettledState state = faults.get(i).findings().settled();
-            ReportText text = explanation(faults.get(i).id(), state);
-            blocks.add(state.status().isSteady() || i >= RunReport.FAULTS_SHOWN ? text.only(Importance.DETAIL) : text);
-        }
-        if (!faults.isEmpty() && result.run().measured() == null) {
-            advice(worst(result), result.replications().count()).ifPresent(each -> blocks.add(1, each));
-        }
-        String runs = result.replications().settled().isEmpty()
-                ? FigureOverRuns.firstRun(result)
-                : " (pooled abort rates; other figures of run 1)";
-        return new Section("states", "Before and after" + runs, "", blocks);
+        return new Section("states", "Workloads by period", blocks);
+    }
+
+    private static String period(double from, double to) {
+        return Figures.instant(Math.rint(from)) + " to " + Figures.instant(Math.rint(to));
     }
 
     /** Returns the state around a fault, with the abort rates of all runs; null if it has none. */
@@ -168,14 +154,10 @@ final class StateReport {
     }
 
     private static ReportText explanation(String subject, SettledState state) {
-        String period = Figures.instant(Math.rint(state.from())) + " to " + Figures.instant(Math.rint(state.to()));
-        if (state.status() == SettledStatus.SETTLED) {
-            return new ReportText(Tone.SOFT, "The phase 'settled " + subject + "' lasts from " + period + ".");
-        }
         return new ReportText(
                 Tone.SOFT,
                 subject + " has no settled state: " + state.status().reason() + "."
-                        + (state.to() > state.from() ? " Its figures cover " + period + "." : ""));
+                        + (state.to() > state.from() ? " Its figures cover " + period(state.from(), state.to()) + "." : ""));
     }
 
     static String label(SettledState state) {

@@ -35,6 +35,9 @@ final class StateTable {
             Integer pool = each.pool() == null ? null : (Integer) each.pool().size();
             List<WorkloadPeriod> periods = new ArrayList<>(each.periods());
             for (FaultResult fault : result.faults()) {
+                if (fault.findings().questions().threat().isPresent()) {
+                    periods.replaceAll(period -> unsettled(period, fault));
+                }
                 SettledState state = StateReport.pooled(result, fault);
                 SettledState.StateChange change =
                         state == null ? null : state.of(each.name()).orElse(null);
@@ -51,6 +54,12 @@ final class StateTable {
                     each.name(), pool, periods.isEmpty() ? List.of(wholeRun(result, each)) : periods));
         }
         return states;
+    }
+
+    /** A state has not settled while a deadline of its fault can end it. */
+    private static WorkloadPeriod unsettled(WorkloadPeriod own, FaultResult fault) {
+        SettledStatus status = fault.id().equals(own.fault()) && own.status().isSteady() ? SettledStatus.TOO_SHORT : own.status();
+        return new WorkloadPeriod(own.kind(), own.fault(), status, own.from(), own.to(), own.commitMean(), own.figures());
     }
 
     /** Returns a period with the abort rate of all runs, if the pooled state covers that period. */

@@ -445,7 +445,7 @@ public final class Story {
         return gaps.stream()
                 .filter(gap -> gap.gap() != null)
                 .max(Comparator.comparingDouble(FailoverGap::gap))
-                .map(gap -> " Longest commit stall: " + Figures.duration(gap.gap()) + " (shard " + gap.shard() + " at "
+                .map(gap -> " The longest took " + Figures.duration(gap.gap()) + " (shard " + gap.shard() + " at "
                         + Figures.instant(gap.at()) + ", cause: " + cause(gap) + ").")
                 .orElse("");
     }

@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.RunInputs.WorkloadInputs;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
@@ -10,10 +11,14 @@ import dsqlsim.report.internal.Summary.SummaryLine;
 import dsqlsim.report.internal.Summary.WorkloadStates;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /** Computes the {@link Summary} of a result. A fact belongs in it only if it can change the reader's decision. */
 final class Summarizer {
+    /** The parameters that say what a database other than DSQL consists of. */
+    private static final List<String> COMPONENTS = List.of("aurora.readers", "self-managed.standby", "self-managed.failover");
+
     private final RunResult result;
 
     Summarizer(RunResult result) {
@@ -28,7 +33,7 @@ final class Summarizer {
                 ruling.status(),
                 ruling.reasons(),
                 subject(),
-                Gist.of(result),
+                Gist.of(result) + (ruling.status() == PassStatus.NO_OBJECTIVES ? missingObjective() : ""),
                 inputs(),
                 tested ? downtime() : null,
                 tested ? dataAtRisk() : null,
@@ -39,13 +44,23 @@ final class Summarizer {
                 WorstOutage.explained(result).map(this::cause).orElse(List.of()),
                 findings(),
                 assumed(),
-                result.warnings());
+                result.warnings().stream().filter(each -> !isAssumption(each)).toList());
     }
 
     private String subject() {
+        RunEstimate estimate = result.run().estimate();
         String statistic = FigureOverRuns.statistic(result);
         return result.scenario().name() + " on " + DatabaseName.of(result) + " ("
-                + result.run().origin() + (statistic.isEmpty() ? "" : ", " + statistic) + ")";
+                + (estimate == null ? result.run().origin() : estimate.label()) + (statistic.isEmpty() ? "" : ", " + statistic) + ")";
+    }
+
+    private String missingObjective() {
+        List<String> keys = result.faults().stream()
+                .filter(each -> !Story.isResponse(each) && each.noEffect() == null)
+                .map(each -> "objectives." + each.disruption())
+                .distinct()
+                .toList();
+        return keys.isEmpty() ? "" : " No objective applies: set " + Story.listed(keys) + ".";
     }
 
     /** An outage without an end, in any fault or run, makes the result a lower bound. */
@@ -85,7 +100,7 @@ final class Summarizer {
         if (inputs == null) {
             add(lines, "Cost", cost);
         } else {
-            add(lines, "System", inputs.system() + (cost.isEmpty() ? "" : "; " + cost));
+            add(lines, "System", inputs.system() + components() + (cost.isEmpty() ? "" : "; " + cost));
             inputs.workloads().forEach(each -> add(lines, "Load", each.name() + ": " + each.load()));
             boolean alike = inputs.workloads().stream().map(Summarizer::clients).distinct().count() == 1;
             inputs.workloads().stream()
@@ -94,9 +109,29 @@ final class Summarizer {
         }
         for (FaultResult fault : result.faults()) {
             boolean planned = Story.isOperation(fault) || Story.isMaintenance(fault);
-            add(lines, planned ? "Action" : "Fault", fault.id() + ": " + Story.what(fault));
+            add(lines, planned ? "Action" : "Fault", fault.id() + ": " + Story.what(fault) + outcome(fault));
         }
         return lines;
+    }
+
+    private String components() {
+        StringBuilder text = new StringBuilder(ScalingReport.shards(result.scaling()));
+        result.assumptions().stream()
+                .filter(each -> COMPONENTS.contains(each.id()) && result.run().measured() == null)
+                .forEach(each -> text.append(", " + each.id() + " = " + each.value() + (each.overridden() ? "" : " (default)")));
+        return text.toString();
+    }
+
+    private boolean hasSeveralFaults() {
+        return result.faults().stream().filter(each -> !Story.isResponse(each)).count() > 1;
+    }
+
+    /** The measures show only the worst of several faults, so each states its own RTO. */
+    private String outcome(FaultResult fault) {
+        return !hasSeveralFaults() || Story.isResponse(fault)
+                ? ""
+                : "; RTO " + new RunFigures(result).rto("", List.of(fault)).value()
+                        + (fault.objective() == null ? "" : ", " + VerdictWords.of(fault.objective()));
     }
 
     private static String clients(WorkloadInputs workload) {
@@ -127,6 +162,13 @@ final class Summarizer {
         requirements.forEach(each ->
                 measures.add(judged("Requirement", "", "", each.name(), each.isMet() ? Verdict.MET : Verdict.MISSED)));
         figures.failed().ifPresent(measures::add);
+        // An expectation judges the whole run, which the states of a fault do not cover.
+        Double aborts = FigureOverRuns.highest(result, "abort-rate", result.metrics().get("abort-rate"));
+        boolean limited = result.expectations().stream().anyMatch(each -> each.text().startsWith("abort-rate"));
+        if (aborts != null && (result.faults().isEmpty() ? FigureOverRuns.isRepeated(result) : limited)) {
+            String note = "whole run" + (result.faults().isEmpty() ? "" : ", with any outage and backlog");
+            measures.add(new Headline("Abort rate", "abort-rate", Figures.share(aborts), note, Tone.PLAIN));
+        }
         return measures;
     }
 
@@ -138,26 +180,93 @@ final class Summarizer {
     private List<String> cause(WorstOutage outage) {
         List<String> lines = new ArrayList<>();
         if (outage.cause().isPresent()) {
-            lines.add(Story.capitalized(OutageCause.of(result, outage.time()).clause()) + outage.run() + ".");
+            OutageEvidence.DecidingWait wait = OutageCause.waitOf(outage.time());
+            boolean assumed = wait != null && assumed().stream().anyMatch(each -> each.contains(wait.setting() + " = "));
+            OutageCause cause =
+                    assumed ? OutageCause.withoutSetting(result, outage.time()) : OutageCause.of(result, outage.time());
+            lines.add((hasSeveralFaults() ? outage.fault().id() + ": " + cause.clause() + "." : cause.title())
+                    + (WorstOutage.missesRto(outage.fault()) ? " To test remedies, run 'dsqlsim assess'." : ""));
         }
-        String phases = OutageParts.sum(outage.time());
-        if (!phases.isEmpty()) {
-            lines.add((outage.time().seconds() == null ? "Downtime so far: " : "RTO breakdown: ") + phases + ".");
+        if (!OutageParts.sum(outage.time()).isEmpty()) {
+            lines.add(phases(outage));
         }
         outage.pending().ifPresent(lines::add);
         return lines;
     }
 
+    static String phasesTitle(WorstOutage outage) {
+        return (outage.time().seconds() == null ? "Downtime so far" : "RTO breakdown") + outage.run() + ": ";
+    }
+
+    static String phases(WorstOutage outage) {
+        return phasesTitle(outage) + OutageParts.sum(outage.time()) + ".";
+    }
+
     private List<SummaryLine> findings() {
         List<SummaryLine> lines = new ArrayList<>();
+        String end = FigureOverRuns.firstRun(result) + ".";
+        Story.violations(result).forEach(check -> check.evidence().stream()
+                .limit(1)
+                .forEach(each -> add(lines, "Safety", check.check() + ": " + each)));
+        if (!Story.incidents(result).isEmpty()) {
+            add(lines, "Safety", "Anomalies without a client error: " + Story.incidents(result) + end);
+        }
         MistakeStory.of(result).forEach(each -> add(lines, "Restore", each));
+        ServiceScope.of(result).forEach(each -> add(lines, "Recovery", each));
+        readmissions().forEach((region, state) -> add(lines, "Repair", region + state + end));
+        SuspectedPart.degraded(result).stream()
+                .filter(each -> each.removed != null)
+                .limit(1)
+                .forEach(each -> add(lines, "Degraded", each.name + (each.isDrained() ? " was drained" : " was evicted") + at(each.removed) + end));
+        lines.addAll(ContentionReport.findings(result));
+        List<String> errors = ErrorTable.errors(result).stream()
+                .filter(each -> each.transactions() > 0)
+                .map(each -> Figures.count(each.transactions()) + " " + ErrorTable.label(each)
+                        + (each.sqlstate() == null ? "" : ", SQLSTATE " + ErrorTable.sqlState(each)))
+                .toList();
+        add(lines, "Failed", errors.isEmpty() ? "" : String.join("; ", errors) + end);
+        ClockFigure.of(result).ifPresent(each -> add(lines, "Clock", "Error bound " + each.value() + ", " + each.note() + "."));
+        if (result.run().measured() != null) {
+            add(lines, "Drill", result.run().measured().sentences());
+        }
         return lines;
+    }
+
+    /** A repair is complete only when the evicted regions are back. A pending readmission of an open outage is part of its cause. */
+    private Map<String, String> readmissions() {
+        Map<String, String> regions = new LinkedHashMap<>();
+        boolean repaired = result.faults().stream().allMatch(each -> each.healed() != null)
+                && WorstOutage.explained(result).flatMap(WorstOutage::pending).isEmpty();
+        for (RunResult.SystemEvent event : result.events()) {
+            if (event.type().equals(EventTypes.READMITTED)) {
+                regions.put(TopologyMoment.region(event), " was readmitted" + at(event));
+            } else if (event.type().equals(EventTypes.EVICTION_DECIDED)) {
+                regions.compute(TopologyMoment.region(event), (region, earlier) -> repaired ? " was still evicted when the run ended" : null);
+            }
+        }
+        return regions;
+    }
+
+    private static String at(RunResult.SystemEvent event) {
+        return " at " + Figures.duration(event.at());
     }
 
     private List<String> assumed() {
         List<String> lines = new ArrayList<>();
         Story.certainty(result).ifPresent(lines::add);
+        if (ServiceScope.coversOnlyDatabase(result)) {
+            lines.add("No fault stops the clients, so the figures cover only the database (key 'application').");
+        }
+        if (DetectorNotes.decidedAny(result.events())
+                && (SuspectedPart.of(result).isEmpty() || !SuspectedPart.degraded(result).isEmpty())) {
+            lines.add(Story.capitalized(DetectorNotes.ASSUMPTION) + ".");
+        }
+        result.warnings().stream().filter(this::isAssumption).forEach(lines::add);
         return lines;
+    }
+
+    private boolean isAssumption(String warning) {
+        return result.scenario().inputs() != null && result.scenario().inputs().assumptions().contains(warning);
     }
 
     private static void add(List<SummaryLine> lines, String label, String text) {

@@ -2,7 +2,6 @@ package dsqlsim.report;
 
 import dsqlsim.event.EventTypes;
 import dsqlsim.report.RunResult.SystemEvent;
-import dsqlsim.report.internal.DetectorNotes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -50,17 +49,30 @@ final class SuspectedPart {
         return all;
     }
 
-    /** Returns a paragraph for each of the first episodes, removals first, and then the assumption on which they rest. */
-    static List<String> story(RunResult result) {
+    /** Returns the episodes of degraded parts. A zone or region that was down is not degraded. */
+    static List<SuspectedPart> degraded(RunResult result) {
         List<SuspectedPart> all = of(result);
+        all.removeIf(part -> result.faults().stream().anyMatch(part::wasDownBy));
+        return all;
+    }
+
+    private boolean wasDownBy(FaultResult fault) {
+        double at = (suspected == null ? removed : suspected).at();
+        return ServiceScope.isOutageOfPlace(fault)
+                && fault.description() != null
+                && name.contains(fault.description())
+                && at >= fault.at()
+                && (fault.healed() == null || at <= fault.healed());
+    }
+
+    /** Returns a paragraph for each of the first episodes, removals first. */
+    static List<String> story(RunResult result) {
+        List<SuspectedPart> all = degraded(result);
         all.sort(Comparator.comparing(each -> each.removed == null));
         List<String> story = new ArrayList<>();
         all.stream().limit(TOLD_MAX).forEach(each -> story.add(each.sentences(FigureOverRuns.firstRun(result))));
         if (all.size() > TOLD_MAX) {
             story.add("... and " + Figures.counted(all.size() - TOLD_MAX, "more suspicion"));
-        }
-        if (DetectorNotes.decidedAny(result.events())) {
-            story.add(Story.capitalized(DetectorNotes.ASSUMPTION) + ".");
         }
         return story;
     }

@@ -25,10 +25,14 @@ public final class TerminalReport {
     private static final int BESIDE = 30;
 
     private static final int CURVE = 60;
+    private static final int CURVE_NAME = 16;
+    private static final String LABEL_INDENT = " ".repeat(9);
 
     private final Ink ink;
     private final Screen screen;
     private final Sparkline sparkline;
+    /** The label of the last statement of a summary. */
+    private String label = "";
 
     private TerminalReport(boolean colour, int width) {
         this.ink = new Ink(colour);
@@ -71,9 +75,28 @@ public final class TerminalReport {
             indent = "  ";
         }
         for (ReportBlock block : section.blocks().stream().limit(section.most()).toList()) {
-            block(block, indent);
+            if (SummaryScreen.SECTIONS.contains(section.id())) {
+                aligned(block);
+            } else {
+                block(block, indent);
+            }
         }
         screen.more(section.blocks().size() - section.most(), MORE);
+    }
+
+    /** Prints a block of a summary. Successive statements under one label print it once. */
+    private void aligned(ReportBlock block) {
+        if (block instanceof ReportTable table) {
+            lines(table).lines("", screen.width()).forEach(each -> screen.wrap(each, "", ""));
+        } else if (block instanceof ReportText line && line.phrases().size() == 2) {
+            ComposedReport.Phrase name = line.phrases().get(0);
+            String shown = name.text().equals(label) && !label.equals(SummaryScreen.WARNING) ? "" : name.text();
+            label = name.text();
+            String start = ink.tone(name.tone(), shown) + LABEL_INDENT.substring(Math.min(shown.length(), LABEL_INDENT.length() - 1));
+            screen.wrap(Ink.safe(line.phrases().get(1).text()), start, LABEL_INDENT);
+        } else {
+            block(block, "");
+        }
     }
 
     private void block(ReportBlock block, String indent) {
@@ -174,9 +197,9 @@ public final class TerminalReport {
         int room = Math.min(CURVE, screen.width() - 40);
         TextTable table = new TextTable("lll");
         curves.curves()
-                .forEach(each -> table.row(Ink.safe(each.name()), sparkline.of(each.shares(), room), each.note()));
+                .forEach(each -> table.row(clip(Ink.safe(each.name()), CURVE_NAME), sparkline.of(each.shares(), room), each.note()));
         curves.marks()
-                .forEach(each -> table.row("", ink.warn(Sparkline.marks(each.ends(), room)), Ink.safe(each.name())));
+                .forEach(each -> table.row("", ink.warn(Sparkline.marks(each.ends(), room)), clip(Ink.safe(each.name()), CURVE_NAME + 2)));
         screen.table(table);
     }
 

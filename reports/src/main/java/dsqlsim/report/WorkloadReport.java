@@ -1,6 +1,5 @@
 package dsqlsim.report;
 
-import static dsqlsim.report.ComposedReport.Importance.DETAIL;
 import static dsqlsim.report.ComposedReport.Importance.FULL;
 
 import dsqlsim.report.ComposedReport.ReportBlock;
@@ -8,7 +7,6 @@ import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.RunResult.PhaseResult;
-import dsqlsim.report.RunResult.RegionResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,8 +39,6 @@ final class WorkloadReport {
 
     Section section() {
         List<ReportBlock> blocks = new ArrayList<>();
-        boolean hasStates = CaseFindings.of(result.faults()).settled() != null;
-        blocks.add(hasStates ? transactions().only(DETAIL) : transactions());
         result.workloads().stream()
                 .filter(each -> !each.poolByZone().isEmpty())
                 .forEach(each -> blocks.add(
@@ -50,62 +46,16 @@ final class WorkloadReport {
         blocks.add(attempts());
         result.workloads().forEach(each -> blocks.add(latencies("Client latency: " + each.name(), of(each))));
         blocks.add(latencies("Wait times inside the database", all(result.waits())));
-        blocks.add(new TableOf<>(result.regions())
-                .name("clients in", RegionResult::name)
-                .share("availability", RegionResult::availabilityTime)
-                .share("success after retries", RegionResult::availability)
-                .share("abort rate", RegionResult::abortRate)
-                .rate("throughput", RegionResult::throughput)
-                .table("Results by client region")
-                .only(FULL));
-        blocks.add(new TableOf<>(phases)
-                .name("phase", each -> each.phase.name())
-                .moment("from", each -> each.phase.from())
-                .moment("to", each -> each.phase.to())
-                .name("workload", each -> each.workload.name())
-                .rate("throughput", each -> each.workload.throughput())
-                .share("availability", each -> each.workload.availabilityTime())
-                .share("success after retries", each -> each.workload.availability())
-                .figure("abort rate", each -> abortRate(each.workload))
-                .table("Results by phase")
-                .only(FULL));
-        return new Section("workloads", "Whole run" + FigureOverRuns.firstRun(result), blocks);
-    }
-
-    private static String abortRate(WorkloadResult workload) {
-        return Figures.share(workload.abortRate(), workload.attempts().total());
-    }
-
-    /** The fate of transactions, and how long commits took on calm days and in faults. */
-    private ReportTable transactions() {
-        TableOf<WorkloadResult> table = new TableOf<>(result.workloads())
-                .name("workload" + FigureOverRuns.firstRun(result), WorkloadResult::name)
-                .name("region", WorkloadResult::region)
-                .count("offered", each -> each.transactions().offered())
-                .share("success after retries", WorkloadResult::availability)
-                .only(DETAIL)
-                .count("failed", each -> each.transactions().gaveUp())
-                .figure("abort rate", WorkloadReport::abortRate)
-                .duration("commit p50", each -> CommitTimes.calm(result, each).p50())
-                .duration("p99", each -> CommitTimes.calm(result, each).p99());
-        if (CommitTimes.apart(result)) {
-            table.duration(
-                            "fault p50",
-                            each -> CommitTimes.disturbed(result, each).p50())
-                    .duration("p99", each -> CommitTimes.disturbed(result, each).p99());
-        } else {
-            table.duration(
-                    "transaction p99",
-                    each -> each.latency()
-                            .getOrDefault("transaction", LatencyStats.NONE)
-                            .p99());
-        }
-        return table.table("Transactions");
+        return new Section("workloads", "Attempts and latency" + FigureOverRuns.firstRun(result), blocks);
     }
 
     private ReportTable attempts() {
         return new TableOf<>(result.workloads())
                 .name("metric", WorkloadResult::name)
+                .count("transactions", each -> each.transactions().offered())
+                .count("failed transactions", each -> each.transactions().gaveUp())
+                .share("success after retries", WorkloadResult::availability)
+                .share("abort rate of the whole run", WorkloadResult::abortRate)
                 .rate("throughput", WorkloadResult::throughput)
                 .share("availability by time", WorkloadResult::availabilityTime)
                 .count(
@@ -142,7 +92,7 @@ final class WorkloadReport {
 
     /** The latencies of a workload by operation, and where there were faults by phase. */
     private List<OperationLatency> of(WorkloadResult workload) {
-        if (!CommitTimes.apart(result)) {
+        if (result.faults().isEmpty() || phases.isEmpty()) {
             return all(workload.latency());
         }
         return workload.latency().keySet().stream()

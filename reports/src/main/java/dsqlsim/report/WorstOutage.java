@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.report.internal.Outages;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -9,6 +10,7 @@ import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,6 +22,9 @@ import java.util.stream.Stream;
 record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, double seconds) {
     /** If at least this share of the unserved requests failed, the outage is reported as failures and not as delays. */
     private static final double MOSTLY = 0.9;
+
+    private static final List<RecoveryPhase> QUEUES =
+            List.of(RecoveryPhase.CATCH_UP, RecoveryPhase.SATURATION, RecoveryPhase.SCALE);
 
     /**
      * Returns the longest outage; of equally long ones, that of writes. It is empty if no recovery time is known, or if one of the
@@ -255,25 +260,47 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
         return downtime() != null && downtime().count() > 1;
     }
 
-    /** A sentence on the longest write outage of the same fault, if this outage is of another operation; else empty. */
-    String writes() {
-        return time.operation().equals("write") || degraded().isPresent()
+    /** Returns a space and a sentence on the same fault's longest outage of another operation; empty without one. */
+    String other(String operation) {
+        return time.operation().equals(operation) || degraded().isPresent()
                 ? ""
                 : longest(all(result, fault).stream()
-                                .filter(each -> each.time.operation().equals("write")))
+                                .filter(each -> each.time.operation().equals(operation)))
                         .filter(each -> each.seconds > 0)
-                        .map(each -> each.degraded().isPresent()
-                                ? " Writes: " + each.sentence()
-                                : " " + Story.capitalized(each.share() + "writes in " + each.time.region()) + " "
-                                        + each.course() + ".")
+                        .map(each -> " " + Story.capitalized(beside(each, Story.plural(operation))))
                         .orElse("");
+    }
+
+    private String beside(WorstOutage other, String requests) {
+        if (other.degraded().isPresent()) {
+            return requests + ": " + other.sentence();
+        }
+        boolean same = other.time.region().equals(time.region())
+                && other.share().equals(share())
+                && other.course().equals(course());
+        return same
+                ? "the same holds for " + requests + "."
+                : other.share() + requests + " in " + other.time.region() + " " + other.course() + ".";
+    }
+
+    /** Returns the part of this outage in which the database ran but was behind, if that is most of it; else 0. */
+    private double queuedSeconds() {
+        Map<String, Double> parts = Outages.parts(time);
+        double queued = QUEUES.stream().map(each -> each.secondsIn(parts)).reduce(0.0, Double::sum);
+        return downtime() != null && 2 * queued > parts.values().stream().reduce(0.0, Double::sum) ? queued : 0;
+    }
+
+    private String queue() {
+        return queuedSeconds() == 0
+                ? ""
+                : " For " + Figures.duration(queuedSeconds()) + " of that time, the database was up and requests queued.";
     }
 
     /** The outage in full sentences. */
     String sentence() {
         String what = degraded()
                 .map(each -> time.recovered() ? each.sentence(Extent.of(seconds, true)) : each.sentence())
-                .orElseGet(() -> Story.capitalized(subject()) + " " + course() + ".");
+                .orElseGet(() -> Story.capitalized(subject()) + " " + course() + "." + queue());
         return what + hung() + shared();
     }
 
@@ -307,7 +334,7 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
         if (Story.isOnlySlow(time)) {
             return "were slow";
         }
-        if (!isPartial()) {
+        if (!isPartial() && queuedSeconds() == 0) {
             return time.downtime() != null && time.downtime().partial()
                     ? "were partly unavailable"
                     : "were unavailable";

@@ -156,7 +156,7 @@ public final class RunCommand implements Callable<Integer> {
             description = "Print one line per scenario: the verdict and the command that reproduces it.")
     private boolean quiet;
 
-    @Option(names = "--verbose", description = "Also print the event log and the overridden model parameters.")
+    @Option(names = "--verbose", description = "Print the full report, the event log and the overridden model parameters.")
     private boolean verbose;
 
     /** The command of the program. */

@@ -37,7 +37,8 @@ final class Verdicts {
 
     /** One screen; {@code seconds} is how long it took. */
     void screen(double seconds, boolean verbose) {
-        ComposedReport report = RunReport.of(Reproduction.withCommand(result, reproduce), List.of());
+        RunResult here = Reproduction.withCommand(result, reproduce);
+        ComposedReport report = verbose ? RunReport.of(here, List.of()) : RunReport.brief(here, List.of());
         out.report(report);
         RunSummary run = result.run();
         int count = result.replications().count();

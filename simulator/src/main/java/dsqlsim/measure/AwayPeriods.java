@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Merges the outages of all clients into periods without overlap. A period without service and a degraded one stay separate. */
 final class AwayPeriods {
@@ -18,10 +19,18 @@ final class AwayPeriods {
     }
 
     static List<UsersAway> of(RunOutages run) {
+        return of(run, each -> true);
+    }
+
+    static List<UsersAway> of(RunOutages run, Predicate<SeriesId> counted) {
         AwayPeriods periods = new AwayPeriods(run);
         for (MeasuredSeries region : run.origins()) {
-            periods.add(region, List.of());
-            run.workloadsOf(region.id()).forEach(each -> periods.add(each, run.transactionsOf(each.id())));
+            if (counted.test(region.id())) {
+                periods.add(region, List.of());
+            }
+            run.workloadsOf(region.id()).stream()
+                    .filter(each -> counted.test(each.id()))
+                    .forEach(each -> periods.add(each, run.transactionsOf(each.id())));
         }
         return periods.merged();
     }

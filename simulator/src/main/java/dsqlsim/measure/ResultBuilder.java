@@ -144,6 +144,14 @@ public final class ResultBuilder {
                 .toList();
     }
 
+    /** Adds its states to each workload. */
+    public List<WorkloadResult> withPeriods(List<WorkloadResult> workloads) {
+        SettledStates states = new SettledStates(recorder);
+        List<WorkloadResult> all = new ArrayList<>();
+        workloads.forEach(each -> all.add(each.withPeriods(states.periods(all.size()))));
+        return all;
+    }
+
     /** A state has not settled while a deadline can end it. */
     private static SettledState unlessThreatened(SettledState state, FaultResult fault) {
         return state == null

@@ -7,6 +7,8 @@ import dsqlsim.report.SettledState;
 import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.SettledState.StateFigures;
+import dsqlsim.report.WorkloadPeriod;
+import dsqlsim.report.WorkloadPeriod.PeriodKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 
 /**
  * Finds the steady state after each fault of a finished run. It begins after the last outage and the reconfigurations, once the latency
@@ -46,15 +49,19 @@ final class SettledStates {
 
     private final Recorder recorder;
     private final StateSlices slices;
-    private final int workloads;
+    private final int[] workloads;
     private final List<UsersAway> outages;
     private final List<Injection> injections;
 
     SettledStates(Recorder recorder) {
+        this(recorder, AwayPeriods.of(recorder.recoveries.outages()), IntStream.range(0, recorder.plan.workloads().size()).toArray());
+    }
+
+    private SettledStates(Recorder recorder, List<UsersAway> outages, int... workloads) {
         this.recorder = recorder;
         this.slices = recorder.clients.slices;
-        this.workloads = recorder.plan.workloads().size();
-        this.outages = AwayPeriods.of(recorder.recoveries.outages());
+        this.workloads = workloads;
+        this.outages = outages;
         this.injections = recorder.windows.injections();
     }
 
@@ -80,29 +87,57 @@ final class SettledStates {
         if (found == null) {
             return null;
         }
-        List<TimeSlice> before = within(0, injections.get(0).at());
         List<StateChange> changes = new ArrayList<>();
-        for (int w = 0; w < workloads; w++) {
+        for (int w : workloads) {
             Integer pool = pools.apply(w);
-            if (pool != null && w < slices.scale.workloads().size()) {
-                pool = (int) Math.round(pool * slices.scale.workloads().get(w).connections());
-            }
             changes.add(new StateChange(
                     recorder.plan.workloads().get(w).name(),
-                    pool,
-                    figures(before, w, true),
+                    pool == null ? null : (Integer) realConnections(w, pool),
+                    figures(before(), w, true),
                     figures(found.slices, w, found.status.isSteady())));
         }
         Period period = period(found.slices);
         return new SettledState(found.status, period.from() / 1e9, period.to() / 1e9, changes);
     }
 
+    /** Returns the states of a workload. If the system as a whole does not settle, the workload is judged alone. */
+    List<WorkloadPeriod> periods(int workload) {
+        List<UsersAway> away = AwayPeriods.of(recorder.recoveries.outages(), each -> each.workload() == workload);
+        SettledStates alone = workloads.length == 1 ? this : new SettledStates(recorder, away, workload);
+        List<WorkloadPeriod> all = new ArrayList<>();
+        all.add(state(PeriodKind.BEFORE, null, new Selection(SettledStatus.SETTLED, before()), workload));
+        for (int fault : injections.stream().map(Injection::fault).distinct().toList()) {
+            for (PeriodKind kind : List.of(PeriodKind.WITH_FAULT, PeriodKind.AFTER_REPAIR)) {
+                Selection joint = select(kind, fault);
+                if (joint != null && !joint.slices.isEmpty()) {
+                    Selection own = joint.status.isSteady() ? joint : alone.select(kind, fault);
+                    all.add(state(kind, recorder.plan.faults().get(fault).id(), own, workload));
+                }
+            }
+        }
+        return all;
+    }
+
+    private WorkloadPeriod state(PeriodKind kind, String fault, Selection found, int workload) {
+        Period period = period(found.slices);
+        Double mean = sum(found.slices, workload).commits.statistic("mean");
+        StateFigures figures = figures(found.slices, workload, found.status.isSteady());
+        return new WorkloadPeriod(kind, fault, found.status, period.from() / 1e9, period.to() / 1e9, mean, figures);
+    }
+
+    private List<TimeSlice> before() {
+        return within(0, injections.isEmpty() ? recorder.endNanos() : injections.get(0).at());
+    }
+
+    private int realConnections(int workload, int simulated) {
+        var scales = slices.scale.workloads();
+        return workload < scales.size() ? (int) Math.round(simulated * scales.get(workload).connections()) : simulated;
+    }
+
     /** Returns the most connections that a workload needed before the faults or during one of them; 0 without a measurement. */
     double connectionsNeeded(int workload) {
         List<List<TimeSlice>> states = new ArrayList<>();
-        states.add(within(
-                0,
-                injections.isEmpty() ? recorder.endNanos() : injections.get(0).at()));
+        states.add(before());
         Set<Integer> examined = new TreeSet<>();
         for (Injection each : injections) {
             if (examined.add(each.fault())) {
@@ -131,19 +166,25 @@ final class SettledStates {
 
     /** Examines the first occurrence of a fault, and if that ends too early, the time after its repair. Null without an injection. */
     private Selection select(int fault) {
-        List<Injection> own =
-                injections.stream().filter(each -> each.fault() == fault).toList();
-        if (own.isEmpty()) {
-            return null;
-        }
-        Injection first = own.get(0);
-        Selection during = during(first);
-        long repair = own.get(own.size() - 1).healed();
-        if (during.status == SettledStatus.SETTLED || repair >= recorder.endNanos()) {
+        Selection during = select(PeriodKind.WITH_FAULT, fault);
+        Selection after = select(PeriodKind.AFTER_REPAIR, fault);
+        if (after == null || during.status == SettledStatus.SETTLED) {
             return during;
         }
-        Selection after = select(repair, recorder.windows.next(Math.max(repair, first.at() + 1)));
         return after.status == SettledStatus.SETTLED ? new Selection(SettledStatus.REPAIRED, after.slices) : after;
+    }
+
+    /** Examines the first occurrence of a fault, or the time after its last repair. Null if the run has no such period. */
+    private Selection select(PeriodKind kind, int fault) {
+        List<Injection> own =
+                injections.stream().filter(each -> each.fault() == fault).toList();
+        if (own.isEmpty() || kind == PeriodKind.WITH_FAULT) {
+            return own.isEmpty() ? null : during(own.get(0));
+        }
+        long repair = own.get(own.size() - 1).healed();
+        return repair >= recorder.endNanos()
+                ? null
+                : select(repair, recorder.windows.next(Math.max(repair, own.get(0).at() + 1)));
     }
 
     /** Returns the first series of an interval that settles, or else the finding for the last. */
@@ -181,7 +222,7 @@ final class SettledStates {
         List<TimeSlice> observed = served.isEmpty() ? series : served;
         List<TimeSlice> latest = lastHalf(observed);
         int start = 0;
-        for (int w = 0; w < workloads; w++) {
+        for (int w : workloads) {
             if (sum(latest, w).committed > 0 && (backlogTrend(observed, w) > 0 || backlogTrend(latest, w) > 0)) {
                 return new Selection(SettledStatus.QUEUE_GROWS, latest);
             }
@@ -191,8 +232,8 @@ final class SettledStates {
         List<TimeSlice> rest = served.subList(Math.min(start + 1, served.size()), served.size());
         boolean steady = rest.size() >= MIN_SLICES;
         long attempts = 0;
-        for (int w = 0; w < workloads && steady; w++) {
-            steady = backlogTrend(rest, w) == 0 && !latencyShifts(rest, w) && !queueDrifts(rest, w);
+        for (int w : workloads) {
+            steady = steady && backlogTrend(rest, w) == 0 && !latencyShifts(rest, w) && !queueDrifts(rest, w);
             attempts += sum(rest, w).attempts;
         }
         return steady && attempts >= MIN_ATTEMPTS
@@ -283,8 +324,12 @@ final class SettledStates {
         return series.isEmpty() ? new Period(0, 0) : new Period(series.get(0).from, series.get(series.size() - 1).to);
     }
 
-    private static StateFigures figures(List<TimeSlice> series, int workload, boolean steady) {
-        return sum(series, workload).figures(period(series).nanos(), steady);
+    private StateFigures figures(List<TimeSlice> series, int workload, boolean steady) {
+        // A surge adds clients to a closed loop.
+        boolean surged = injections.stream().anyMatch(each -> each.at() < period(series).to()
+                && recorder.plan.faults().get(each.fault()).kind().equals("surge"));
+        int clients = surged ? 0 : realConnections(workload, recorder.plan.workloads().get(workload).clients());
+        return sum(series, workload).figures(period(series).nanos(), steady, clients);
     }
 
     private static StateCounts sum(List<TimeSlice> series, int workload) {

@@ -55,8 +55,8 @@ final class StateCounts {
         return (double) backlog / arrivals;
     }
 
-    /** Unfinished transactions are in flight in a steady state, and unserved in any other. */
-    StateFigures figures(long nanos, boolean steady) {
+    /** Unfinished transactions are in flight in a steady state, and unserved in any other. An open loop has 0 {@code clients}. */
+    StateFigures figures(long nanos, boolean steady, double clients) {
         StateFigures figures = new StateFigures(
                 attempts,
                 null,
@@ -65,7 +65,7 @@ final class StateCounts {
                 Tally.share(served, steady ? finished : offered),
                 released == 0 || committed == 0 || nanos <= 0
                         ? null
-                        : (Double) (heldNanos / released * offered / nanos));
+                        : (Double) Math.min(clients > 0 ? clients : Double.MAX_VALUE, heldNanos / released * offered / nanos));
         return aborts.sample().map(each -> each.in(figures)).orElse(figures);
     }
 }

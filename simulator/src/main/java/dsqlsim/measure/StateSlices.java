@@ -97,7 +97,8 @@ final class StateSlices {
     }
 
     void commitAnswered(int workload, long from, long now) {
-        if (!plan.faults().isEmpty()) {
+        // A commit that a fault or a repair overtakes belongs to neither state.
+        if (from >= faultChangeNanos) {
             at(from).of(workload).commits.record(now - from);
         }
     }

@@ -1,5 +1,6 @@
 package dsqlsim.run;
 
+import dsqlsim.scenario.internal.ScenarioInputs;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.event.EventTypes;
 import dsqlsim.fault.ConnectionFailure;
@@ -131,7 +132,7 @@ final class ResultOfRun {
                         .run(summary())
                         .verdict(verdict)
                         .metrics(scalars)
-                        .workloads(new PoolFindings(of, builder).addTo(workloads))
+                        .workloads(new PoolFindings(of, builder).addTo(builder.withPeriods(workloads)))
                         .regions(regions)
                         .waits(builder.waits())
                         .incidents(builder.incidents())
@@ -188,7 +189,10 @@ final class ResultOfRun {
 
     private ScenarioSource source() {
         Scenario.Source source = scenario.source();
-        return new ScenarioSource(scenario.name(), scenario.question(), source.sha256(), Reproduction.path(scenario));
+        List<String> assumed = new ArrayList<>(of.clients.assumptions());
+        scenario.nearWitnessNote().ifPresent(assumed::add);
+        return new ScenarioSource(
+                scenario.name(), scenario.question(), source.sha256(), Reproduction.path(scenario), ScenarioInputs.of(scenario, assumed));
     }
 
     private RunSummary summary() {

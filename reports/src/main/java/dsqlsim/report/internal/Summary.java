@@ -60,13 +60,14 @@ public record Summary(
         return lines;
     }
 
-    /** Returns the headline, the cause, the findings and the warnings as lines of plain text. */
+    /** Returns the headline, the explanation and the warnings as lines of plain text. */
     public String text() {
         List<String> lines = new ArrayList<>(List.of(headline));
         if (!cause.isEmpty()) {
             lines.add("Cause: " + String.join(" ", cause));
         }
         findings.forEach(each -> lines.add(each.label + ": " + each.text));
+        assumed.forEach(each -> lines.add("Assumed: " + each));
         warnings.forEach(each -> lines.add("warning: " + each));
         return String.join("\n", lines);
     }

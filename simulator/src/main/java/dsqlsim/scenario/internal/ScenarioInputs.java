@@ -1,0 +1,120 @@
+package dsqlsim.scenario.internal;
+
+import dsqlsim.report.Figures;
+import dsqlsim.report.RunInputs;
+import dsqlsim.report.RunInputs.WorkloadInputs;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.RetrySpec;
+import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.KeysSpec;
+import dsqlsim.workload.WorkloadSpec.TransactionSpec;
+import dsqlsim.workload.internal.PoolOrigin.PoolSource;
+import dsqlsim.world.Geography;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Describes the system, the load and the clients of a scenario for its result. */
+public final class ScenarioInputs {
+    private static final int TRANSACTIONS_NAMED = 3;
+
+    private ScenarioInputs() {}
+
+    /** {@code assumptions} are those warnings of the run that ask for no correction. */
+    public static RunInputs of(Scenario scenario, List<String> assumptions) {
+        Geography places = scenario.topology().places();
+        String system = String.join(" and ", places.fullRegionNames())
+                + (places.fullRegions() == 1 ? ", " + Figures.counted(places.zones(0), "zone") : "")
+                + (places.witness() < 0 ? "" : ", witness " + places.witnessName());
+        boolean scaled = scenario.settings().scale().workloads().stream()
+                .anyMatch(load -> load.types().stream().anyMatch(type -> type.weight() > 1));
+        List<WorkloadInputs> workloads = scenario.workloads().stream()
+                .map(each -> workload(each, load(each) + (scaled ? ", as a scale model of the real load" : "")))
+                .toList();
+        return new RunInputs(system, workloads, scenario.source().text(), scenario.source().overrides(), assumptions);
+    }
+
+    private static String load(WorkloadSpec load) {
+        String arrivals = "a schedule";
+        if (load.arrivals() instanceof ArrivalsSpec.OpenLoop open) {
+            arrivals = Figures.rate(open.ratePerSecond());
+        } else if (load.arrivals() instanceof ArrivalsSpec.Closed closed) {
+            arrivals = Figures.counted(closed.count(), "client")
+                    + (closed.think().isZero() ? "" : " (think time " + Figures.duration(closed.think().mean() / 1e9) + ")");
+        }
+        boolean usesKeys = load.transactions().stream().anyMatch(each -> each.script() == null);
+        return arrivals + " from " + (load.zone() == null ? load.region() : load.zone()) + ", "
+                + mix(load.transactions()) + " on "
+                + (usesKeys ? keys(load.keys()) : Figures.counted(load.tables().size(), "table"));
+    }
+
+    private static String mix(List<TransactionSpec> mix) {
+        if (mix.size() == 1) {
+            return rows(mix.get(0));
+        }
+        double total = mix.stream().mapToDouble(TransactionSpec::weight).reduce(0, Double::sum);
+        List<String> named = mix.stream()
+                .sorted(Comparator.comparingDouble(each -> -each.weight()))
+                .limit(TRANSACTIONS_NAMED)
+                .map(each -> Figures.share(each.weight() / total) + " " + each.name() + " (" + rows(each) + ")")
+                .toList();
+        return String.join(", ", named) + (mix.size() > named.size() ? " and " + (mix.size() - named.size()) + " more" : "");
+    }
+
+    private static String rows(TransactionSpec type) {
+        String reads = Figures.counted(type.reads(), "read");
+        String writes = Figures.counted(type.writes(), "write");
+        return (type.script() == null ? "" : "up to ")
+                + (type.writes() == 0 ? reads : type.reads() == 0 ? writes : reads + " and " + writes);
+    }
+
+    private static String keys(KeysSpec keys) {
+        String skew = switch (keys.kind()) {
+            case UNIFORM -> keys.equals(KeysSpec.DEFAULT) ? " (default)" : "";
+            case ZIPF -> " (Zipf, skew " + Figures.digits(keys.skew()) + ")";
+            case HOTSPOT -> " (" + Figures.share(keys.hotShare()) + " on " + Figures.counted(keys.hotKeys(), "hot key") + ")";
+        };
+        return Figures.counted(keys.space(), "key") + skew;
+    }
+
+    private static WorkloadInputs workload(WorkloadSpec load, String description) {
+        List<String> stated = new ArrayList<>(load.client().libraries());
+        List<String> defaults = new ArrayList<>();
+        int pool = load.connections().pool();
+        PoolSource source = load.client().poolOrigin().source();
+        (source == PoolSource.FITTED ? defaults : stated)
+                .add(pool == WorkloadSpec.ConnectionsSpec.POOL_MAX
+                        ? "an unlimited pool"
+                        : "a pool of " + Figures.count(pool)
+                                + (source == PoolSource.LIBRARY ? " (the library's default for one process)" : ""));
+        (load.retry().equals(RetrySpec.DEFAULT) ? defaults : stated).add(retries(load.retry()));
+        if (load.timeoutNanos() == WorkloadSpec.NONE) {
+            defaults.add("no timeout");
+        } else {
+            stated.add("timeout " + Figures.duration(load.timeoutNanos() / 1e9));
+        }
+        if (load.deadlineNanos() != WorkloadSpec.NONE) {
+            stated.add("deadline " + Figures.duration(load.deadlineNanos() / 1e9));
+        }
+        if (!load.routing().home().equals(load.region())) {
+            stated.add("endpoint " + load.routing().home());
+        }
+        if (!load.routing().failover().isEmpty()) {
+            stated.add("failover to " + String.join(" or ", load.routing().failover()));
+        }
+        if (load.hosted()) {
+            String standby = load.application().standby();
+            stated.add(standby == null ? "no standby application" : "a standby application in " + standby);
+        }
+        return new WorkloadInputs(load.name(), description, stated, defaults);
+    }
+
+    private static String retries(RetrySpec retry) {
+        if (retry.attempts() == 1) {
+            return "no retry";
+        }
+        return (retry.attempts() == RetrySpec.UNLIMITED ? "unlimited" : "up to " + retry.attempts()) + " attempts"
+                + (retry.conflictsOnly() ? " on conflicts" : "");
+    }
+}
