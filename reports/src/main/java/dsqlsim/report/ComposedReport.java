@@ -294,7 +294,7 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
                             Headline::value,
                             each -> Tone.STRONG);
             if (figures.stream().anyMatch(each -> each.status() != null)) {
-                table.figure("Objective", Headline::objective)
+                table.figure(figures.stream().allMatch(each -> each.objective().isEmpty()) ? "" : "Objective", Headline::objective)
                         .name(
                                 "",
                                 each -> each.status() == null

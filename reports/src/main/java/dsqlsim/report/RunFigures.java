@@ -246,7 +246,7 @@ final class RunFigures {
     private static String unfinished(RunResult result) {
         long open = sum(result, each -> each.transactions().open());
         return hasBacklog(result)
-                ? "; " + Figures.count(open) + " more unfinished at the end" + FigureOverRuns.firstRun(result)
+                ? "; " + Figures.count(open) + " unfinished" + FigureOverRuns.firstRun(result)
                 : "";
     }
 

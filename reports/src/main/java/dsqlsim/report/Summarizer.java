@@ -184,7 +184,7 @@ final class Summarizer {
             boolean assumed = wait != null && assumed().stream().anyMatch(each -> each.contains(wait.setting() + " = "));
             OutageCause cause =
                     assumed ? OutageCause.withoutSetting(result, outage.time()) : OutageCause.of(result, outage.time());
-            lines.add((hasSeveralFaults() ? outage.fault().id() + ": " + cause.clause() + "." : cause.title())
+            lines.add((hasSeveralFaults() ? outage.fault().id() + ": " + cause.clause() : cause.title()) + "."
                     + (WorstOutage.missesRto(outage.fault()) ? " To test remedies, run 'dsqlsim assess'." : ""));
         }
         if (!OutageParts.sum(outage.time()).isEmpty()) {
@@ -221,7 +221,7 @@ final class Summarizer {
         lines.addAll(ContentionReport.findings(result));
         List<String> errors = ErrorTable.errors(result).stream()
                 .filter(each -> each.transactions() > 0)
-                .map(each -> Figures.count(each.transactions()) + " " + ErrorTable.label(each)
+                .map(each -> Figures.count(each.transactions()) + " with " + ErrorTable.label(each)
                         + (each.sqlstate() == null ? "" : ", SQLSTATE " + ErrorTable.sqlState(each)))
                 .toList();
         add(lines, "Failed", errors.isEmpty() ? "" : String.join("; ", errors) + end);

@@ -30,6 +30,9 @@ final class SummaryScreen {
     /** Further statements under one label are always left out. */
     private static final int PER_LABEL = 6;
 
+    /** The parts that lose the blank line below them, in that order. */
+    private static final List<Integer> GAPS = List.of(3, 4, 0, 2, 1);
+
     /** The labels that stay longest, the most important last. */
     private static final List<String> PRIORITY = List.of("Load", "System", "Action", "Fault", "Assumed", WARNING, "Cause");
 
@@ -61,12 +64,9 @@ final class SummaryScreen {
 
     ComposedReport fitted(List<ReportBlock> strip, Section footer) {
         List<SummaryLine> expendable = expendable();
-        ComposedReport report = compose(strip, footer, true);
-        if (!fits(report)) {
-            report = compose(List.of(), footer, true);
-        }
-        if (!fits(report)) {
-            report = compose(List.of(), footer, false);
+        ComposedReport report = compose(strip, footer, 0);
+        for (int joined = 0; joined <= GAPS.size() && !fits(report); joined++) {
+            report = compose(List.of(), footer, joined);
         }
         while (!fits(report) && (reasons.size() > 1 || !expendable.isEmpty())) {
             if (reasons.size() > 2 || expendable.isEmpty()) {
@@ -75,7 +75,7 @@ final class SummaryScreen {
             } else {
                 omit(expendable.remove(0));
             }
-            report = compose(List.of(), footer, false);
+            report = compose(List.of(), footer, GAPS.size());
         }
         return report;
     }
@@ -108,6 +108,19 @@ final class SummaryScreen {
         omitted++;
     }
 
+    /** The headline already names the requests behind the only RTO. */
+    private List<Headline> measures() {
+        boolean named = result.faults().size() == 1
+                && !FigureOverRuns.isRepeated(result)
+                && summary.downtime() != null
+                && (summary.downtime().seconds() > 0 || WorstOutage.isUnknown(result.faults().get(0)));
+        return summary.measures().stream()
+                .map(each -> named && each.definition().equals("rto")
+                        ? new Headline(each.label(), "rto", each.value(), "", each.tone(), each.objective(), each.status())
+                        : each)
+                .toList();
+    }
+
     private boolean fits(ComposedReport report) {
         int limit = LINES
                 + LINES_PER_WORKLOAD * Math.max(0, result.workloads().size() - 1)
@@ -115,7 +128,7 @@ final class SummaryScreen {
         return TerminalReport.render(report, false, COLUMNS).chars().filter(each -> each == '\n').count() <= limit;
     }
 
-    private ComposedReport compose(List<ReportBlock> strip, Section footer, boolean spaced) {
+    private ComposedReport compose(List<ReportBlock> strip, Section footer, int joined) {
         List<ReportBlock> last = new ArrayList<>(blocks(notes));
         if (omitted > 0) {
             long warnings = summary.warnings().size() - notes.stream().filter(each -> each.label().equals(WARNING)).count();
@@ -124,21 +137,24 @@ final class SummaryScreen {
         }
         List<List<? extends ReportBlock>> parts = List.of(
                 blocks(inputs),
-                List.of(new KeyFigures(summary.measures(), FigureOverRuns.statistic(result)).table()),
+                List.of(new KeyFigures(measures(), FigureOverRuns.statistic(result)).table()),
                 List.of(summary.stateTable()),
                 strip,
                 last,
                 footer.blocks());
         List<Section> sections = new ArrayList<>();
-        List<ReportBlock> all = new ArrayList<>();
-        for (List<? extends ReportBlock> part : parts) {
-            sections.add(new Section("summary", "", part));
-            all.addAll(part);
+        List<ReportBlock> blocks = new ArrayList<>();
+        for (int i = 0; i < parts.size(); i++) {
+            blocks.addAll(parts.get(i));
+            if (!GAPS.subList(0, joined).contains(i)) {
+                sections.add(new Section("summary", "", blocks));
+                blocks.clear();
+            }
         }
         PassStatus status = summary.status();
-        String question = spaced ? result.scenario().question() : "";
+        String question = joined < GAPS.size() ? result.scenario().question() : "";
         return new ComposedReport(
                 new ReportHead(summary.headline(), status.tone(), status.label(), summary.subject(), question, "", reasons),
-                spaced ? sections : List.of(new Section("summary", "", all)));
+                sections);
     }
 }

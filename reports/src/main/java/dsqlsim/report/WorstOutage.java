@@ -262,7 +262,7 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
 
     /** Returns a space and a sentence on the same fault's longest outage of another operation; empty without one. */
     String other(String operation) {
-        return time.operation().equals(operation) || degraded().isPresent()
+        return degraded().map(each -> each.degradation().operation()).orElse(time.operation()).equals(operation)
                 ? ""
                 : longest(all(result, fault).stream()
                                 .filter(each -> each.time.operation().equals(operation)))
@@ -272,10 +272,11 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
     }
 
     private String beside(WorstOutage other, String requests) {
-        if (other.degraded().isPresent()) {
+        if (degraded().isEmpty() && other.degraded().isPresent()) {
             return requests + ": " + other.sentence();
         }
-        boolean same = other.time.region().equals(time.region())
+        boolean same = degraded().isEmpty()
+                && other.time.region().equals(time.region())
                 && other.share().equals(share())
                 && other.course().equals(course());
         return same
@@ -339,7 +340,9 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
                     ? "were partly unavailable"
                     : "were unavailable";
         }
-        double failed = downtime().failed() / downtime().unserved();
+        // An open outage counts the requests that are still in the queue as failed.
+        boolean onlyQueued = queuedSeconds() > 0 && RunFigures.sum(result, each -> each.transactions().gaveUp()) == 0;
+        double failed = onlyQueued ? 0 : downtime().failed() / downtime().unserved();
         return failed >= MOSTLY ? "failed" : failed <= 1 - MOSTLY ? "stalled" : "failed or stalled";
     }
 

@@ -120,9 +120,16 @@ final class SettledStates {
 
     private WorkloadPeriod state(PeriodKind kind, String fault, Selection found, int workload) {
         Period period = period(found.slices);
-        Double mean = sum(found.slices, workload).commits.statistic("mean");
+        StateCounts counts = sum(found.slices, workload);
+        Double mean = counts.commits.statistic("mean");
         StateFigures figures = figures(found.slices, workload, found.status.isSteady());
-        return new WorkloadPeriod(kind, fault, found.status, period.from() / 1e9, period.to() / 1e9, mean, figures);
+        SettledStatus status = found.status;
+        if (counts.released == 0 && (status == SettledStatus.QUEUE_GROWS || status == SettledStatus.NOT_RECOVERED)) {
+            // Nothing was answered in this period, so its attempts describe the next one.
+            status = SettledStatus.NOT_RECOVERED;
+            figures = new StateFigures(0, null, null, null, figures.served(), null);
+        }
+        return new WorkloadPeriod(kind, fault, status, period.from() / 1e9, period.to() / 1e9, mean, figures);
     }
 
     private List<TimeSlice> before() {
@@ -327,7 +334,7 @@ final class SettledStates {
     private StateFigures figures(List<TimeSlice> series, int workload, boolean steady) {
         // A surge adds clients to a closed loop.
         boolean surged = injections.stream().anyMatch(each -> each.at() < period(series).to()
-                && recorder.plan.faults().get(each.fault()).kind().equals("surge"));
+                && recorder.plan.faults().get(each.fault()).kind().equals("load"));
         int clients = surged ? 0 : realConnections(workload, recorder.plan.workloads().get(workload).clients());
         return sum(series, workload).figures(period(series).nanos(), steady, clients);
     }
