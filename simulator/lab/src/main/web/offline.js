@@ -1,6 +1,6 @@
 // Keeps the page for when there is no network. With one, what it gets is what is newest.
 
-const FILES = ['./', 'page.css', 'lab.css', 'lab.js', 'assessment.js', 'course.js', 'dom.js', 'editor.js', 'engine.js', 'file.js', 'gallery.js',
+const FILES = ['./', 'page.css', 'lab.css', 'lab.js', 'assessment.js', 'course.js', 'dom.js', 'drafts.js', 'editor.js', 'engine.js', 'file.js', 'gallery.js',
   'language.js', 'link.js', 'own.js', 'results.js', 'sliders.js', 'steps.js', 'frame.html', 'icon.svg', 'worker.js', 'wasm-runtime.js', 'simulator.wasm'];
 const CACHE = 'dsqlsim-laboratory';
 

@@ -8,6 +8,8 @@ const calls = {
   check: (on, {path, text, overrides = []}) => on.check(path, text, overrides),
   run: (on, {path, text, overrides = []}, progress) => on.run(path, text, overrides, progress),
   ranges: (on, {path, text, overrides = []}, progress) => on.ranges(path, text, overrides, progress),
+  diff: (on, {path, text, overrides = [], previous}, progress) =>
+    on.diff(previous.path, previous.text, previous.overrides ?? [], path, text, overrides, progress),
   compare: (on, {path, text, overrides = []}, progress) => on.compare(path, text, overrides, progress),
   assess: (on, {path, text, overrides = [], alternative = '', until = ''}, progress, event) =>
     on.assessUntil(path, text, overrides, alternative, progress, event, until),

@@ -1,6 +1,6 @@
 // Displays an assessment: its matrix as the cells arrive, and then the verdict, the options and the document.
 import {$, make, unbroken} from './dom.js';
-import {framed, scrolled, showBadge} from './results.js';
+import {offer, showReport} from './results.js';
 
 export class Assessment {
   #link;
@@ -46,7 +46,7 @@ export class Assessment {
     for (const each of cells.filter(one => one.architecture !== own)) this.add(each);
 
     $('assessment-note').textContent = '';
-    showBadge($('assessment-badge'), status);
+    Object.assign($('assessment-badge'), {textContent: status.label, className: 'outcome-badge ' + status.tone});
     $('assessment-answer').replaceChildren(...unbroken(answer));
     $('advice').hidden = !options.length;
     $('advice-lead').textContent = !remedied ? 'No option meets every objective.' : stage === 'end' ? 'This fix is recommended.' : 'This fix met the objectives in a first test.';
@@ -56,8 +56,7 @@ export class Assessment {
     $('assessment-more').hidden = !alternatives.length;
     $('alternative').replaceChildren(new Option('none', ''), ...alternatives.map(each => new Option(each)));
     $('alternative').value = alternative;
-    $('document-report').replaceChildren(framed(report, 'Assessment document'));
-    offer($('save-document'), name + '-assessment.html', report, 'text/html');
+    showReport('document-report', 'Assessment document', report, name + '-assessment.html');
   }
 
   #option({facts, edits, file, scenario}) {
@@ -101,7 +100,7 @@ export class Assessment {
         else if (!$('document').hidden) field.append(make('span', 'does not apply', 'hint'));
       }
     }
-    $('matrix').replaceChildren(scrolled(table, 'Failures by architecture'));
+    $('matrix').replaceChildren(table);
     $('assessment-cells').hidden = false;
   }
 
@@ -114,11 +113,4 @@ export class Assessment {
     this.#link(failure + '-cell', scenario).then(address => link.href = address);
     return link;
   }
-}
-
-/** Makes a link download a text. */
-function offer(link, name, text, type) {
-  URL.revokeObjectURL(link.href);
-  link.href = URL.createObjectURL(new Blob([text], {type}));
-  link.download = name;
 }

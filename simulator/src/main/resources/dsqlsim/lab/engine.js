@@ -5,7 +5,7 @@ const served = document.documentElement.dataset.engine === 'server';
 /** Where it runs, in words. */
 export const place = served ? 'on this machine' : 'in this browser';
 
-const RUNS = new Set(['run', 'ranges', 'compare', 'assess', 'step']);
+const RUNS = new Set(['run', 'ranges', 'diff', 'compare', 'assess', 'step']);
 /** A link may hold anything, also what takes for ever. */
 const RUN_MAX_MINUTES = 15;
 const CHECK_MAX_SECONDS = 20;

@@ -1,4 +1,4 @@
-// The start page: the bundled scenarios by group, with a search box.
+// The start page: eight scenarios, the others in a fold, and a search of all.
 import {$, make} from './dom.js';
 import {named} from './link.js';
 
@@ -8,31 +8,50 @@ const ARCHITECTURES = {
   'self-managed': 'Self-managed database',
   'active-active-lww': 'Active-active, last writer wins',
 };
+const FEATURED = {
+  'az-power-interruption': 'Zone loss',
+  'region-loss': 'Region loss',
+  'region-isolation': 'Region partition',
+  'witness-loss': 'Witness loss',
+  'adjudicator-leader-crash': 'Leader crash',
+  'hot-key': 'Write conflicts',
+  'clock-lie': 'Clock skew',
+  'global-database-failover': 'Manual failover',
+};
+/** The search treats the words of each list as the same. */
+const SYNONYMS = [
+  ['zone', 'zones', 'az', 'azs', 'zonal'],
+  ['loss', 'outage', 'outages', 'failure', 'fails', 'down', 'power', 'crash', 'crashes'],
+  ['partition', 'partitioned', 'isolation', 'cut', 'network'],
+  ['conflict', 'conflicts', 'contention', 'abort', 'aborts', 'occ'],
+];
+
+const wordsOf = text => text.toLowerCase().replaceAll('availability zone', 'zone').split(/[\s,.?:]+/).filter(Boolean);
 
 /** Lists the scenarios. Their links carry `model`. */
 export function showGallery(scenarios, model) {
-  const entries = [];
+  const item = ({name, question, text}) => {
+    const link = Object.assign(make('a'), {href: '#' + named(name, model)});
+    const architecture = ARCHITECTURES[/^ *architecture: ([\w-]+)/m.exec(text)?.[1]] ?? 'Aurora DSQL';
+    link.append(make('b', FEATURED[name] ?? name), ' ', make('span', architecture, 'design'), ' ', make('span', question));
+    return make('li').appendChild(link).parentElement;
+  };
+  const featured = Object.keys(FEATURED).map(name => scenarios.find(each => each.name === name));
   for (const title of new Set(scenarios.map(each => each.group))) {
-    const group = $('groups').appendChild(make('section'));
-    group.append(make('h2', title));
-    const list = group.appendChild(make('ul'));
-    for (const each of scenarios.filter(one => one.group === title)) {
-      const architecture = ARCHITECTURES[/^ *architecture: ([\w-]+)/m.exec(each.text)?.[1]] ?? 'Aurora DSQL';
-      const item = list.appendChild(make('li'));
-      const link = item.appendChild(make('a'));
-      const name = link.appendChild(make('span', '', 'name'));
-      name.append(make('code', each.name), make('span', architecture, 'design'));
-      link.append(each.question);
-      link.href = '#' + named(each.name, model);
-      entries.push({item, words: [each.name, each.question, architecture, title].join(' ').toLowerCase()});
-    }
+    $('groups').append(make('h3', title), make('ul', '', 'scenarios'));
+    $('groups').lastChild.append(...scenarios.filter(each => each.group === title).map(item));
   }
-  $('search').oninput = () => filter(entries);
+  $('search').oninput = () => {
+    const terms = wordsOf($('search').value);
+    const found = [...new Set([...featured, ...scenarios])].filter(each => matches(`${each.name} ${item(each).textContent}`, each.group, terms));
+    $('listed').replaceChildren(...(terms.length ? found : featured).map(item));
+    $('matches').textContent = terms.length ? `${found.length} of ${scenarios.length} scenarios` : '';
+  };
+  $('search').oninput();
 }
 
-function filter(entries) {
-  const terms = $('search').value.toLowerCase().split(/\s+/).filter(Boolean);
-  for (const {item, words} of entries) item.hidden = !terms.every(term => words.includes(term));
-  for (const group of $('groups').children) group.hidden = !group.querySelector('li:not([hidden])');
-  $('matches').textContent = terms.length ? `${entries.filter(each => !each.item.hidden).length} of ${entries.length} scenarios` : '';
+function matches(text, group, terms) {
+  const words = wordsOf(text.replaceAll('-', ' '));
+  return terms.every(term => SYNONYMS.find(each => each.includes(term))?.some(each => words.includes(each))
+    ?? `${text} ${group}`.toLowerCase().includes(term));
 }

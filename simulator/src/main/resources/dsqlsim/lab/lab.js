@@ -3,12 +3,13 @@ import {Assessment} from './assessment.js';
 import {ask, place, prepare} from './engine.js';
 import {course, judged} from './course.js';
 import {$, make, unbroken} from './dom.js';
+import {drafts, keep} from './drafts.js';
 import {Editor} from './editor.js';
 import {readScenario} from './file.js';
 import {showGallery} from './gallery.js';
-import {modelNotice, named, pack, unpack} from './link.js';
-import {own} from './own.js';
-import {clearResults, markStale, showComparison, showRun} from './results.js';
+import {LINES_MAX, modelNotice, named, pack, unpack} from './link.js';
+import {examples} from './own.js';
+import {clearResults, markStale, offer, showComparison, showDifferences, showRun} from './results.js';
 import {Sliders} from './sliders.js';
 import {Steps} from './steps.js';
 
@@ -16,11 +17,12 @@ const CHECK_AFTER_MS = 250;
 /** Time limit for a run that a link starts, because a link can contain any scenario. */
 const UNASKED_MAX_MS = 60_000;
 
-/** The open scenario. Its edited text is in the editor; overrides are as for --set. */
+/** The open scenario; null on the start page. Its edited text is in the editor; overrides are as for --set. */
 let bundled = null;
 const overrides = new Map();
 const editor = new Editor($('editor'), () => {
   clearTimeout(checking);
+  keepDraft();
   showStaleness();
   checking = setTimeout(onChange, CHECK_AFTER_MS);
 }, async () => {
@@ -45,7 +47,7 @@ for (const each of gallery) {
   each.text = each.text.replace(/^# yaml-language-server.*\n/, ''); // For editors on a disk.
 }
 
-const known = [...gallery, ...course(gallery), own];
+const known = [...gallery, ...course(gallery), ...examples];
 
 showGallery(gallery, model);
 
@@ -82,53 +84,51 @@ $('file').onchange = async () => {
   $('file').value = ''; // Choosing the same file again must load it again.
 };
 
-/** Opens the scenario in the address and calls `begin` to run it. Without one, shows the start page and the example scenario. */
-async function onAddress(begin = () => run(true)) {
-  const skipped = location.hash === '#main'; // The link to the content names no experiment.
-  const part = skipped ? '' : location.hash.slice(1);
-  if (bundled && (skipped || part === written)) return;
+/** Opens the scenario in the address and calls `begin` to run it. Without one, shows the start page. */
+async function onAddress(begin = () => bundled.name === 'commit' && !isEdited() ? steps.start('write') : run(true)) {
+  const part = location.hash.slice(1);
+  if (bundled && part === written) return;
+  clearTimeout(checking);
   let experiment = null;
   try {
     experiment = part ? await unpack(part) : null;
   } catch {
     // Told below, like the name of a scenario that there is not.
   }
-  const of = experiment && (known.find(each => each.name === experiment.name) ?? (experiment.text && foreign(experiment)));
-  atGallery(!of);
+  const of = experiment && (known.find(each => each.name === experiment.name) ?? (experiment.text !== undefined && foreign(experiment)));
+  $('gallery').hidden = !!of;
+  $('bench').hidden = $('share').hidden = $('questions').hidden = !of;
   $('unreadable').hidden = !part || !!of;
-  cancel();
-  written = part;
-  bundled = of || own;
-  overrides.clear();
-  for (const each of of ? experiment.overrides : []) overrides.set(each.slice(0, each.indexOf('=')), each.slice(each.indexOf('=') + 1));
-  editor.text = of && experiment.text || bundled.text;
-  shown = compared = assessed = null;
   $('unopened').hidden = true;
+  cancel();
+  bundled = shown = compared = assessed = null;
   assessment.clear();
   steps.close();
   clearResults();
   sliders.clear();
-  const introductory = (bundled === own || bundled.step) && !part.startsWith('~');
-  $('model').textContent = of && !introductory ? modelNotice(experiment.model, model) : '';
+  scrollTo(0, 0);
+  if (!of) {
+    document.title = 'dsqlsim web UI';
+    return listDrafts();
+  }
+  written = part;
+  bundled = of;
+  overrides.clear();
+  for (const each of experiment.overrides) overrides.set(each.slice(0, each.indexOf('=')), each.slice(each.indexOf('=') + 1));
+  const draft = drafts.get(draftName());
+  editor.text = draft?.behind === part ? draft.text : experiment.text ?? bundled.text;
+  const introductory = (examples.includes(of) || of.step) && !part.startsWith('~');
+  $('model').textContent = introductory ? '' : modelNotice(experiment.model, model);
   $('model').hidden = !$('model').textContent;
   $('state').textContent = '';
   predict(bundled);
-  scrollTo(0, 0);
-  if (!of) {
-    await check();
-    document.title = 'dsqlsim web UI';
-  } else if (experiment.look) {
-    await steps.go(experiment.look);
-  } else if (of.step) {
-    await check();
-  } else {
-    await begin();
-  }
+  await (experiment.look ? steps.go(experiment.look) : of.step ? check() : begin());
 }
 
-function atGallery(is) {
-  $('gallery').hidden = !is;
-  $('share').hidden = $('questions').hidden = is;
+async function listDrafts() {
+  const links = [...drafts].map(async ([name, {text, behind}]) => Object.assign(make('a', name), {href: behind ? '#' + behind : await linkTo(name, text)}));
+  $('drafts').replaceChildren('Edited in this tab:', ...await Promise.all(links));
+  $('drafts').hidden = !drafts.size;
 }
 
 /** A step of the course asks for a prediction first. */
@@ -155,9 +155,13 @@ function judge(result) {
 // ---- the text
 
 const isEdited = () => editor.text !== bundled.text;
+const editedPath = () => bundled.name.replace(EXTENSION, '').replace(/-edited$/, '') + '-edited.yaml';
+/** An edited file keeps its new name after a reload, so that no report names the original. */
+const draftName = () => known.includes(bundled) ? bundled.name : editedPath();
+const keepDraft = () => keep(draftName(), isEdited() ? {text: editor.text, behind: written} : null);
 /** Results name the file that they come from. */
 const asked = () => ({
-  path: isEdited() ? bundled.name.replace(EXTENSION, '') + '-edited.yaml' : bundled.path,
+  path: isEdited() ? editedPath() : bundled.path,
   text: isEdited() ? editor.text : bundled.file,
   overrides: [...overrides].map(each => each.join('=')),
 });
@@ -171,10 +175,11 @@ async function onChange() {
 let checks = 0;
 async function check() {
   const own = ++checks;
-  const title = bundled.step || bundled === own ? bundled.group : `${bundled.group}: ${bundled.name}`;
+  const title = bundled.step || examples.includes(bundled) ? bundled.group : `${bundled.group}: ${bundled.name}`;
   $('group').textContent = isEdited() ? title + ' (edited)' : title;
   showStaleness();
   $('reset').hidden = !isEdited() && !overrides.size;
+  $('restore').hidden = (drafts.get(draftName())?.text ?? editor.text) === editor.text;
   $('settings').textContent = overrides.size ? `Overrides: ${[...overrides].map(each => each.join(' = ')).join(', ')}.` : '';
   document.title = isEdited() ? questionOf(editor.text) ?? bundled.question : bundled.question;
   $('question').replaceChildren(...unbroken(document.title));
@@ -191,10 +196,27 @@ async function check() {
   return !problems.length;
 }
 
-$('reset').onclick = () => {
-  editor.text = bundled.text;
+/** Replaces the text. The browser's Back button returns to the previous text and its overrides. */
+async function replaceText(text, keptOverrides) {
+  await address();
+  if (isEdited()) keep(draftName(), {text: editor.text, overrides: [...overrides]});
+  history.pushState(null, '', location.hash);
+  editor.text = text;
   overrides.clear();
-  onChange();
+  for (const each of keptOverrides) overrides.set(...each);
+  await onChange();
+}
+
+$('reset').onclick = () => replaceText(bundled.text, []);
+$('restore').onclick = () => replaceText(drafts.get(draftName()).text, drafts.get(draftName()).overrides ?? [...overrides]);
+
+// The file has the name that the report's command uses. That command passes the overrides.
+$('save-scenario').onclick = () => {
+  const {path, text, overrides} = asked();
+  const notes = path.endsWith('.json') ? [] : overrides.map(each => `\n# Run with --set ${each.replace(/\s/g, ' ')}\n`);
+  const link = make('a');
+  offer(link, path.split('/').pop(), text + notes.join(''), 'application/yaml');
+  link.click();
 };
 
 // ---- running
@@ -229,11 +251,6 @@ async function work(name, body, unasked = false, watcher = undefined) {
   $('cancel').hidden = $('progress').hidden = false;
   let answer;
   try {
-    if (!$('gallery').hidden) {
-      history.pushState(null, '', '#' + named(bundled.name, model)); // The Back button returns to the start page.
-      atGallery(false);
-      scrollTo(0, 0);
-    }
     address();
     if (!await check()) throw new Error('The scenario has errors. They are listed below the editor.');
     if (own !== running) return;
@@ -251,13 +268,18 @@ async function work(name, body, unasked = false, watcher = undefined) {
 
 /** `unasked` is true for what a link begins by itself. */
 async function run(unasked = false) {
-  const wanted = {...asked(), name: bundled.name};
+  const wanted = asked();
+  const previous = shown?.wanted;
   const answer = await work('run', wanted, unasked);
-  if (answer) show({...answer, wanted});
+  if (!answer) return;
+  show({...answer, wanted});
+  if (!previous || keyOf(previous) === keyOf(wanted)) return;
+  const differences = await work('diff', {...wanted, previous});
+  if (differences) showDifferences(differences, answer.name);
 }
 
 $('ranges').onclick = async () => {
-  const wanted = {...asked(), name: bundled.name};
+  const wanted = asked();
   const answer = await work('ranges', wanted);
   if (answer) show({...answer, wanted, ranged: true});
 };
@@ -304,22 +326,18 @@ const steps = new Steps({
   experiment: asked,
   replace: text => {
     editor.text = text;
+    keepDraft();
     onChange();
   },
   moved: () => address(),
 });
 $('step').onclick = () => steps.open();
 
-/** Makes a link of the start page open its scenario with `begin` instead of a run. */
-function startsWith(link, begin) {
-  link.onclick = async event => {
-    event.preventDefault();
-    history.pushState(null, '', '#' + named(link.hash.slice(1), model));
-    await onAddress(begin);
-  };
-}
-startsWith($('walk'), () => steps.start('write'));
-startsWith($('assess-shop'), () => assess());
+$('assess-shop').onclick = async event => {
+  event.preventDefault();
+  history.pushState(null, '', '#' + named('shop', model));
+  await onAddress(assess);
+};
 
 $('run').onclick = () => run();
 $('cancel').onclick = () => {
@@ -343,16 +361,17 @@ const sliders = new Sliders({
 });
 
 function show(result) {
-  showRun(result, result.ranged ? null : shown);
+  showRun(result);
   shown = result;
   judge(result);
   sliders.show(result);
   showStaleness();
 }
 
+const keyOf = ({text, overrides}) => JSON.stringify([text, overrides]);
+
 function showStaleness() {
-  const key = ({text, overrides}) => JSON.stringify([text, overrides]);
-  const differs = request => !!request && key(request) !== key(asked());
+  const differs = request => !!request && keyOf(request) !== keyOf(asked());
   markStale(differs(shown?.wanted), differs(compared), differs(assessed));
 }
 
@@ -363,16 +382,19 @@ let written = '';
 
 /** Keeps the experiment in the address, so that it can be copied, and survives a reload. */
 async function address() {
-  if (!$('gallery').hidden) return;
+  const [of, text] = [bundled, editor.text];
+  if (!of || text.split('\n').length > LINES_MAX) return;
   const part = await pack({
-    name: bundled.name,
-    text: isEdited() || !known.includes(bundled) ? editor.text : undefined,
+    name: isEdited() ? draftName() : bundled.name,
+    text: isEdited() || !known.includes(bundled) ? text : undefined,
     overrides: asked().overrides,
     look: steps.look,
     model,
   });
+  if (of !== bundled || text !== editor.text || location.hash.slice(1) !== written) return; // The user has typed or navigated since.
   written = part;
   history.replaceState(null, '', '#' + part);
+  if (drafts.get(draftName())?.text === text) keep(draftName(), {text});
 }
 
 $('share').onclick = async () => {
@@ -380,6 +402,12 @@ $('share').onclick = async () => {
   const copied = await navigator.clipboard?.writeText(location.href).then(() => true, () => false);
   $('share').textContent = copied ? 'Copied' : 'Copy the address bar';
   setTimeout(() => $('share').textContent = 'Copy link', 2000);
+};
+
+// Following this link would remove the scenario from the address.
+document.querySelector('.skip').onclick = event => {
+  event.preventDefault();
+  $('main').focus();
 };
 
 addEventListener('hashchange', () => onAddress());

@@ -1,4 +1,4 @@
-// A short example scenario for users to edit.
+// Two short scenarios: an example to edit, and a minimal commit to step through.
 
 const text = `dsqlsim: 1
 name: own
@@ -39,6 +39,17 @@ objectives:
   region: {rto: 30s, rpo: 0s}
 `;
 
-export const own = {
-  name: 'own', group: 'Your own scenario', question: /^question: (.*)$/m.exec(text)[1], path: 'own.yaml', text, file: text,
-};
+const minimal = `dsqlsim: 1
+question: How does a commit work?
+duration: 20s
+warmup: 2s
+topology:
+  {regions: [us-east-1, us-east-2], witness: us-west-2,
+   shards: 1, partitions: 1}
+workload:
+  - {name: orders, arrivals: 10/s, transactions: {writes: 1}}
+`;
+
+const entry = (name, group, text) => ({name, group, question: /^question: (.*)$/m.exec(text)[1], path: name + '.yaml', text, file: text});
+
+export const examples = [entry('own', 'Your own scenario', text), entry('commit', 'One write on one shard', minimal)];

@@ -126,11 +126,10 @@ function phasesOf({recoveries, metrics}) {
   return {spent, fired};
 }
 
-/** The parameters that get a slider: first the timers that fired, then by the length of their phase, then the least certain. */
-function ranked(assumptions, {spent, fired}, overrides) {
-  const timer = each => fired.get(each.id)?.seconds ?? (fired.get(RIVALS[each.id])?.seconds ?? 0) * 0.999;
-  const rank = each => [timer(each), spent[each.part] ?? 0, -CONFIDENCE.indexOf(each.confidence)];
-  return assumptions.filter(each => (timer(each) || spent[each.part] || each.id in ALWAYS || overrides.has(each.id)) && each.low && scaleOf(each))
+/** The parameters that get a slider: first those in `main`, then by the length of their phase, then the least certain. */
+function ranked(assumptions, {spent, fired}, main) {
+  const rank = each => [+main.includes(each.id), -main.indexOf(each.id), fired.get(each.id)?.seconds ?? spent[each.part] ?? 0, -CONFIDENCE.indexOf(each.confidence)];
+  return assumptions.filter(each => (main.includes(each.id) || fired.has(each.id) || spent[each.part] || each.id in ALWAYS) && each.low && scaleOf(each))
     .sort((a, b) => rank(b).map((each, i) => each - rank(a)[i]).find(Boolean) ?? 0);
 }
 
@@ -145,23 +144,27 @@ export class Sliders {
 
   clear() {
     this.#rows.clear();
+    $('changes').hidden = true;
     $('sliders').replaceChildren();
     $('others').replaceChildren();
   }
 
   show(result) {
     const phases = phasesOf(result);
-    for (const {id} of ranked(result.assumptions, phases, this.#page.overrides)) {
-      const important = phases.fired.has(id) || phases.fired.has(RIVALS[id]) || this.#page.overrides.has(id) && !this.#rows.has(id);
-      if (!this.#rows.has(id)) {
-        this.#rows.set(id, new Slider(result.assumptions.find(each => each.id === id), this.#page));
-        $(important || $('sliders').children.length < MAIN_SLIDERS ? 'sliders' : 'others').append(this.#rows.get(id).element);
-      } else if (important && this.#rows.get(id).element.parentElement === $('others')) {
-        $('more').open = true;
-      }
-    }
+    const main = [...result.deciding.flatMap(id => [id, RIVALS[id]]), ...this.#page.overrides.keys()];
+    ranked(result.assumptions, phases, main).forEach((each, i) => {
+      const isNew = !this.#rows.has(each.id);
+      if (isNew) this.#rows.set(each.id, new Slider(each, this.#page));
+      const {element} = this.#rows.get(each.id);
+      const important = main.includes(each.id) || !result.deciding.length && i < MAIN_SLIDERS && phases.spent[each.part];
+      if (isNew) $(important ? 'sliders' : 'others').append(element);
+      else if (important && !$('more').open && element.parentElement === $('others')) $('sliders').append(element);
+    });
+    const inFile = result.deciding.filter(id => !this.#rows.has(id));
+    $('deciding').textContent = inFile.length ? `The outage depends on ${inFile.join(' and ')}, which you set in the scenario.`
+      : 'Move a slider or type a value to run the scenario again.';
     for (const [id, row] of this.#rows) row.update(result.assumptions.find(each => each.id === id), phases.fired.get(id)?.phase);
-    $('changes').hidden = !this.#rows.size && $('ranges').hidden;
+    $('changes').hidden = !this.#rows.size && !inFile.length;
     $('more').hidden = !$('others').children.length;
   }
 }

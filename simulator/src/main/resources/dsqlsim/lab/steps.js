@@ -103,6 +103,7 @@ export class Steps {
     }
     const same = this.#told?.transaction === told.transaction && this.#stepped === JSON.stringify(experiment);
     $('outcome').textContent = told.outcome || (same ? $('outcome').textContent : '');
+    if (!told.every) condense(told);
     this.#told = told;
     this.#stepped = JSON.stringify(experiment);
     $('steps-state').textContent = '';
@@ -255,7 +256,27 @@ export class Steps {
   }
 }
 
-const textsOf = view => view.happened.length ? view.happened.map(each => each.text) : ['An internal event that does not affect this transaction.'];
+const isDelivery = ({text}) => text.startsWith('Delivered');
+
+/** Removes the steps that only deliver a message, except the requested step and those that start a new wait, as a quorum does. */
+function condense(told) {
+  const wanted = told.views[told.at];
+  told.views.forEach((view, i, all) => view.beliefs ??= all[i - 1]?.beliefs);
+  told.views = told.views.filter((view, i, all) => view === wanted || !view.happened.every(isDelivery)
+    || view.waits.some(each => each.includes(' waits until ') && !all[i - 1]?.waits.includes(each)));
+  told.at = told.views.indexOf(wanted);
+}
+
+/** States each message once, when it is sent, with all its receivers. */
+function textsOf({happened}) {
+  if (!happened.length) return ['An internal event that does not affect this transaction.'];
+  const receivers = new Map();
+  for (const {text} of happened.every(isDelivery) ? happened : happened.filter(each => !isDelivery(each))) {
+    const [, what = text, to] = /^Sent: (.*) \(to (.*)\)\.$/.exec(text) ?? [];
+    receivers.set(what, to && [...receivers.get(what) ?? [], to]);
+  }
+  return [...receivers].map(([what, to]) => to ? `${what} (to ${to.join(', ')}).` : what);
+}
 
 function since(seconds) {
   if (seconds < 0) return 'before the transaction starts';
