@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
+import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -92,6 +93,21 @@ public final class Browser implements AutoCloseable {
     public void until(String condition) {
         driver.executeScript("const $ = id => document.getElementById(id); return (async () => { while (!(" + condition
                 + ")) await new Promise(next => setTimeout(next, 50)); })()");
+    }
+
+    /** Returns the visible text of an element of the report that the web UI shows in the element {@code holder}. */
+    public String framedText(String holder, String selector) {
+        until("$('" + holder + "').firstChild");
+        driver.switchTo().frame(driver.findElement(By.cssSelector("#" + holder + " iframe")));
+        // The frame replaces its document, which would end a wait inside it.
+        driver.manage().timeouts().implicitlyWait(PATIENCE);
+        try {
+            driver.findElement(By.tagName("footer"));
+            return driver.findElement(By.cssSelector(selector)).getDomProperty("innerText");
+        } finally {
+            driver.manage().timeouts().implicitlyWait(Duration.ZERO);
+            driver.switchTo().defaultContent();
+        }
     }
 
     /** {@code media}: screen or print; {@code scheme}: light or dark. */

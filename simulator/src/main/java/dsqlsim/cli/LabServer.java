@@ -14,6 +14,8 @@ import dsqlsim.run.Parallel;
 import dsqlsim.run.ProgramVersion;
 import dsqlsim.run.Tasks;
 import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.study.StudyStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +26,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,7 +35,7 @@ import java.util.concurrent.Executors;
 
 /**
  * The laboratory's page with the simulator behind it, for this machine alone. A question is a POST of JSON, and its answer is a JSON value a
- * line: how much is done, and at last the answer or an error. Nothing is kept from one question to the next.
+ * line: how much is done, and at last the answer or an error. No answer depends on an earlier question.
  */
 final class LabServer implements AutoCloseable {
     /** A scenario has at most 1 MiB, and in JSON a character may take six. */
@@ -46,7 +47,7 @@ final class LabServer implements AutoCloseable {
             "css", "text/css; charset=utf-8",
             "js", "text/javascript; charset=utf-8",
             "svg", "image/svg+xml");
-    private static final Set<String> SIMULATING = Set.of("run", "ranges", "compare", "assess", "step");
+    private static final Set<String> SIMULATING = Set.of("run", "ranges", "diff", "compare", "assess", "step");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int CORES = Runtime.getRuntime().availableProcessors();
     private static final Tasks ALL_CORES = Parallel.on(CORES);
@@ -175,13 +176,13 @@ final class LabServer implements AutoCloseable {
             throws InvalidScenario, InterruptedException {
         String path = question.path("path").asText();
         String text = question.path("text").asText();
-        List<String> overrides = new ArrayList<>();
-        question.path("overrides").forEach(each -> overrides.add(each.asText()));
+        List<String> overrides = overrides(question);
         return switch (name) {
             case "gallery" -> LabEngine.gallery();
             case "check" -> LabEngine.check(path, text, overrides);
             case "run" -> LabEngine.run(path, text, overrides, progress);
             case "ranges" -> LabEngine.ranges(path, text, overrides, ALL_CORES, progress);
+            case "diff" -> LabEngine.diff(scenario(question.path("previous")), scenario(question), progress);
             case "compare" -> LabEngine.compare(path, text, overrides, ALL_CORES, progress);
             case "assess" ->
                 assess(new LabAssessment(
@@ -213,6 +214,14 @@ final class LabServer implements AutoCloseable {
             case "regions" -> LabEngine.regions();
             default -> throw new IllegalArgumentException("unknown API route " + name);
         };
+    }
+
+    private static List<String> overrides(JsonNode question) {
+        return question.path("overrides").valueStream().map(JsonNode::asText).toList();
+    }
+
+    private static Scenario scenario(JsonNode question) throws InvalidScenario {
+        return ScenarioReader.read(question.path("path").asText(), question.path("text").asText(), overrides(question));
     }
 
     private static String assess(LabAssessment assessment) throws InterruptedException {

@@ -18,11 +18,22 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.scenario.internal.UnusedSettings;
 import dsqlsim.study.StudyStore;
+import dsqlsim.yaml.Document;
+import dsqlsim.yaml.TextInput;
+import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
@@ -35,6 +46,9 @@ import java.util.stream.Stream;
  */
 @SuppressWarnings("deprecation") // OutcomeSource keeps callers of the first release linking.
 public final class Dsqlsim implements Outcome.OutcomeSource {
+    /** The warnings that this JVM has printed, each with its scenario. A property would repeat them in every try. */
+    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
+
     private final Library.Text text;
     /** False if the text has no file or bundled name that a command could refer to. */
     private final boolean stored;
@@ -59,18 +73,43 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
         this.overrides = overrides;
     }
 
-    /** Loads a bundled scenario by name, or a scenario file by path. */
+    /** Loads a scenario from a file, by its bundled name, or from the class path. The first match counts. */
     public static Dsqlsim scenario(String nameOrPath) {
         try {
             return new Dsqlsim(Library.open(nameOrPath), true, List.of(), List.of(), null);
         } catch (InvalidScenario e) {
+            File file = new File(nameOrPath);
+            if (file.isFile()) {
+                throw new IllegalArgumentException(e.getMessage(), e);
+            }
+            return Stream.of(Thread.currentThread().getContextClassLoader(), Dsqlsim.class.getClassLoader())
+                    .map(each -> each == null ? null : each.getResource(nameOrPath.replaceFirst("^/", "")))
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .map(url -> resource(nameOrPath, url))
+                    .orElseThrow(() -> new IllegalArgumentException(e.getMessage() + "\nLooked for "
+                            + file.getAbsolutePath() + ", among the bundled scenarios, and on the class path.", e));
+        }
+    }
+
+    /** A command can name a resource in a folder, but not one in a jar. */
+    private static Dsqlsim resource(String name, URL url) {
+        try (InputStream stream = url.openStream()) {
+            return url.getProtocol().equals("file")
+                    ? loaded(Path.of(url.toURI()).toString(), TextInput.read(Path.of(url.toURI()), Document.LENGTH_MAX), true)
+                    : loaded(name, TextInput.read(name, stream, Document.LENGTH_MAX), false);
+        } catch (IOException | URISyntaxException | TextInput.UnreadableText e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
     }
 
+    private static Dsqlsim loaded(String path, String content, boolean stored) {
+        return new Dsqlsim(new Library.Text(path, content), stored, List.of(), List.of(), null);
+    }
+
     /** Loads a scenario from YAML text. */
     public static Dsqlsim yaml(String text) {
-        return new Dsqlsim(new Library.Text("scenario.yaml", text), false, List.of(), List.of(), null);
+        return loaded("scenario.yaml", text, false);
     }
 
     static Dsqlsim generated(ShrinkableFailure failure) {
@@ -101,18 +140,14 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
     /** Runs the scenario. An invalid scenario throws an {@link IllegalArgumentException} that lists every error with its location. */
     @Override
     public RunOutcome run() {
-        Scenario scenario = read();
+        Scenario scenario = readAndWarn();
         if (failure != null) {
             return failure.run(scenario);
         }
         String command = stored
                 ? Reproduction.line("dsqlsim", scenario, scenario.seed(), true)
                 : Reproduction.piped(scenario, scenario.seed());
-        return new RunOutcome(
-                Reproduction.withCommand(run(scenario, scenario.topology().design()), command),
-                this,
-                () -> command,
-                null);
+        return new RunOutcome(Reproduction.withCommand(run(scenario), command), this, () -> command, null);
     }
 
     /**
@@ -131,7 +166,7 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
 
     /** Does the same for some rows, as {@code --only} does. An empty list selects all. */
     public AssessmentOutcome assess(AssessmentStage until, List<String> rows, String... alternatives) {
-        Scenario scenario = read();
+        Scenario scenario = alternatives.length == 0 ? readAndWarn() : read();
         List<Architecture> others = new ArrayList<>();
         for (String name : alternatives) {
             others.add(Architectures.find(name, scenario.topology().places().fullRegions())
@@ -154,6 +189,17 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
         }
     }
 
+    /** Also prints each setting without effect. A generated failure leaves out those that it has from its system. */
+    Scenario readAndWarn() {
+        Scenario scenario = read();
+        for (String warning : new UnusedSettings(scenario).warnings()) {
+            if ((failure == null || warning.contains("(--set)")) && WARNED.add(scenario.name() + ": " + warning)) {
+                System.out.println("dsqlsim: warning in " + scenario.name() + ": " + warning);
+            }
+        }
+        return scenario;
+    }
+
     Scenario read() {
         try {
             return ScenarioReader.read(text.path(), text.content(), joined(additions, overrides));
@@ -163,7 +209,8 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
     }
 
     /** With all its replications, as the command line does. */
-    private static RunResult run(Scenario scenario, Architecture architecture) {
+    static RunResult run(Scenario scenario) {
+        Architecture architecture = scenario.topology().design();
         if (scenario.repeat() <= 1) {
             return Experiment.run(scenario, architecture, scenario.seed(), Options.STANDARD);
         }

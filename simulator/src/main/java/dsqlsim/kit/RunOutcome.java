@@ -1,23 +1,20 @@
 package dsqlsim.kit;
 
-import dsqlsim.report.ExpectationResult;
-import dsqlsim.report.FaultResult;
-import dsqlsim.report.Figures;
 import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
-import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
-import dsqlsim.report.Story;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.internal.Summary;
 import dsqlsim.run.Reproduction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
- * The outcome of a run, with assertions that can be chained. A failed assertion throws an {@link AssertionError} whose message includes the
- * command that reproduces the run.
+ * The outcome of a run, with assertions that can be chained. A failed assertion throws an {@link AssertionError} whose message has the
+ * summary of the run, and the command that reproduces it.
  */
 @SuppressWarnings("deprecation") // Outcome is this class's earlier name.
 public final class RunOutcome extends Outcome {
@@ -46,13 +43,13 @@ public final class RunOutcome extends Outcome {
     /** Asserts that no safety check was violated in any replication. */
     @Override
     public RunOutcome hasNoViolation() {
-        for (SafetyResult each : result.safety()) {
-            if (each.verdict() == SafetyVerdict.VIOLATED) {
-                throw failure(each.check() + " is violated: " + each.evidence());
-            }
-        }
-        if (result.verdict() == RunVerdict.VIOLATED) { // By another replication than the first.
-            throw failure(String.join("\n", result.warnings()));
+        String evidence = result.safety().stream()
+                .filter(each -> each.verdict() == SafetyVerdict.VIOLATED)
+                .map(each -> each.check() + " is violated: " + each.evidence())
+                .collect(Collectors.joining("\n"));
+        // Only the verdict shows a violation in a later replication.
+        if (!evidence.isEmpty() || result.verdict() == RunVerdict.VIOLATED) {
+            throw failure(evidence);
         }
         return this;
     }
@@ -83,15 +80,13 @@ public final class RunOutcome extends Outcome {
     public RunOutcome meets(String expectation) {
         String list = "['" + expectation.replace("'", "''") + "']";
         Supplier<String> again = () -> command.get() + " --set " + Reproduction.quoted("expect=" + list);
-        new RunOutcome(scenario.set("expect", list).run().result, scenario, again, null).requireExpectations();
+        new RunOutcome(Dsqlsim.run(scenario.set("expect", list).read()), scenario, again, null).requireExpectations();
         return this;
     }
 
     private void requireExpectations() {
-        for (ExpectationResult each : result.expectations()) {
-            if (each.verdict() != Verdict.MET) {
-                throw failure("expectation not met: " + each.text() + ". Result: " + Story.found(result, each));
-            }
+        if (result.expectations().stream().anyMatch(each -> each.verdict() != Verdict.MET)) {
+            throw failure("");
         }
     }
 
@@ -117,16 +112,7 @@ public final class RunOutcome extends Outcome {
         boolean missedLater = result.verdict() == RunVerdict.MISSED
                 && result.expectations().stream().allMatch(each -> each.verdict() == Verdict.MET);
         if (missedLater || objectives == Verdict.MISSED || objectives == Verdict.UNKNOWN) {
-            List<String> reasons = new ArrayList<>();
-            for (FaultResult each : result.faults()) {
-                if (each.objective() != null && each.objective().verdict() != Verdict.MET) {
-                    reasons.add("objective not met for '" + each.id() + "': the limits are an RTO of "
-                            + Figures.duration(each.objective().rto()) + " and an RPO of "
-                            + Figures.duration(each.objective().rpo()) + ". " + Story.loss(each));
-                }
-            }
-            reasons.addAll(Judge.of(result).reasons());
-            throw failure(String.join("\n", reasons));
+            throw failure("");
         }
         return this;
     }
@@ -165,7 +151,11 @@ public final class RunOutcome extends Outcome {
         }
     }
 
-    private AssertionError failure(String what) {
-        return new AssertionError(what + "\nagain: " + command.get());
+    /** {@code lead} says why the assertion failed. It is empty if the run's own verdict says so. */
+    private AssertionError failure(String lead) {
+        Summary summary = Summary.of(result);
+        List<String> lines = new ArrayList<>(List.of(lead, summary.status().label() + "  " + summary.subject()));
+        summary.reasons().stream().filter(each -> !summary.text().contains(each)).forEach(lines::add);
+        return new AssertionError(String.join("\n", lines).strip() + "\n" + summary.text() + "\nagain: " + command.get());
     }
 }

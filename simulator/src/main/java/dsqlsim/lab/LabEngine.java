@@ -5,6 +5,7 @@ import dsqlsim.compare.DesignComparison;
 import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.compare.Fit;
 import dsqlsim.compare.RecoveryRanges;
+import dsqlsim.compare.RunDiff;
 import dsqlsim.json.JsonArray;
 import dsqlsim.json.JsonObject;
 import dsqlsim.ledger.Assumption;
@@ -15,14 +16,17 @@ import dsqlsim.measure.MetricCatalog;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.ComparisonReport;
 import dsqlsim.report.ComparisonSummary;
+import dsqlsim.report.ComposedReport;
+import dsqlsim.report.Diff;
+import dsqlsim.report.DiffReport;
 import dsqlsim.report.ErrorTable;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Figures;
-import dsqlsim.report.Gist;
 import dsqlsim.report.Headline;
 import dsqlsim.report.HtmlReport;
 import dsqlsim.report.Judge;
+import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.OutageParts;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.ReportPage;
@@ -30,6 +34,8 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.AssumptionUse;
 import dsqlsim.report.Story;
 import dsqlsim.report.WorkloadResult.ErrorCount;
+import dsqlsim.report.internal.Outages;
+import dsqlsim.report.internal.Summary;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.ModelId;
 import dsqlsim.run.Options;
@@ -44,8 +50,11 @@ import dsqlsim.trace.Breakpoint;
 import dsqlsim.trace.Lens;
 import dsqlsim.yaml.Problem;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.DoubleConsumer;
 
 /**
@@ -55,6 +64,11 @@ import java.util.function.DoubleConsumer;
 public final class LabEngine {
     /** The share of the first run in all that ranges take. */
     private static final double FIRST_RUN = 0.2;
+
+    /** The latest results by their source, oldest first. They save {@link #diff} from repeating both runs. */
+    private static final Map<Scenario.Source, RunResult> RECENT = new LinkedHashMap<>();
+
+    private static final int RECENT_MAX = 3;
 
     private LabEngine() {}
 
@@ -110,7 +124,7 @@ public final class LabEngine {
 
     /**
      * Runs a scenario with all its replications, one after the other: {@code {name, question, architecture, seed, fingerprint, model, verdict,
-     * status: {label, tone}, failures, tally, answer, figures: [{label, value, note, tone, objective, status}], restores, sure, recoveries, metrics, shown, warnings, assumptions, again, report}}. The report is the
+     * status: {label, tone}, failures, tally, answer, cause, deciding, figures: [{label, value, note, tone, objective, status}], restores, sure, recoveries, metrics, shown, warnings, assumptions, again, report}}. The report is the
      * page that {@code run --html} writes; {@code answer} is its first sentence or two, {@code sure} says what it rests on, {@code recoveries} what
      * each recovery time was spent on, and {@code shown} has the metrics as people read them.
      *
@@ -120,7 +134,35 @@ public final class LabEngine {
             throws InvalidScenario {
         Scenario scenario = ScenarioReader.read(path, text, overrides);
         Lens lens = new Lens(scenario.warmupNanos(), scenario.faults().size());
-        return tell(scenario, result(scenario, lens, progress), lens);
+        RunResult result = result(scenario, lens, progress);
+        synchronized (RECENT) {
+            RECENT.remove(scenario.source());
+            RECENT.put(scenario.source(), result);
+            if (RECENT.size() > RECENT_MAX) {
+                RECENT.remove(RECENT.keySet().iterator().next());
+            }
+        }
+        return tell(scenario, result, lens);
+    }
+
+    /** Compares the runs of two scenarios, as {@code diff} compares their results: {@code {answer, report}}. */
+    public static String diff(Scenario previous, Scenario current, DoubleConsumer progress) {
+        Diff diff = RunDiff.ofFiles("the previous run", recent(previous, progress), "this run", recent(current, progress))
+                .diff();
+        ComposedReport report = DiffReport.of(diff);
+        return new JsonObject()
+                .with("answer", report.head().verdict() + ". " + report.head().answer())
+                .with("report", ReportPage.render(report, diff.b().version()))
+                .toString();
+    }
+
+    private static RunResult recent(Scenario scenario, DoubleConsumer progress) {
+        synchronized (RECENT) {
+            if (RECENT.containsKey(scenario.source())) {
+                return RECENT.get(scenario.source());
+            }
+        }
+        return result(scenario, new Lens(scenario.warmupNanos(), scenario.faults().size()), progress);
     }
 
     /** The same as {@code run --ranges}: recovery times have the range that comes of constants that nobody has published. */
@@ -149,6 +191,7 @@ public final class LabEngine {
         Comparison comparison = contest.ranged(contest.run(by, progress, null), by);
         ComparisonSummary summary = new ComparisonSummary(comparison, true);
         JsonObject told = new JsonObject()
+                .with("name", scenario.name())
                 .with("answer", summary.headline())
                 .with("title", summary.title())
                 .with("objectives", summary.objectives())
@@ -175,6 +218,7 @@ public final class LabEngine {
     }
 
     private static String tell(Scenario scenario, RunResult result, Lens lens) {
+        Summary summary = Summary.of(result);
         JsonObject told = new JsonObject()
                 .with("name", result.scenario().name())
                 .with("question", result.scenario().question())
@@ -183,11 +227,13 @@ public final class LabEngine {
                 .with("fingerprint", result.run().fingerprint())
                 .with("verdict", result.verdict().name().toLowerCase(Locale.ROOT))
                 .with("model", ModelId.current())
-                .with("status", status(PassStatus.of(result)))
+                .with("status", status(summary.status()))
                 .with("failures", new JsonArray(Story.failures(result)))
                 .with("replications", scenario.repeat())
                 .with("tally", Story.verdict(result))
-                .with("answer", Gist.of(result));
+                .with("answer", summary.headline())
+                .with("cause", new JsonArray(summary.cause()))
+                .with("deciding", new JsonArray(deciding(result)));
         for (Headline figure : Headline.of(result)) {
             told.array("figures")
                     .addObject()
@@ -217,6 +263,17 @@ public final class LabEngine {
                 .toString();
     }
 
+    /** Returns the settings that the outages waited for, with that of the longest outage first. */
+    private static List<String> deciding(RunResult result) {
+        return List.copyOf(new LinkedHashSet<>(result.faults().stream()
+                .flatMap(each -> each.rto().stream())
+                .sorted(Outages.BY_LENGTH.reversed())
+                .map(each -> Outages.evidence(each).waitedFor())
+                .filter(each -> each != null && each.setting() != null)
+                .map(DecidingWait::setting)
+                .toList()));
+    }
+
     /** The errors of the first replication by cause. */
     private static void errors(RunResult result, JsonArray to) {
         for (ErrorCount each : ErrorTable.errors(result)) {
@@ -240,8 +297,8 @@ public final class LabEngine {
             JsonObject told = to.addObject()
                     .with("what", each.operation() + " in " + each.region() + ", fault " + fault.id())
                     .with("time", Figures.duration(each.seconds()));
-            told.object("parts").putAll(each.parts());
-            each.parts().forEach((part, seconds) -> {
+            told.object("parts").putAll(Outages.parts(each));
+            Outages.parts(each).forEach((part, seconds) -> {
                 told.object("shown").with(part, Figures.duration(seconds));
                 told.object("labels").with(part, OutageParts.label(part));
             });

@@ -42,7 +42,7 @@ class LabAssessmentPageTest {
                 LabServer server = new LabServer(0, new PrintWriter(Writer.nullWriter()))) {
             driver = browser.driver;
             driver.get(server.address().toString());
-            browser.until("$('scenario').value");
+            browser.until("!$('gallery').hidden");
             open("small.yaml", """
                     dsqlsim: 1
                     topology: {architecture: aurora-multi-az, regions: [us-east-1]}
@@ -69,7 +69,7 @@ class LabAssessmentPageTest {
                 LabServer server = new LabServer(0, new PrintWriter(Writer.nullWriter()))) {
             driver = browser.driver;
             driver.get(server.address().toString());
-            browser.until("$('scenario').value");
+            browser.until("!$('gallery').hidden");
 
             open("empty.yaml", new byte[0]);
             browser.until("!$('unopened').hidden");
@@ -129,8 +129,7 @@ class LabAssessmentPageTest {
     private String badgeOf(Browser browser, String address) {
         driver.get("about:blank");
         driver.get(address);
-        browser.until("$('badge').textContent");
-        return element("badge").getText();
+        return browser.framedText("report", "header .badge");
     }
 
     private void open(String name, byte[] content) throws IOException {

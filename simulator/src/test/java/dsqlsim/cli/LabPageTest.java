@@ -70,18 +70,14 @@ class LabPageTest {
         driver.findElement(By.partialLinkText("The leader of one shard crashes"))
                 .click();
         until("document.getElementById('gist').textContent && document.getElementById('cancel').hidden");
-        assertThat(driver.findElement(By.id("gist")).getText()).contains("No data was lost");
-        assertThat(driver.findElements(By.cssSelector("#figures .card"))).hasSizeGreaterThan(3);
+        assertThat(browser.framedText("report", "header")).contains("No data was lost");
         assertThat(driver.findElements(By.cssSelector("#sliders input"))).isNotEmpty();
         accessible();
-        driver.switchTo().frame(driver.findElement(By.cssSelector("#report iframe")));
-        until("document.getElementById('time')");
-        driver.switchTo().defaultContent();
         assertThat(browser.complaints()).isEmpty();
 
         driver.findElement(By.cssSelector("#sliders input")).sendKeys(Keys.END);
         until("!document.getElementById('compared').hidden");
-        assertThat(driver.findElement(By.id("differences")).getText()).contains("adjudicator.lease 60ms 10s");
+        assertThat(driver.findElement(By.id("settings")).getText()).contains("adjudicator.lease = 10s");
         assertThat(driver.getCurrentUrl()).contains("#~");
         show(390, "dark");
         accessible();
@@ -89,25 +85,19 @@ class LabPageTest {
                 .isLessThanOrEqualTo(390);
     }
 
-    /** What is told of a run is also there before a question is chosen, under the plain names. */
     @Test
     @FullOnly
-    void oneBeginsOnTheFirstPageToo() throws IOException {
+    void aShorterDetectionIsBetterThanThePreviousRun() {
         open("");
-        until("document.querySelector('#groups a') && document.getElementById('scenario').value");
-        assertThat(driver.findElement(By.cssSelector("[aria-label=Scenario]")).isDisplayed())
-                .isTrue();
-        button("Run").click();
-        until("document.getElementById('gist').textContent");
-        assertThat(driver.findElement(By.id("gist")).getText())
-                .isEqualTo("Writes in us-east-1 (workload virginia) were unavailable for 4.24 s. No data was lost.");
+        until("!$('gallery').hidden");
+        driver.findElement(By.linkText("Write your own scenario")).click();
+        assertThat(browser.framedText("report", "header")).contains("were unavailable for 4.24 s.");
         assertThat(driver.findElement(By.cssSelector("#sliders label")).getText())
                 .isEqualTo("Region failure detection time");
         driver.findElement(By.cssSelector("#sliders input")).sendKeys(Keys.HOME);
         until("!document.getElementById('compared').hidden");
-        assertThat(driver.findElement(By.id("differences")).getText())
-                .contains("changed from 4.24 s to 1.54 s")
-                .contains("detection from 2.86 s to 860 ms");
+        driver.findElement(By.id("difference")).click();
+        assertThat(browser.framedText("differences", "body")).contains("BETTER", "4.24 s", "1.54 s");
         driver.navigate().back();
         until("!document.getElementById('gallery').hidden");
         assertThat(browser.complaints()).isEmpty();
@@ -117,7 +107,7 @@ class LabPageTest {
     @FullOnly
     void aRunIsCancelledAndRunAgain() {
         open("");
-        until("$('scenario').value && document.title === 'dsqlsim web UI'");
+        until("!$('gallery').hidden");
         // Results are held back, so that no run ends before a slow click.
         driver.executeScript("""
                 const send = fetch;
@@ -133,8 +123,8 @@ class LabPageTest {
         assertThat(button("Cancel").isDisplayed()).isTrue();
         driver.executeScript("release()");
         until("document.getElementById('gist').textContent && document.getElementById('cancel').hidden");
-        assertThat(driver.findElement(By.id("gist")).getText())
-                .isEqualTo("Writes in us-east-1 (workload virginia) were unavailable for 4.34 s. No data was lost.");
+        assertThat(browser.framedText("report", "header"))
+                .contains("were unavailable for 4.34 s.", "No data was lost.");
     }
 
     @Test
@@ -143,12 +133,15 @@ class LabPageTest {
         open("#own");
         until("document.getElementById('gist').textContent && document.getElementById('cancel').hidden");
         button("Estimate RTO range").click();
-        until("document.getElementById('sure').textContent.includes(' ranges from ')");
+        until("$('ranges').hidden");
+        assertThat(browser.framedText("report", "body")).contains(" ranges from ");
         driver.executeScript("const editor = document.getElementById('scenario');"
                 + " editor.value = editor.value.replaceAll('20/s', '5/s') + 'settings: {measure.pass-share: 75%}'");
         button("Compare architectures").click();
         until("!document.getElementById('designs').hidden");
-        assertThat(driver.findElement(By.id("designs-table")).getText()).contains("dsql-multi-region", "aurora-global");
+        assertThat(browser.framedText("comparison", "main")).contains("dsql-multi-region", "aurora-global");
+        assertThat(driver.findElement(By.linkText("Download comparison")).getDomAttribute("download"))
+                .isEqualTo("own-comparison.html");
         accessible();
         assertThat(browser.complaints()).isEmpty();
     }
@@ -191,6 +184,10 @@ class LabPageTest {
         driver.findElement(By.partialLinkText("How does a commit work?")).click();
         until("document.getElementById('followed').textContent");
         assertThat(driver.findElement(By.id("happened")).getText()).contains("The client starts attempt 1.");
+        assertThat(driver.findElements(By.cssSelector("#all-steps li"))).hasSizeLessThan(20);
+        assertThat(driver.findElement(By.id("all-steps")).getDomProperty("textContent"))
+                .containsOnlyOnce("sends COMMIT")
+                .containsOnlyOnce("appends to the journal");
         assertThat(browser.complaints()).isEmpty();
     }
 
@@ -308,7 +305,7 @@ class LabPageTest {
             until("document.getElementById('cancel').hidden && (document.getElementById('state').textContent ||"
                     + " !document.getElementById('unreadable').hidden)");
             assertThat(pageCpuSeconds() - since).as(experiment).isLessThan(40);
-            assertThat(driver.findElements(By.cssSelector("img, #bench b, main script")))
+            assertThat(driver.findElements(By.cssSelector("img, #bench b:not(summary b), main script")))
                     .isEmpty();
             assertThat(driver.findElement(By.id("cancel")).isDisplayed()).isFalse();
             assertThat(browser.complaints()).isEmpty();
@@ -359,12 +356,13 @@ class LabPageTest {
         open(WITHOUT_RUN);
         until("document.getElementById('scenario').value");
         driver.executeScript("document.querySelector('.skip').click()");
-        until("location.hash === '#main'");
-        driver.executeAsyncScript("setTimeout(arguments[0], 200)");
+        until("document.activeElement === $('main')");
+        assertThat(driver.getCurrentUrl()).endsWith(WITHOUT_RUN);
         assertThat(driver.findElement(By.id("scenario")).isDisplayed()).isTrue();
     }
 
     private static void open(String part) {
+        driver.executeScript("if (location.host) sessionStorage.clear()");
         driver.get("about:blank");
         browser.complaints();
         driver.get(server.address() + part);

@@ -7,17 +7,21 @@ import dsqlsim.run.ModelId;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 
-/** The web UI's verdict, sliders, search and model warning, in a real browser. */
+/** The web UI's verdict, sliders, search, drafts and model warning, in a real browser. */
 @Tag("external")
 class LabResultPageTest {
     private static LabServer server;
@@ -42,9 +46,7 @@ class LabResultPageTest {
     @Test
     void anEditDimsTheResultAndAMissedExpectationLeadsTheNextOne() {
         open("#own");
-        browser.until("$('badge').textContent");
-        assertThat(text("badge")).isEqualTo("PASS");
-        assertThat(text("figures")).contains("Objective: 30 s");
+        assertThat(browser.framedText("report", "header .badge")).isEqualTo("PASS");
         int editorWidth = element("editor").getSize().width;
 
         driver.executeScript("""
@@ -56,8 +58,8 @@ class LabResultPageTest {
         element("run").click();
         browser.until("$('stale').hidden");
 
-        assertThat(text("badge")).isEqualTo("FAIL");
-        assertThat(text("failures")).contains("rto(us-east-1, write) < 1s");
+        assertThat(browser.framedText("report", "header .badge")).isEqualTo("FAIL");
+        assertThat(browser.framedText("report", "header")).contains("rto(us-east-1, write) < 1s");
         assertThat(element("editor").getSize().width).isEqualTo(editorWidth);
     }
 
@@ -86,13 +88,75 @@ class LabResultPageTest {
     }
 
     @Test
-    void searchFindsScenariosByName() {
+    void theStartPageListsEightScenariosAndSearchesAll() {
         open("");
-        browser.until("document.querySelector('#groups a')");
-        element("search").sendKeys("WITNESS-loss");
-        assertThat(driver.findElements(By.cssSelector("#groups li:not([hidden]) code")))
-                .extracting(WebElement::getText)
-                .containsExactly("witness-loss");
+        browser.until("!$('gallery').hidden");
+        assertThat(found(" ")).hasSize(8).contains("Zone loss", "Region partition");
+        assertThat(found("TPC-b")).containsExactly("tpc-b");
+        for (String words : List.of("AZ loss", "zone outage", "availability zone failure")) {
+            assertThat(found(words)).startsWith("Zone loss").doesNotContain("Region loss");
+        }
+    }
+
+    @Test
+    void typedTextSurvivesAReloadAResetAndTheStartPage() {
+        open("#course-1");
+        browser.until("$('scenario').value");
+        typeAnd("# first", "location.reload()");
+        driver.navigate().refresh();
+        browser.until("$('scenario').value.endsWith('# first')");
+
+        element("reset").click();
+        browser.until("!$('restore').hidden && !location.hash.includes('~')");
+        driver.navigate().refresh();
+        browser.until("!$('restore').hidden");
+        element("restore").click();
+        browser.until("$('scenario').value.endsWith('# first')");
+
+        typeAnd(" second", "document.getElementById('questions').click()");
+        browser.until("!$('drafts').hidden");
+        driver.findElement(By.cssSelector("#drafts a")).click();
+        browser.until("!$('bench').hidden");
+        assertThat(element("scenario").getDomProperty("value")).endsWith("# first second");
+    }
+
+    @Test
+    void theDownloadedScenarioIsTheFileThatTheReportNames(@TempDir Path folder) throws IOException, InterruptedException {
+        String text = "dsqlsim: 1\nduration: 2s\nworkload: [{arrivals: 5/s, transactions: {writes: 1}}]\n";
+        driver.executeCdpCommand("Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", folder.toString()));
+        open("");
+        browser.until("!$('gallery').hidden");
+        element("file").sendKeys(Files.writeString(folder.resolve("mine.yaml"), text).toString());
+        browser.until("$('scenario').value");
+        typeAnd("seed: 5", "document.getElementById('run').click()");
+        browser.until("$('gist').textContent");
+        driver.navigate().refresh();
+        browser.until("$('gist').textContent");
+
+        element("save-report").click();
+        element("save-scenario").click();
+        assertThat(downloaded(folder.resolve("mine-edited.html"))).contains("run mine-edited.yaml --seed 5");
+        assertThat(downloaded(folder.resolve("mine-edited.yaml"))).isEqualTo(text + "seed: 5");
+    }
+
+    private static String downloaded(Path file) throws IOException, InterruptedException {
+        while (file.toFile().length() == 0) {
+            Thread.sleep(50);
+        }
+        return Files.readString(file);
+    }
+
+    /** Appends to the scenario, and runs a script before the page can update its address. */
+    private static void typeAnd(String text, String script) {
+        driver.executeScript(
+                "arguments[0].value += arguments[1]; arguments[0].dispatchEvent(new Event('input')); " + script,
+                element("scenario"),
+                text);
+    }
+
+    private static List<String> found(String words) {
+        type("search", words);
+        return driver.findElements(By.cssSelector("#listed b")).stream().map(WebElement::getText).toList();
     }
 
     private static String modelWarning(String query) {
@@ -128,6 +192,7 @@ class LabResultPageTest {
     }
 
     private static void open(String fragment) {
+        driver.executeScript("if (location.host) sessionStorage.clear()");
         driver.get("about:blank");
         driver.get(server.address() + fragment);
     }

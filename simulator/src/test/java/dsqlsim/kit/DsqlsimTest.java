@@ -1,11 +1,24 @@
 package dsqlsim.kit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsqlsim.report.RunResult.RunVerdict;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated // One test replaces System.out.
 class DsqlsimTest {
     private static final Dsqlsim SMALL = Dsqlsim.yaml("""
             dsqlsim: 1
@@ -48,8 +61,49 @@ class DsqlsimTest {
         assertThat(outcome.result().verdict()).isEqualTo(RunVerdict.MISSED);
         assertThatThrownBy(outcome::meetsObjectives)
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("objective not met for 'dark': the limits are an RTO of 1 ms");
+                .hasMessageContainingAll("FAIL", "dark", "1 ms", "Cause: ");
         assertThatThrownBy(outcome::meetsExpectations).isInstanceOf(AssertionError.class);
+    }
+
+    @Test
+    void aSettingWithoutEffectIsPrintedOnceAlthoughTheTestPasses() {
+        Dsqlsim system = SMALL.set("rds.promotion-time", "150s").set("objectives", "{zone: {rto: 1m}}");
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream out = System.out;
+        System.setOut(new PrintStream(printed, true, UTF_8));
+        try {
+            system.set("name", "test").run().hasNoViolation();
+            system.set("name", "test").seed(2).run().meets("abort-rate < 90%");
+            assertThat(AnyScenario.failuresOf(system.set("name", "property"))).isNotNull();
+        } finally {
+            System.setOut(out);
+        }
+        assertThat(printed.toString(UTF_8))
+                .containsOnlyOnce("test: rds.promotion-time has no effect")
+                .containsOnlyOnce("property: rds.promotion-time has no effect");
+    }
+
+    @Test
+    void theClassPathIsSearchedLast(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("my system.yaml"), SMALL.toString());
+        Files.writeString(folder.resolve("hot-key"), SMALL.toString());
+        Path jar = folder.resolve("systems.jar");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+            zip.putNextEntry(new ZipEntry("systems/packed.yaml"));
+            Files.copy(file, zip);
+        }
+        ClassLoader usual = Thread.currentThread().getContextClassLoader();
+        try (URLClassLoader loader = new URLClassLoader(new URL[] {folder.toUri().toURL(), jar.toUri().toURL()}, usual)) {
+            Thread.currentThread().setContextClassLoader(loader);
+            assertThat(Dsqlsim.scenario("my system.yaml").run().result().run().reproduce()).contains(file.toString());
+            assertThat(Dsqlsim.scenario("/systems/packed.yaml").run().result().run().reproduce()).contains("| dsqlsim run -");
+            assertThat(Dsqlsim.scenario("hot-key").toString()).contains("name: hot-key");
+            assertThatThrownBy(() -> Dsqlsim.scenario("absent.yaml"))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContainingAll(Path.of("absent.yaml").toAbsolutePath().toString(), "bundled", "class path");
+        } finally {
+            Thread.currentThread().setContextClassLoader(usual);
+        }
     }
 
     @Test

@@ -110,7 +110,7 @@ class FailuresOfTest {
                 .meets("abort-rate < 50%");
         assertThatThrownBy(() -> outcome.meets("abort-rate > 50%"))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContainingAll("expectation not met", "--set");
+                .hasMessageContainingAll("FAIL", "--set");
         assertThatThrownBy(() -> outcome.meets("aborts are rare")).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -4,6 +4,7 @@ import dsqlsim.lab.LabEngine;
 import dsqlsim.lab.internal.LabAssessment;
 import dsqlsim.run.Tasks;
 import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.ScenarioReader;
 import java.util.ArrayList;
 import java.util.List;
 import org.teavm.jso.JSExport;
@@ -51,6 +52,22 @@ public final class WorkerCalls {
     public static String ranges(String path, String text, JSArrayReader<JSString> overrides, ProgressCallback progress)
             throws InvalidScenario, InterruptedException {
         return LabEngine.ranges(path, text, list(overrides), Tasks.IN_TURN, progress::tell);
+    }
+
+    @JSExport
+    public static String diff(
+            String previousPath,
+            String previousText,
+            JSArrayReader<JSString> previousOverrides,
+            String path,
+            String text,
+            JSArrayReader<JSString> overrides,
+            ProgressCallback progress)
+            throws InvalidScenario {
+        return LabEngine.diff(
+                ScenarioReader.read(previousPath, previousText, list(previousOverrides)),
+                ScenarioReader.read(path, text, list(overrides)),
+                progress::tell);
     }
 
     @JSExport

@@ -7,6 +7,7 @@ import dsqlsim.lab.internal.LabAssessment;
 import dsqlsim.report.Browser;
 import dsqlsim.run.Tasks;
 import dsqlsim.scenario.Library;
+import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.testing.Campaign;
 import dsqlsim.testing.FullOnly;
 import java.io.IOException;
@@ -122,6 +123,20 @@ class SimulatorInBrowserTest {
                 .contains("unknown field 'x'");
     }
 
+    @Test
+    void differencesAreTheSame() throws Exception {
+        String text = "dsqlsim: 1\nduration: 5s\nworkload: [{arrivals: 20/s, transactions: {writes: 1}}]\n";
+        List<String> slower = List.of("journal.persist=20ms");
+        Map<String, String> previous = Map.of("path", "a.yaml", "text", text);
+        same(
+                "diff",
+                Map.of("path", "a.yaml", "text", text, "overrides", slower, "previous", previous),
+                () -> LabEngine.diff(
+                        ScenarioReader.read("a.yaml", text, List.of()),
+                        ScenarioReader.read("a.yaml", text, slower),
+                        share -> {}));
+    }
+
     /** Once the page was opened, its server may be gone. */
     @Test
     void itWorksWithoutNetwork() throws IOException {
@@ -134,7 +149,7 @@ class SimulatorInBrowserTest {
         browser.until("document.getElementById('scenario')?.value");
         browser.driver.findElement(By.id("run")).click();
         browser.until("document.getElementById('gist').textContent");
-        assertThat(browser.driver.findElement(By.id("gist")).getText()).contains("No data was lost.");
+        assertThat(browser.framedText("report", "header")).contains("No data was lost.");
     }
 
     @Test
@@ -192,7 +207,7 @@ class SimulatorInBrowserTest {
         browser.until("document.getElementById('scenario')?.value");
         browser.driver.findElement(By.id("run")).click();
         browser.until("document.getElementById('gist').textContent");
-        assertThat(browser.driver.findElement(By.id("gist")).getText()).contains("No data was lost.");
+        assertThat(browser.framedText("report", "header")).contains("No data was lost.");
         assertThat(browser.driver.findElement(By.id("place")).getText()).isEqualTo("in this browser");
         assertThat(browser.complaints()).isEmpty();
     }
