@@ -297,8 +297,8 @@ public final class LabEngine {
             JsonObject told = to.addObject()
                     .with("what", each.operation() + " in " + each.region() + ", fault " + fault.id())
                     .with("time", Figures.duration(each.seconds()));
-            told.object("parts").putAll(Outages.parts(each));
-            Outages.parts(each).forEach((part, seconds) -> {
+            told.object("parts").putAll(each.parts());
+            each.parts().forEach((part, seconds) -> {
                 told.object("shown").with(part, Figures.duration(seconds));
                 told.object("labels").with(part, OutageParts.label(part));
             });

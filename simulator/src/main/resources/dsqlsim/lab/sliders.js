@@ -156,12 +156,13 @@ export class Sliders {
       const isNew = !this.#rows.has(each.id);
       if (isNew) this.#rows.set(each.id, new Slider(each, this.#page));
       const {element} = this.#rows.get(each.id);
-      const important = main.includes(each.id) || !result.deciding.length && i < MAIN_SLIDERS && phases.spent[each.part];
+      const important = main.includes(each.id) || !result.cause.length && i < MAIN_SLIDERS && phases.spent[each.part];
       if (isNew) $(important ? 'sliders' : 'others').append(element);
       else if (important && !$('more').open && element.parentElement === $('others')) $('sliders').append(element);
     });
     const inFile = result.deciding.filter(id => !this.#rows.has(id));
     $('deciding').textContent = inFile.length ? `The outage depends on ${inFile.join(' and ')}, which you set in the scenario.`
+      : result.cause.length && !result.deciding.length ? 'No single parameter decides this outage. The report names its cause.'
       : 'Move a slider or type a value to run the scenario again.';
     for (const [id, row] of this.#rows) row.update(result.assumptions.find(each => each.id === id), phases.fired.get(id)?.phase);
     $('changes').hidden = !this.#rows.size && !inFile.length;

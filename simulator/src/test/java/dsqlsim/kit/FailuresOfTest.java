@@ -110,7 +110,7 @@ class FailuresOfTest {
                 .meets("abort-rate < 50%");
         assertThatThrownBy(() -> outcome.meets("abort-rate > 50%"))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContainingAll("FAIL", "--set");
+                .hasMessageContainingAll("Expectation missed: abort-rate > 50%", "--set");
         assertThatThrownBy(() -> outcome.meets("aborts are rare")).isInstanceOf(IllegalArgumentException.class);
     }
 }
