@@ -27,6 +27,7 @@
 <main id="main">
 @for(Section chapter : page.chapters())
 <section id="${chapter.id()}" aria-label="${chapter.title()}">
+@for(String anchor : page.anchors(chapter))<span id="${anchor}"></span>@endfor
 @if(!chapter.id().equals("part-summary"))<h2>${chapter.title()}</h2>@endif
 @for(ReportBlock block : chapter.blocks())
 !{Section section = (Section) block;}
@@ -34,6 +35,8 @@
 <div id="failover">$unsafe{page.failover()}</div>
 @elseif(section.id().equals("time"))
 @template.part.time(page = page)
+@elseif(section.id().equals("commit"))
+@template.part.commit(page = page)
 @elseif(section.id().equals("places"))
 @template.part.places(page = page)
 @elseif(section.id().equals("lens"))

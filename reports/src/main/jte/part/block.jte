@@ -9,6 +9,7 @@
 @import dsqlsim.report.Plot.LegendEntry
 @import dsqlsim.report.ReportTable
 @param ReportBlock block
+@param boolean folded = false
 @if(block instanceof ReportText sentence)
 <p>@template.part.text(text = sentence)</p>
 @elseif(block instanceof Points points)
@@ -26,6 +27,9 @@
 </figure>
 @elseif(block instanceof CommandToRepeat command)
 <pre tabindex="0">${command.text()}</pre>
+@elseif(block instanceof ReportTable table && folded)
+<h4>${table.title()}</h4>
+@template.part.table(table = table)
 @elseif(block instanceof ReportTable table && table.importance() == Importance.FULL)
 <details><summary>${table.title()}</summary>
 @template.part.table(table = table)

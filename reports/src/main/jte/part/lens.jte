@@ -2,9 +2,7 @@
 @import dsqlsim.report.Figures
 @import dsqlsim.report.HtmlReport
 @param HtmlReport page
-<div id="lens">
-<h3 id="lens-title">Transaction traces</h3>
-<details><summary>Show ${page.exemplars().size() == 1 ? "1 trace" : page.exemplars().size() + " traces"} step by step</summary>
+@template.part.frame(id = "lens", title = "Transaction traces, step by step", folded = true, content = @`
 <p class="hint">The traces come from this run. Time runs downwards, and long waits are compressed. Arrows are messages: <span class="legend lost">dashed</span> messages were lost and <span class="legend held">amber</span> messages were delayed. Hatched bars are waits. A green bar is a clock's uncertainty interval, with the timestamp taken from it. The shaded area is the conflict window.<span class="live" hidden> Use the buttons or the arrow keys to step through a trace.</span></p>
 <div id="lens-choice" class="controls" role="group" aria-label="Transaction to show"></div>
 @for(Exemplar each : page.exemplars())
@@ -14,9 +12,8 @@
 <div class="stepper" hidden><button type="button" class="first" aria-label="First step">|&lt;</button><button type="button" class="back" aria-label="Step back">&lt;</button><input type="range" min="0" max="${each.steps().size() - 1}" value="0" aria-label="Step"><button type="button" class="next" aria-label="Step forward">&gt;</button><button type="button" class="all">Show all</button>
 <p class="caption" aria-live="polite"></p></div>
 <div class="scroll picture" tabindex="0" role="region" aria-label="${each.title()}, sequence diagram">$unsafe{page.spaceTime(each)}</div>
-<details class="told"><summary>All ${each.steps().size()} steps as text</summary><ol class="steps">@for(Exemplar.Step step : each.steps())<li><span class="at">+${Figures.duration(step.at())}</span> ${step.text()}</li>
-@endfor</ol></details>
+<ol class="steps" tabindex="0" aria-label="${each.title()}, all steps">@for(Exemplar.Step step : each.steps())<li><span class="at">+${Figures.duration(step.at())}</span> ${step.text()}</li>
+@endfor</ol>
 </article>
 @endfor
-</details>
-</div>
+`)

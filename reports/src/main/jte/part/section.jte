@@ -10,11 +10,11 @@
 @if(nested)<h4>${inner.title()}</h4>@else<h3>${inner.title()}</h3>@endif
 <p class="soft">${inner.lead()}</p>
 @for(ReportBlock each : inner.blocks())
-@template.part.block(block = each)
+@template.part.block(block = each, folded = nested && section.folded())
 @endfor
 </article>
 @else
-@template.part.block(block = block)
+@template.part.block(block = block, folded = nested && section.folded())
 @endif
 @endfor
 `)

@@ -69,6 +69,10 @@ public record ReportTable(
         return new ReportTable(other, title, columns, rows, most, alike, records);
     }
 
+    ReportTable titled(String other) {
+        return new ReportTable(importance, other, columns, rows, most, alike, records);
+    }
+
     /** The same with fewer rows on a first screen. */
     ReportTable atMost(int number) {
         return new ReportTable(importance, title, columns, rows, number, alike, records);

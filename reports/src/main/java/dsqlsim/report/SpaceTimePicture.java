@@ -1,7 +1,9 @@
 package dsqlsim.report;
 
+import dsqlsim.report.internal.CommitQuorum;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.commons.math3.util.FastMath;
@@ -20,6 +22,7 @@ final class SpaceTimePicture {
     private static final double LABEL = 13;
 
     private final Exemplar exemplar;
+    private final Optional<CommitQuorum> quorum;
     private final SquashedTime time;
     private final double lane;
     /** How far down the last label is, left and right of each lane. */
@@ -29,6 +32,7 @@ final class SpaceTimePicture {
 
     private SpaceTimePicture(Exemplar exemplar) {
         this.exemplar = exemplar;
+        quorum = CommitQuorum.of(exemplar);
         labelled = new double[2 * exemplar.lanes().size()];
         lane = Math.max(
                 LANE_MIN,
@@ -146,7 +150,8 @@ final class SpaceTimePicture {
             y2 = Math.min(y2, y1 + 26);
         }
         String kind = (arrives ? "" : " lost") + (arrow.held() ? " held" : "") + (arrow.other() ? " other" : "");
-        open("arrow" + kind, arrow.step());
+        boolean counts = quorum.isPresent() && quorum.get().acknowledgements().contains(arrow);
+        open("arrow" + kind + (counts ? " quorum" : ""), arrow.step());
         svg.title(exemplar.steps().get(arrow.step()).text());
         svg.line("way", x1, y1, x2, y2);
         if (arrives) {
@@ -198,6 +203,9 @@ final class SpaceTimePicture {
         open("span" + (span.waits() ? " waits" : ""), span.step());
         svg.title((span.waits() ? "waits " + Figures.duration(span.to() - span.from()) + " " : "") + span.what());
         svg.rect("busy", x(span.lane()) - 5, from, 10, Math.max(2, to - from));
+        if (quorum.isPresent() && quorum.get().span().equals(span)) {
+            svg.text("label quorum", "end", x(span.lane()) - 10, to + 4, "quorum reached");
+        }
         svg.close();
     }
 

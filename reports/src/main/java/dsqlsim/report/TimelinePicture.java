@@ -4,6 +4,7 @@ import dsqlsim.report.ComposedReport.Stretches;
 import dsqlsim.report.FaultResult.FaultWindow;
 import dsqlsim.report.StateLane.Windows;
 import dsqlsim.report.Timeline.Series;
+import dsqlsim.report.internal.PageChart;
 import java.util.List;
 import java.util.Locale;
 
@@ -13,7 +14,7 @@ final class TimelinePicture {
     private static final int LEFT = 64;
     private static final int RIGHT = 24;
     private static final int TOP = 48;
-    private static final int PANEL = 104;
+    private static final int PANEL = 84;
     private static final int GAP = 52;
     private static final int SAMPLE = 22;
     private static final int COLUMNS = 300;
@@ -22,7 +23,7 @@ final class TimelinePicture {
 
     private final Timeline timeline;
     private final CoarseTimeline coarse;
-    private final StringBuilder svg = new StringBuilder();
+    private final Svg svg = new Svg();
     private int panels;
     private double legendX;
 
@@ -42,11 +43,18 @@ final class TimelinePicture {
     }
 
     private String drawRun(RunResult result) {
-        windows(result, TOP + 12 + 4 * PANEL + 3 * GAP);
-        throughput();
-        abortRate();
-        latency("Transaction");
-        availability();
+        List<PageChart> charts = ChartData.charts(result).stream().filter(PageChart::main).toList();
+        windows(result, TOP + 12 + charts.size() * (PANEL + GAP) - GAP);
+        for (PageChart chart : charts) {
+            switch (chart.id()) {
+                case "throughput" -> throughput(chart.title());
+                case "abort-rate" -> abortRate();
+                case "availability" -> availability();
+                case "latency" -> latency(chart.title());
+                case "bound" -> clocks(chart.title());
+                default -> throw new IllegalStateException("no still picture of the chart " + chart.id());
+            }
+        }
         return finish();
     }
 
@@ -85,7 +93,7 @@ final class TimelinePicture {
             availability();
         }
         if (hasLatency) {
-            latency("Commit");
+            latency("Commit" + ChartData.LATENCY);
         }
         abortRate();
         return finish();
@@ -97,11 +105,8 @@ final class TimelinePicture {
 
     private String finish() {
         timeAxis();
-        return "<svg viewBox=\"0 0 " + WIDTH + " " + (top() - GAP + 26) + "\" role=\"img\""
-                + " aria-label=\"Throughput, latency,"
-                + " abort rate and availability over time,"
-                + " with the faults shaded\">\n"
-                + svg + "</svg>";
+        String label = "Throughput, latency, abort rate and availability over time, with the faults shaded";
+        return svg.picture("timeline", WIDTH, top() - GAP + 26, label);
     }
 
     private void windows(RunResult result, int bottom) {
@@ -113,6 +118,9 @@ final class TimelinePicture {
             TimeAway.degraded(fault).ifPresent(period -> band("degraded", x(period.from()), x(period.to()), 28));
             TimeAway.of(fault, coarse.end())
                     .ifPresent(outage -> band("outage", x(outage.from()), x(outage.to()), bottom));
+            if (fault.healed() != null && fault.healed() > fault.at()) {
+                svg.line("repair", x(fault.healed()), 20, x(fault.healed()), bottom);
+            }
             if (x(fault.at()) >= free) { // Else it would run into the one before.
                 text(x(fault.at()) + 3, 15, "start", "fault-label", clipped(fault.id()));
                 free = x(fault.at()) + length(fault.id());
@@ -121,22 +129,14 @@ final class TimelinePicture {
     }
 
     private void band(String style, double from, double to, int bottom) {
-        svg.append("<rect class=\"")
-                .append(style)
-                .append("\" x=\"")
-                .append(number(from))
-                .append("\" y=\"20\" width=\"");
-        svg.append(number(Math.max(1.5, to - from)))
-                .append("\" height=\"")
-                .append(bottom - 20)
-                .append("\"/>");
+        svg.rect(style, from, 20, Math.max(1.5, to - from), bottom - 20);
     }
 
-    private void throughput() {
+    private void throughput(String title) {
         double peak = highest(List.of(coarse.sum(Series.OFFERED), coarse.sum(Series.COMMITTED)));
         Scale scale = Scale.linear(Math.min(peak, coarse.throughputLimit()));
         String clipped = peak > scale.ticks().get(2) ? " (peaks up to " + Figures.rate(peak) + " are clipped)" : "";
-        frame("Throughput of all workloads" + clipped, scale, "1/s");
+        frame(title + clipped, scale, "1/s");
         List.of("offered", "committed", "aborted").forEach(each -> name(each, each));
         name("errors", "failed");
         line(coarse.sum(Series.OFFERED), scale, "offered");
@@ -146,7 +146,7 @@ final class TimelinePicture {
         panels++;
     }
 
-    private void latency(String subject) {
+    private void latency(String title) {
         List<List<Double>> all = coarse.workloads().stream()
                 .map(workload -> coarse.values(Series.LATENCY_P99, workload))
                 .toList();
@@ -154,7 +154,7 @@ final class TimelinePicture {
                 .map(workload -> coarse.values(Series.LATENCY_P50, workload))
                 .toList();
         Scale scale = Scale.logarithmic(lowest(medians), highest(all));
-        frame(subject + " latency: p50 solid, p99 dashed (log scale)", scale, "s");
+        frame(title, scale, "s");
         workloadNames();
         int colour = 0;
         for (String workload : coarse.workloads()) {
@@ -189,6 +189,19 @@ final class TimelinePicture {
         panels++;
     }
 
+    private void clocks(String title) {
+        List<Series> regions = coarse.all().series().stream()
+                .filter(each -> each.name().equals(Series.CLOCK_BOUND) && each.region() != null)
+                .toList();
+        Scale scale = Scale.linear(highest(regions.stream().map(Series::values).toList()));
+        frame(title, scale, "s");
+        for (int i = 0; i < regions.size(); i++) {
+            name(regions.get(i).region(), "w" + i % 6);
+            line(regions.get(i).values(), scale, "w" + i % 6);
+        }
+        panels++;
+    }
+
     private void timeAxis() {
         for (int tick = 0; tick <= 6; tick++) {
             double seconds = timeline.from() + (coarse.end() - timeline.from()) * tick / 6;
@@ -206,7 +219,7 @@ final class TimelinePicture {
     /** Adds a line sample and its name to the legend of the current panel, if there is room. */
     private void name(String name, String style) {
         if (legendX + SAMPLE + length(name) <= WIDTH) {
-            svg.append("<path class=\"" + style + "\" d=\"M" + number(legendX) + " " + (top() - 11) + "h18\"/>");
+            svg.path(style, "M" + number(legendX) + " " + (top() - 11) + "h18");
             text(legendX + SAMPLE, top() - 7, "start", "legend", clipped(name));
             legendX += SAMPLE + length(name);
         }
@@ -229,15 +242,7 @@ final class TimelinePicture {
         legendX = LEFT;
         for (double value : scale.ticks()) {
             double y = y(value, scale);
-            svg.append("<line class=\"grid\" x1=\"")
-                    .append(LEFT)
-                    .append("\" x2=\"")
-                    .append(WIDTH - RIGHT);
-            svg.append("\" y1=\"")
-                    .append(number(y))
-                    .append("\" y2=\"")
-                    .append(number(y))
-                    .append("\"/>");
+            svg.line("grid", LEFT, y, WIDTH - RIGHT, y);
             text(LEFT - 6, y + 4, "end", "axis", Figures.value(value, unit));
         }
     }
@@ -258,25 +263,11 @@ final class TimelinePicture {
             }
             drawing = values.get(i) != null;
         }
-        svg.append("<path class=\"")
-                .append(style)
-                .append("\" d=\"")
-                .append(path)
-                .append("\"/>\n");
+        svg.path(style, path.toString());
     }
 
     private void text(double x, double y, String anchor, String style, String text) {
-        svg.append("<text class=\"")
-                .append(style)
-                .append("\" text-anchor=\"")
-                .append(anchor)
-                .append("\" x=\"");
-        svg.append(number(x))
-                .append("\" y=\"")
-                .append(number(y))
-                .append("\">")
-                .append(escaped(text))
-                .append("</text>\n");
+        svg.text(style, anchor, x, y, text);
     }
 
     private static double highest(List<List<Double>> series) {

@@ -164,10 +164,14 @@
     };
   }
 
-  /** Where the longest outage begins and ends, so that the number can be seen. */
+  /** The end of each fault, and both ends of its longest outage. */
   function recoveries() {
     var lines = [];
     data.faults.forEach(function (fault) {
+      var last = fault.windows[fault.windows.length - 1];
+      if (last && last[0] < last[1] && last[1] < end) {
+        lines.push({xAxis: last[1], name: fault.id + ' ends', lineStyle: {color: ink('--ink'), type: 'dashed', width: 1.5, opacity: 1}});
+      }
       if (!fault.outage) return;
       var style = {color: ink('--bad'), type: 'solid', width: 1.2, opacity: 0.9};
       lines.push({xAxis: fault.outage[0], name: 'RTO of ' + fault.id + ': outage starts', lineStyle: style});
@@ -389,7 +393,6 @@
   if (!data.lanes.length) delete plans.lanes;
   if (!regional('watermark-lag').length) delete plans.lag;
   if (!regional('clock-bound').length) delete plans.bound;
-  if (data.clocks) document.getElementById('charts').prepend(document.getElementById('bound').closest('figure'));
   ['heat', 'lanes', 'lag', 'bound'].forEach(function (id) {
     if (!plans[id]) document.getElementById(id).closest('figure').hidden = true;
   });

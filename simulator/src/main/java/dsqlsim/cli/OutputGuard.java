@@ -255,7 +255,7 @@ final class OutputGuard {
     }
 
     /** The ASCII characters at the start of a file. Dropping the rest removes byte order marks and makes UTF-16 readable. */
-    private static String asciiHead(Path file) {
+    static String asciiHead(Path file) {
         return new String(head(file), StandardCharsets.ISO_8859_1)
                 .replaceAll("[^\\x01-\\x7f]+", "")
                 .strip();

@@ -8,6 +8,7 @@ import dsqlsim.report.HtmlReport;
 import dsqlsim.report.ReportFormat;
 import dsqlsim.report.Requirement;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.internal.RunOverview;
 import dsqlsim.run.HistoryRecorder;
 import dsqlsim.run.Options;
 import dsqlsim.run.TransactionLog;
@@ -51,8 +52,8 @@ final class ResultFiles {
             names = "--out",
             paramLabel = "DIR",
             description = "Write JSON, HTML, Markdown, JUnit XML and a CSV timeline to DIR, with one subfolder per"
-                    + " scenario if there are several. Replications are stored there, so an interrupted command"
-                    + " resumes.")
+                    + " scenario and an overview (index.html) if there are several. Replications are stored there, so an"
+                    + " interrupted command resumes.")
     private Path out;
 
     @Option(
@@ -61,10 +62,12 @@ final class ResultFiles {
             description = "Write an image and a short Markdown summary to DIR, for pasting into a chat or review.")
     private Path share;
 
+    private final List<RunOverview> overview = new ArrayList<>();
+
     /** Tells before anything is run whether all files can be written. */
     void require(List<Scenario> scenarios) throws UnwritableOutputException {
         if (scenarios.size() > 1 && !single().isEmpty()) {
-            throw refusal("several scenarios cannot be written to one file; use --out DIR for one folder per scenario");
+            throw refusal("several scenarios cannot be written to one file; use --out DIR for one folder per scenario, with an overview");
         }
         TreeSet<Path> taken = new TreeSet<>();
         for (Scenario scenario : scenarios) {
@@ -112,7 +115,28 @@ final class ResultFiles {
             makeFolder(target);
             FileOutput.write(target, contents.get(target));
         }
+        if (several && out != null) {
+            overview.add(RunOverview.of(scenario.name(), result, requirements));
+        }
         return List.copyOf(contents.keySet());
+    }
+
+    /** Writes the overview if several scenarios went to {@code --out}. It replaces only an earlier overview. */
+    void writeOverview(List<Scenario> scenarios, boolean quiet) throws UnwritableOutputException {
+        if (overview.isEmpty()) {
+            return;
+        }
+        Path index = out.resolve("index.html");
+        if (Files.exists(index) && !OutputGuard.asciiHead(index).contains(RunOverview.MARKER)) {
+            Output.error(spec.commandLine().getErr(), "warning: no overview was written, because it would replace " + index);
+            return;
+        }
+        List<String> missing = new ArrayList<>(scenarios.stream().map(Scenario::name).toList());
+        overview.forEach(each -> missing.remove(each.name()));
+        FileOutput.write(index, HtmlReport.overview(overview, missing).getBytes(StandardCharsets.UTF_8));
+        if (!quiet) {
+            new Output(spec).wrote(index);
+        }
     }
 
     private Map<ReportFormat, Path> of(Scenario scenario, boolean several) {

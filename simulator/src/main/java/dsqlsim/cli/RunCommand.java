@@ -192,6 +192,7 @@ public final class RunCommand implements Callable<Integer> {
             int status = run(scenario, scenarios.size() > 1);
             worst = SEVERITY.indexOf(status) < SEVERITY.indexOf(worst) ? status : worst;
         }
+        files.writeOverview(scenarios, quiet);
         return worst;
     }
 

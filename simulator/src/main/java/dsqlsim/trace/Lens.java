@@ -119,7 +119,8 @@ public final class Lens extends MessageFollower {
     public void commitWaited(int shard, long quorumNanos, long clockNanos, long now) {
         beginWaits(now);
         long durable = now - clockNanos;
-        waited(durable - quorumNanos, durable, "for a quorum of journal replicas to persist the commit");
+        String store = labels.dsql() ? "a quorum of journal replicas" : "storage";
+        waited(durable - quorumNanos, durable, "for " + store + " to persist the commit");
         waited(durable, now, "for the commit timestamp to pass (commit wait)");
     }
 
