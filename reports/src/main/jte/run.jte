@@ -37,6 +37,8 @@
 @template.part.time(page = page)
 @elseif(section.id().equals("commit"))
 @template.part.commit(page = page)
+@elseif(section.id().equals("scenario"))
+@template.part.scenario(result = result)
 @elseif(section.id().equals("places"))
 @template.part.places(page = page)
 @elseif(section.id().equals("lens"))

@@ -1,11 +1,12 @@
 package dsqlsim.report;
 
-import dsqlsim.event.EventTypes;
 import dsqlsim.report.FailoverSteps.FailoverStep;
-import dsqlsim.report.SettledState.SettledStatus;
-import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.Timeline.SystemMap.PlacedRegion;
+import dsqlsim.report.WorkloadPeriod.PeriodKind;
+import dsqlsim.report.internal.Summary.WorkloadStates;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,33 +21,42 @@ final class FailoverPicture {
             List.of("drained", "drained"));
 
     private static final double NOTABLE_RISE = 1.5;
+    private static final int WORKLOADS_SHOWN = 3;
+    private static final double INSTANT_SECONDS = 1e-9;
 
-    private record Scene(String title, String note, TopologyMoment moment) {}
+    private record Scene(String title, List<String> notes, TopologyMoment moment) {}
+
+    /** One cell of the table of workloads by period. */
+    private record PeriodCell(WorkloadStates states, WorkloadPeriod period) {}
 
     private final RunResult result;
     private final FaultResult fault;
     private final TopologyPicture topology;
-    private final Optional<SettledState> state;
-    private final Optional<TimeAway> outage;
     private final List<Scene> scenes;
 
     FailoverPicture(RunResult result, FaultResult fault) {
         this.result = result;
         this.fault = fault;
         this.topology = new TopologyPicture(result.timeline().topology());
-        this.state = Optional.ofNullable(fault.findings().settled());
-        this.outage = TimeAway.of(fault, result.run().simulated()).or(() -> TimeAway.degraded(fault));
-        Scene after = after();
         boolean first = result.faults().stream().allMatch(each -> each.at() >= fault.at());
-        String usual =
-                first ? note(state.flatMap(StateReport::worst).map(StateChange::before)) : "after earlier faults";
-        this.scenes = List.of(
-                new Scene(
-                        "Before" + FigureOverRuns.firstRun(result),
-                        usual,
-                        TopologyMoment.at(fault.at() - 1e-9, result)),
-                during(after.moment.at()),
-                after);
+        Scene before = new Scene(
+                "Before" + FigureOverRuns.firstRun(result),
+                first ? notes(cells(PeriodKind.BEFORE)) : List.of("after earlier faults"),
+                TopologyMoment.at(fault.at() - INSTANT_SECONDS, result));
+        List<PeriodCell> with = cells(PeriodKind.WITH_FAULT);
+        List<PeriodCell> repaired = cells(PeriodKind.AFTER_REPAIR);
+        Scene last = scene(repaired.isEmpty() ? with : repaired);
+        boolean both = !repaired.isEmpty() && with.stream().anyMatch(each -> each.period.status().isSteady());
+        this.scenes = List.of(before, both ? scene(with) : during(last.moment.at()), last);
+    }
+
+    private List<PeriodCell> cells(PeriodKind kind) {
+        List<PeriodCell> cells = new ArrayList<>();
+        StateTable.states(result).forEach(states -> states.periods().stream()
+                .filter(each -> each.kind() == kind && states.periods().size() > 1)
+                .filter(each -> kind == PeriodKind.BEFORE || fault.id().equals(each.fault()))
+                .forEach(each -> cells.add(new PeriodCell(states, each))));
+        return cells;
     }
 
     /** Returns "Failover" if work moved to other components. */
@@ -62,74 +72,72 @@ final class FailoverPicture {
 
     /** If the last scene follows the repair, this one shows the system's reaction too. */
     private Scene during(double after) {
+        Optional<TimeAway> outage = TimeAway.of(fault, result.run().simulated()).or(() -> TimeAway.degraded(fault));
         double at = Math.max(fault.at(), outage.map(TimeAway::from).orElse(0.0));
         Double healed = StateLane.Windows.of(fault).get(0).healed();
         if (healed != null && healed <= after) {
             double end = Math.min(healed, outage.map(TimeAway::to).orElse(healed));
-            at = Math.max(fault.at(), end - 1e-9);
+            at = Math.max(fault.at(), end - INSTANT_SECONDS);
         }
         return new Scene(
                 outage.isPresent() ? "During the outage" : "The fault begins",
-                outage.map(TimeAway::label).orElse(WorstOutage.isUnknown(fault) ? "RTO unknown" : "no outage"),
+                List.of(outage.map(TimeAway::label).orElse(WorstOutage.isUnknown(fault) ? "RTO unknown" : "no outage")),
                 TopologyMoment.at(outage.isPresent() ? at : fault.at(), result));
     }
 
-    private Scene after() {
-        SettledStatus status = state.map(SettledState::status).orElse(null);
-        if (status != null && status.isSteady()) {
-            String title = status == SettledStatus.REPAIRED
-                    ? "After the repair"
-                    : outage.isPresent() ? "After the recovery" : "Settled";
-            return new Scene(
-                    title,
-                    note(state.flatMap(StateReport::worst).map(StateChange::after)),
-                    TopologyMoment.at(afterReplacements(state.get()), result));
+    /** Returns the end of a period, because clients can settle before storage is replaced or a region is readmitted. */
+    private Scene scene(List<PeriodCell> cells) {
+        double end = cells.stream().mapToDouble(each -> each.period.to()).max().orElse(0);
+        if (end <= fault.at()) {
+            return new Scene("At the end of the run", List.of(), TopologyMoment.at(result.run().simulated(), result));
         }
         return new Scene(
-                "At the end of the run",
-                status == null ? "" : status.reason(),
-                TopologyMoment.at(result.run().simulated(), result));
+                StateTable.title(result, cells.get(0).period), notes(cells), TopologyMoment.at(end - INSTANT_SECONDS, result));
     }
 
-    /** Clients can settle before dead storage is replaced. Returns the time by which both have happened. */
-    private double afterReplacements(SettledState settled) {
-        return result.events().stream()
-                .filter(each -> each.type().equals(EventTypes.REPLICA_REPLACED) && each.at() <= settled.to())
-                .mapToDouble(each -> each.at())
-                .reduce(settled.from(), Math::max);
+    /** Returns a line for each of a few workloads, first for those without a steady state. */
+    private static List<String> notes(List<PeriodCell> cells) {
+        return cells.stream()
+                .sorted(Comparator.comparing(each -> cells.size() > WORKLOADS_SHOWN && each.period.status().isSteady()))
+                .limit(WORKLOADS_SHOWN)
+                .map(each -> (cells.size() > 1 ? each.states.workload() + ": " : "") + note(each.period))
+                .toList();
     }
 
-    private static String note(Optional<StateFigures> figures) {
-        return figures.filter(each -> each.abortRate() != null)
-                .map(each -> "abort rate " + StateReport.interval(each)
-                        + (each.commitP50() == null ? "" : ", commit p50 " + Figures.duration(each.commitP50())))
-                .orElse("");
-    }
-
-    /** Returns the markup. A fault that changes no component, such as a load, has no pictures. */
-    String draw() {
-        boolean changes = scenes.stream()
-                .anyMatch(each -> !topology.markings(each.moment).equals(topology.markings(scenes.get(0).moment)));
-        StringBuilder html = new StringBuilder("<div class=\"failover\">");
-        for (Scene each : scenes) {
-            html.append("<figure><figcaption>" + each.title + "<span>" + Svg.escaped(each.note)
-                            + "</span></figcaption>")
-                    .append(changes ? topology.draw(each.moment) : "")
-                    .append("</figure>");
+    private static String note(WorkloadPeriod period) {
+        if (!period.status().isSteady() || period.figures().abortRate() == null) {
+            return StateTable.status(period);
         }
-        if (changes) {
+        return "aborts " + StateReport.abortRate(period.figures())
+                + (period.commitMean() == null ? "" : ", commit " + Figures.duration(period.commitMean()));
+    }
+
+    /** Returns the markup. A fault that changes no component, such as a load, has no pictures, and may have no steps either. */
+    String draw() {
+        StringBuilder html = new StringBuilder();
+        if (scenes.stream().map(each -> topology.markings(each.moment)).distinct().count() > 1) {
+            for (Scene each : scenes) {
+                html.append("<figure><figcaption>" + Svg.escaped(each.title));
+                each.notes.forEach(note -> html.append("<span>" + Svg.escaped(note) + "</span>"));
+                html.append("</figcaption>" + topology.draw(each.moment) + "</figure>");
+            }
             html.append(legend(topology, scenes.stream().map(Scene::moment).toList()));
         }
-        html.append("<ol class=\"sequence\">");
-        for (FailoverStep each :
-                FailoverSteps.of(result, fault, scenes.get(2).moment.at())) {
-            String time = each.at() == fault.at()
-                    ? "at " + Figures.instant(each.at())
-                    : "+" + Figures.duration(each.at() - fault.at());
+        List<List<FailoverStep>> rows = FailoverSteps.of(result, fault, scenes.get(2).moment.at());
+        html.append(sequence(rows.get(0), true)).append(consequence()).append(sequence(rows.get(1), false));
+        return html.length() == 0 ? "" : "<div class=\"failover\">" + html + "</div>";
+    }
+
+    private String sequence(List<FailoverStep> steps, boolean sinceFault) {
+        StringBuilder html = new StringBuilder();
+        for (FailoverStep each : steps) {
+            String time = sinceFault && each.at() > fault.at()
+                    ? "+" + Figures.duration(each.at() - fault.at())
+                    : "at " + Figures.instant(Math.round(each.at() * 10) / 10.0);
             html.append("<li class=\"" + each.tone().style() + "\"><b>" + time + "</b> "
                     + unbroken(Svg.escaped(each.text())) + "</li>");
         }
-        return html.append("</ol>" + consequence() + "</div>").toString();
+        return steps.size() < 2 ? "" : "<ol class=\"sequence\">" + html + "</ol>";
     }
 
     /** Keeps the name of a region or zone on one line. */
@@ -139,20 +147,24 @@ final class FailoverPicture {
 
     /** Explains slower commits if an eviction has left only one region and the witness; empty otherwise. */
     private String consequence() {
-        List<PlacedRegion> left = result.timeline().topology().regions().stream()
-                .filter(each -> !scenes.get(2).moment.evicted().contains(each.name()))
-                .toList();
-        if (left.size() != 2
-                || left.stream().noneMatch(PlacedRegion::witness)
-                || !scenes.get(0).moment.evicted().isEmpty()) {
-            return "";
+        for (PeriodCell cell : cells(PeriodKind.WITH_FAULT)) {
+            StateFigures before = cell.states.periods().get(0).figures();
+            StateFigures with = cell.period.figures();
+            TopologyMoment moment = TopologyMoment.at(cell.period.to() - INSTANT_SECONDS, result);
+            List<PlacedRegion> left = result.timeline().topology().regions().stream()
+                    .filter(each -> !moment.evicted().contains(each.name()))
+                    .toList();
+            if (left.size() == 2
+                    && left.stream().anyMatch(PlacedRegion::witness)
+                    && scenes.get(0).moment.evicted().isEmpty()
+                    && cell.period.status().isSteady()
+                    && rises(before.commitP50(), with.commitP50())) {
+                return "<p>While the region is evicted, each commit waits for the witness and is slower."
+                        + (with.compareAborts(before) > 0 ? " Transactions overlap for longer, so more of them conflict." : "")
+                        + "</p>";
+            }
         }
-        return state.flatMap(StateReport::worst)
-                .filter(each -> rises(each.before().commitP50(), each.after().commitP50()))
-                .map(each -> "<p>Commits are now slower, because each waits for the witness."
-                        + (each.abortTrend() > 0 ? " Transactions overlap for longer, so more of them conflict." : "")
-                        + "</p>")
-                .orElse("");
+        return "";
     }
 
     private static boolean rises(Double before, Double after) {

@@ -10,6 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 
 /** Selects the few events that lead from a fault to the recovery, and words them for a presentation. */
 final class FailoverSteps {
@@ -21,7 +23,6 @@ final class FailoverSteps {
             EventTypes.HAND_OVER,
             EventTypes.WATERMARK_RESUMED,
             EventTypes.EVICTION_LEARNED,
-            EventTypes.REGION_CAUGHT_UP,
             EventTypes.REGION_DEGRADED,
             EventTypes.FAILOVER_ORDERED,
             EventTypes.FAILOVER_STARTED,
@@ -37,11 +38,38 @@ final class FailoverSteps {
 
     private FailoverSteps() {}
 
-    /** Returns the steps from the injection of a fault until a time, in order. */
-    static List<FailoverStep> of(RunResult result, FaultResult fault, double until) {
+    /** Returns two rows of steps: the reaction to a fault, and its repair up to the readmission. A short story is all in the first. */
+    static List<List<FailoverStep>> of(RunResult result, FaultResult fault, double settled) {
+        if (fault.healed() == null || fault.healed() <= fault.at()) {
+            return List.of(between(result, fault, fault.at(), settled, Double.POSITIVE_INFINITY), List.of());
+        }
+        double healed = fault.healed();
+        double end = result.run().simulated();
+        Set<String> evicted = TopologyMoment.at(Math.max(settled, healed), result).evicted();
+        evicted.removeAll(TopologyMoment.at(fault.at(), result).evicted());
+        Optional<Double> readmitted = result.events().stream()
+                .filter(each -> each.type().equals(EventTypes.READMITTED) && evicted.contains(TopologyMoment.region(each)))
+                .map(SystemEvent::at)
+                .filter(at -> at >= Math.max(settled, healed))
+                .findFirst();
+        List<FailoverStep> reaction = between(result, fault, fault.at(), healed, healed);
+        List<FailoverStep> repair = between(result, fault, healed, readmitted.orElse(settled), Double.POSITIVE_INFINITY);
+        repair.add(0, new FailoverStep(healed, "The fault ends", Tone.STRONG));
+        if (readmitted.isEmpty()) {
+            evicted.forEach(each -> repair.add(new FailoverStep(end, "The run ends before " + each + " is readmitted", Tone.UNSURE)));
+        }
+        if (reaction.size() == 1 || repair.size() == 1) {
+            reaction.addAll(repair);
+            repair.clear();
+        }
+        return List.of(reaction, repair);
+    }
+
+    /** Returns the steps in a period, in order. Recoveries count even after {@code until}, but nothing does from {@code limit} on. */
+    private static List<FailoverStep> between(RunResult result, FaultResult fault, double from, double until, double limit) {
         List<FailoverStep> steps = new ArrayList<>();
         for (FaultResult each : result.faults()) {
-            if (each.at() >= fault.at() && each.at() <= until && !Story.isResponse(each)) {
+            if (each.at() >= from && each.at() <= until && !Story.isResponse(each)) {
                 boolean own = each.id().equals(fault.id());
                 String what = Story.capitalized(each.kind().replace('-', ' '));
                 steps.add(new FailoverStep(
@@ -52,21 +80,24 @@ final class FailoverSteps {
                         own ? Tone.BAD : Tone.PLAIN));
             }
         }
-        if (fault.healed() != null && fault.healed() > fault.at() && fault.healed() <= until) {
-            steps.add(new FailoverStep(fault.healed(), "The fault ends", Tone.STRONG));
-        }
+        List<String> drainedEarlier = result.events().stream()
+                .filter(each -> each.type().equals(EventTypes.PART_DRAINED) && each.at() < fault.at())
+                .map(SystemEvent::subject)
+                .toList();
         Map<String, List<SystemEvent>> byType = new LinkedHashMap<>();
         for (SystemEvent each : result.events()) {
             boolean tells =
                     each.fault() == null && !IMPLIED.contains(each.type()) && !ChartData.FREQUENT.contains(each.type());
+            // A part that was drained earlier belongs to another fault.
+            tells &= each.subject() == null || !drainedEarlier.contains(each.subject());
             // The events at time 0 only start the cluster.
-            if (tells && each.at() > 0 && each.at() >= fault.at() && each.at() <= until) {
+            if (tells && each.at() > 0 && each.at() >= from && each.at() <= until) {
                 byType.computeIfAbsent(each.type(), type -> new ArrayList<>()).add(each);
             }
         }
         double nextChange = steps.stream()
                 .mapToDouble(FailoverStep::at)
-                .filter(each -> each > fault.at())
+                .filter(each -> each > from)
                 .min()
                 .orElse(until);
         byType.computeIfPresent(EventTypes.LEADER_ELECTED, (type, events) -> lasting(events, nextChange));
@@ -81,6 +112,7 @@ final class FailoverSteps {
                         end, Story.capitalized(time.operation()) + "s from " + time.region() + " recover", Tone.GOOD));
             }
         }
+        steps.removeIf(each -> each.at < from || each.at >= limit);
         steps.sort(Comparator.comparingDouble(FailoverStep::at));
         for (int i = steps.size() - 1; i >= 0 && steps.size() > STEPS_MAX; i--) {
             if (steps.get(i).tone == Tone.PLAIN) {
@@ -108,6 +140,7 @@ final class FailoverSteps {
         String text = switch (first.type()) {
             case EventTypes.EVICTION_PROPOSED -> place + " detects the failure";
             case EventTypes.EVICTION_DECIDED -> "A majority of regions evicts " + place;
+            case EventTypes.REGION_CAUGHT_UP -> place + " has caught up";
             case EventTypes.READMITTED -> place + " is readmitted";
             case EventTypes.FAILURE_DETECTED -> "The failure is detected";
             case EventTypes.LEADER_ELECTED -> elected(events, place);

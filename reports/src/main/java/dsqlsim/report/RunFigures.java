@@ -2,7 +2,6 @@ package dsqlsim.report;
 
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.FaultResult.ObjectiveResult;
-import dsqlsim.report.WorkloadResult.ErrorCount;
 import dsqlsim.report.internal.BilledInstances;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,14 +25,15 @@ final class RunFigures {
 
     List<Headline> all() {
         List<Headline> figures = recovery();
-        abortsAroundFaults().or(this::aborts).ifPresent(figures::add);
+        Optional<StateCards> cells = StateCards.of(result);
+        cells.map(StateCards::aborts).ifPresent(figures::add);
         WorstOutage.of(result, result.faults())
                 .filter(each -> result.faults().stream().noneMatch(each::isOutlastedBy))
                 .flatMap(WorstOutage::degraded)
                 .ifPresent(each -> figures.addAll(twoFigures(each)));
         availability().ifPresent(figures::add);
         failed().ifPresent(figures::add);
-        commit().ifPresent(figures::add);
+        cells.flatMap(StateCards::commit).ifPresent(figures::add);
         ClockFigure.of(result).ifPresent(figures::add);
         if (result.cost() != null) {
             Double total = FigureOverRuns.highest(result, "cost", result.cost().total());
@@ -255,106 +255,8 @@ final class RunFigures {
         return open > BACKLOG_SHARE * sum(result, each -> each.transactions().offered());
     }
 
-    /** The abort rate before the faults, and in the worst state after one. */
-    private Optional<Headline> abortsAroundFaults() {
-        SettledState state = StateReport.worst(result);
-        return StateReport.abortRates(state).flatMap(rates -> {
-            SettledState.StateChange change = StateReport.worst(state).orElseThrow();
-            if (state.status() == SettledState.SettledStatus.REPAIRED && change.abortTrend() == 0) {
-                // The aborts during the fault are then the only finding.
-                return aborts().map(each -> new Headline(
-                        each.label(),
-                        each.definition(),
-                        each.value(),
-                        each.note() + "; after the repair" + StateReport.runs(result, state) + ", "
-                                + StateReport.error(change),
-                        Tone.PLAIN));
-            }
-            String note = (change.abortTrend() == 0 ? "" : "before -> ")
-                    + StateReport.label(state)
-                    + StateReport.runs(result, state);
-            // The two figures omit the aborts during a repaired fault, and hide the worst run.
-            boolean partial =
-                    state.status() == SettledState.SettledStatus.REPAIRED || FigureOverRuns.isRepeated(result);
-            String whole = aborts().filter(each -> partial)
-                    .map(each -> "; whole run " + each.value())
-                    .orElse("");
-            return result.workloads().stream()
-                    .filter(each -> each.name().equals(change.workload()))
-                    .findFirst()
-                    .map(each -> new Headline(
-                            "Abort rate",
-                            "abort-rate",
-                            rates,
-                            note + where(each) + whole + codes(each) + "; " + StateReport.error(change),
-                            Tone.PLAIN));
-        });
-    }
-
-    private Optional<Headline> aborts() {
-        return result.workloads().stream()
-                .filter(each -> abortRate(result, each) != null)
-                .max(Comparator.comparingDouble(each -> abortRate(result, each)))
-                .map(each -> new Headline(
-                        "Abort rate",
-                        "abort-rate",
-                        Figures.share(abortRate(result, each), each.attempts().total()),
-                        (result.faults().isEmpty() ? "of attempts" : "whole run")
-                                + (abortRate(result, each) > 0 ? where(each) + codes(each) : ""),
-                        Tone.PLAIN));
-    }
-
-    /** The SQLSTATE of the workload's most frequent abort. */
-    private static String codes(WorkloadResult workload) {
-        return workload.errors().stream()
-                .filter(each -> each.sqlstate() != null && each.sqlstate().startsWith("40"))
-                .max(Comparator.comparingLong(ErrorCount::attempts))
-                .map(each -> "; SQLSTATE " + ErrorTable.sqlState(each))
-                .orElse("");
-    }
-
-    /** The abort rate of a workload in its worst run; null without samples. */
-    private static Double abortRate(RunResult result, WorkloadResult workload) {
-        return FigureOverRuns.highest(result, scalar(result, "abort-rate", workload), workload.abortRate());
-    }
-
-    private Optional<Headline> commit() {
-        return result.workloads().stream()
-                .filter(each -> commit(each) != null)
-                .max(Comparator.comparingDouble(this::slowestCommit))
-                .map(each -> new Headline(
-                        "Commit latency p50",
-                        "latency",
-                        Figures.duration(commit(each)),
-                        period(each) + where(each),
-                        Tone.PLAIN));
-    }
-
-    /** Returns the higher of the medians that the row shows for a workload. */
-    private double slowestCommit(WorkloadResult workload) {
-        boolean both = !FigureOverRuns.isRepeated(result) && CommitTimes.apart(result);
-        Double during = both ? CommitTimes.disturbed(result, workload).p50() : null;
-        return Math.max(commit(workload), during == null ? 0 : during);
-    }
-
-    /** Replications record the median of the whole run, not that before the first fault. */
-    private Double commit(WorkloadResult workload) {
-        return FigureOverRuns.highest(
-                result,
-                scalar(result, "latency.commit.p50", workload),
-                CommitTimes.calm(result, workload).p50());
-    }
-
-    private String period(WorkloadResult workload) {
-        if (FigureOverRuns.isRepeated(result) || !CommitTimes.apart(result)) {
-            return "whole run";
-        }
-        Double during = CommitTimes.disturbed(result, workload).p50();
-        return "before the fault" + (during == null ? "" : ", " + Figures.duration(during) + " during");
-    }
-
     /** Returns the name of a workload's metric. A result with one workload lists it only without an argument. */
-    private static String scalar(RunResult result, String metric, WorkloadResult workload) {
+    static String scalar(RunResult result, String metric, WorkloadResult workload) {
         return result.workloads().size() == 1 ? metric : metric + "(" + workload.name() + ")";
     }
 

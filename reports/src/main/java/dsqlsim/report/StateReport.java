@@ -195,7 +195,7 @@ final class StateReport {
     }
 
     /** Compares by a rise of the abort rate, its level, the size of its sample and the commit latency. Differences within chance are ties. */
-    private static boolean isWorse(StateChange a, StateChange b) {
+    static boolean isWorse(StateChange a, StateChange b) {
         int[] orders = {
             Boolean.compare(a.abortTrend() > 0, b.abortTrend() > 0),
             a.after().compareAborts(b.after()),

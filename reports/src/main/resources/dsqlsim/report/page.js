@@ -367,16 +367,18 @@
     },
     'abort-rate': function () {
       var level = highest(data.levels.map(function (l) { return l[2]; }).concat(0));
-      var top = function (range) { // The peak of a backlog is clipped, so that it cannot flatten the two levels.
+      var top = function (range) { // The peak of a backlog is clipped, so that it cannot flatten the levels.
         var limit = [0.03, 0.06, 0.09, 0.15, 0.3].find(function (each) { return each > 2.5 * level; });
         var clips = data.levels.length && range.max > 2 * limit;
-        document.getElementById('abort-peak').textContent = clips ? '(peaks up to ' + Math.round(100 * range.max) + ' % are clipped)' : '';
+        document.getElementById('abort-peak').textContent = !data.levels.length ? ''
+          : '(dashed: mean of the period' + (clips ? '; peaks up to ' + Math.round(100 * range.max) + ' % are clipped)' : ')');
         return clips ? limit : range.max > 0.8 ? 1 : range.max > 0.03 ? null : 0.03;
       };
       var levels = ground();
-      levels.markLine = {symbol: 'none', silent: true, precision: 6, lineStyle: {color: ink('--ink'), type: 'dashed'},
-        label: {position: 'middle', distance: 20, formatter: '{b}', color: ink('--ink'), fontWeight: 600, backgroundColor: ink('--page'), padding: 2},
-        data: data.levels.map(function (l) { return [{name: l[3], coord: [l[0], l[2]]}, {coord: [l[1], l[2]]}]; })};
+      levels.markLine = {symbol: 'none', silent: true, precision: 6, label: {show: false},
+        data: data.levels.map(function (l) {
+          return [{coord: [l[0], l[2]], lineStyle: {color: colour(workloads.indexOf(l[3])), type: 'dashed'}}, {coord: [Math.min(end, l[1]), l[2]]}];
+        })};
       return options(share, {type: 'value', min: 0, max: top}, workloads.map(function (name, i) {
         return line(name, abortRate(name), {color: colour(i)});
       }).concat(levels), false);

@@ -1,0 +1,91 @@
+package dsqlsim.report;
+
+import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.SettledState.StateChange;
+import dsqlsim.report.WorkloadPeriod.PeriodKind;
+import dsqlsim.report.internal.Summary.WorkloadStates;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The cards that quote two periods of one workload from the {@link StateTable}. Without a fault, both periods are the same. */
+record StateCards(RunResult result, WorkloadStates states, WorkloadPeriod before, WorkloadPeriod after) {
+    /** Chooses the workload and the period with the worst abort rate; empty if none has a sample. */
+    static Optional<StateCards> of(RunResult result) {
+        List<StateCards> all = new ArrayList<>();
+        for (WorkloadStates states : StateTable.states(result)) {
+            states.periods().stream()
+                    .filter(each -> each.figures().abortRate() != null)
+                    .forEach(each -> all.add(new StateCards(result, states, states.periods().get(0), each)));
+        }
+        if (all.stream().anyMatch(StateCards::followsFault)) {
+            all.removeIf(each -> !each.followsFault());
+        }
+        return all.stream().reduce((a, b) -> b.isWorse(a) ? b : a);
+    }
+
+    private boolean followsFault() {
+        return after.kind() != PeriodKind.BEFORE;
+    }
+
+    private boolean isWorse(StateCards other) {
+        boolean alike = after.figures().compareAborts(other.after.figures()) == 0;
+        return alike && rank() != other.rank() ? rank() > other.rank() : StateReport.isWorse(change(), other.change());
+    }
+
+    /** Among like abort rates, a steady state under the fault tells most. */
+    private int rank() {
+        return !after.status().isSteady() ? 0 : after.kind() == PeriodKind.WITH_FAULT ? 2 : 1;
+    }
+
+    private StateChange change() {
+        return new StateChange(states.workload(), states.pool(), before.figures(), after.figures());
+    }
+
+    Headline aborts() {
+        boolean changed = change().abortTrend() != 0;
+        String first = changed ? StateReport.abortRate(before.figures()).replace(" %", " -> ") : "";
+        boolean unchanged = !changed && followsFault() && before.figures().abortRate() != null;
+        String note = periods(changed) + (unchanged ? "; no measurable change" : "");
+        return new Headline(
+                "Abort rate", "abort-rate", first + StateReport.abortRate(after.figures()), note + wholeRun(), Tone.PLAIN);
+    }
+
+    /** Names the rate of the whole run where it matters: an expectation judges it, or another run may be worse. */
+    private String wholeRun() {
+        boolean repeated = FigureOverRuns.isRepeated(result);
+        boolean judged = result.expectations().stream().anyMatch(each -> each.text().startsWith("abort-rate"));
+        String label = repeated ? "; worst whole run " : "; whole run ";
+        return result.workloads().stream()
+                .filter(each -> each.name().equals(states.workload()))
+                .filter(each -> repeated || (judged && states.periods().size() > 1))
+                .findFirst()
+                .map(each -> label
+                        + Figures.share(
+                                FigureOverRuns.highest(result, RunFigures.scalar(result, "abort-rate", each), each.abortRate()),
+                                each.attempts().total()))
+                .orElse("");
+    }
+
+    Optional<Headline> commit() {
+        boolean mean = after.commitMean() != null;
+        Double usual = mean ? before.commitMean() : before.figures().commitP50();
+        boolean both = followsFault() && usual != null;
+        return Optional.ofNullable(mean ? after.commitMean() : after.figures().commitP50())
+                .map(seconds -> new Headline(
+                        mean ? "Commit mean" : "Commit latency p50",
+                        "latency",
+                        (both ? Figures.duration(usual) + " -> " : "") + Figures.duration(seconds),
+                        periods(both) + FigureOverRuns.firstRun(result),
+                        Tone.PLAIN));
+    }
+
+    private String periods(boolean both) {
+        String title = states.periods().size() == 1 ? "Whole run" : StateTable.title(result, after);
+        return (result.workloads().size() > 1 ? states.workload() + ": " : "")
+                + (both ? "before -> " : "")
+                + Character.toLowerCase(title.charAt(0))
+                + title.substring(1)
+                + (after.status().isSteady() ? "" : " (" + StateTable.status(after) + ")");
+    }
+}
