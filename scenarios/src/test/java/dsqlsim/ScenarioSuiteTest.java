@@ -67,6 +67,7 @@ class ScenarioSuiteTest {
             "journal-replica-slow",
             "maintenance-compared",
             "peer-link-cut",
+            "production-outage",
             "query-processor-crash",
             "region-isolation",
             "region-outage-compared",

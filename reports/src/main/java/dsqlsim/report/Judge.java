@@ -193,6 +193,24 @@ public final class Judge {
                 Figures.value(expectation.value(), expectation.unit()) + ", but " + reason);
     }
 
+    /** Returns a fault of an estimate whose RTO or RPO only the exact run can judge. */
+    public static FaultResult closeCall(FaultResult fault, boolean rto, boolean rpo) {
+        ObjectiveResult of = fault.objective();
+        return fault.judged(objective(
+                of.rto(),
+                of.rpo(),
+                of.within(),
+                of.served(),
+                rto ? Verdict.UNKNOWN : of.rtoVerdict(),
+                rpo ? Verdict.UNKNOWN : of.rpoVerdict()));
+    }
+
+    /** Returns an expectation of an estimate that only the exact run can judge. */
+    public static ExpectationResult closeCall(ExpectationResult of) {
+        String found = Figures.value(of.value(), of.unit()) + ", but only the exact run can decide";
+        return new ExpectationResult(of.text(), of.value(), Verdict.UNKNOWN, of.line(), of.unit(), found);
+    }
+
     /** Combines one half of the objectives of some faults, such as {@link #rtoVerdict}. */
     public static Verdict worst(List<FaultResult> faults, Function<ObjectiveResult, Verdict> half) {
         Verdict verdict = null;

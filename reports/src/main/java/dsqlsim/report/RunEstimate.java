@@ -13,18 +13,27 @@ import java.util.List;
  * @param omittedChecks the safety checks that only the exact run makes
  * @param exact the command of the exact run
  * @param unscaled the reason why the load was not scaled, as a clause; null (and left out) if it was scaled
+ * @param closeCalls the reasons why objectives are unknown that the exact run would decide, as clauses
  */
-@JsonPropertyOrder({"scale", "shortened", "omitted-checks", "exact", "unscaled"})
+@JsonPropertyOrder({"scale", "shortened", "omitted-checks", "exact", "unscaled", "close-calls"})
 public record RunEstimate(
         @JsonProperty(required = true) double scale,
         List<ShortenedPeriod> shortened,
         @JsonProperty("omitted-checks") List<String> omittedChecks,
         @JsonProperty(required = true) String exact,
-        @JsonInclude(JsonInclude.Include.NON_NULL) String unscaled) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) String unscaled,
+        @JsonProperty("close-calls") List<String> closeCalls) {
 
     public RunEstimate {
         shortened = Frozen.list(shortened);
         omittedChecks = Frozen.list(omittedChecks);
+        closeCalls = Frozen.list(closeCalls);
+    }
+
+    /** Creates one without close calls. */
+    public RunEstimate(
+            double scale, List<ShortenedPeriod> shortened, List<String> omittedChecks, String exact, String unscaled) {
+        this(scale, shortened, omittedChecks, exact, unscaled, List.of());
     }
 
     /** A period at reduced load, in seconds since the start of the run. */
@@ -36,5 +45,14 @@ public record RunEstimate(
     public String label() {
         return "estimate " + (scale > 1 ? "from 1/" + Math.round(scale) + " of the load" : "at full size")
                 + (omittedChecks.isEmpty() ? "" : "; not checked: " + String.join(", ", omittedChecks));
+    }
+
+    /** Returns the sentences that say what was simulated, with the command of the exact run. */
+    public String note() {
+        double seconds = shortened.stream().mapToDouble(each -> each.to - each.from).sum();
+        return "This is an estimate, so a close call is UNKNOWN."
+                + (unscaled == null ? "" : " The load was not scaled, because " + unscaled + ".")
+                + (seconds == 0 ? "" : " Samples stand for " + Figures.duration(seconds) + " of steady load.")
+                + " Exact run: " + exact;
     }
 }

@@ -488,15 +488,20 @@ public record RunResult(
 
         /** The same, with another command line that reproduces it. */
         public RunSummary reproducedBy(String command) {
-            return with(struck, command);
+            return with(struck, command, estimate);
         }
 
         /** The same run of a comparison, which strikes this region. */
         public RunSummary striking(String region) {
-            return with(region, reproduce);
+            return with(region, reproduce, estimate);
         }
 
-        private RunSummary with(String region, String command) {
+        /** The same run, marked as an estimate. */
+        public RunSummary estimated(RunEstimate mark) {
+            return with(struck, reproduce, mark);
+        }
+
+        private RunSummary with(String region, String command, RunEstimate mark) {
             return new RunSummary(
                     architecture,
                     selfOperated,
@@ -512,7 +517,7 @@ public record RunResult(
                     messages,
                     command,
                     measured,
-                    estimate);
+                    mark);
         }
     }
 

@@ -1,5 +1,6 @@
 package dsqlsim.cli;
 
+import dsqlsim.failure.internal.EstimatedRun;
 import dsqlsim.report.Figures;
 import dsqlsim.run.RunSize;
 import dsqlsim.scenario.Scenario;
@@ -10,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -25,6 +27,8 @@ final class LongRun {
 
     /** From so many rows and statements on it pays: a quarter of a minute, as measured with the benchmarks. */
     private static final double STEPS = 1.5e6;
+
+    private static final double STEPS_PER_SECOND = STEPS / 15;
 
     /** From this estimate on, the optimising compiler pays for a command with many runs. */
     private static final double OPTIMISING_SECONDS = 20;
@@ -62,6 +66,25 @@ final class LongRun {
                                     : "."));
         }
         return status;
+    }
+
+    /** Prints the expected time of each scenario whose runs take over a minute at full size. */
+    static void announce(CommandSpec spec, List<Scenario> scenarios, int threads) {
+        int cores = Math.min(threads, Runtime.getRuntime().availableProcessors());
+        for (Scenario each : scenarios) {
+            double seconds = Math.ceil((double) each.repeat() / cores) * RunSize.steps(each) / STEPS_PER_SECOND;
+            if (seconds <= 60) {
+                continue;
+            }
+            String time = rounded(seconds);
+            Optional<String> notice = each.isEstimate()
+                    ? new EstimatedRun(each, each.topology().design())
+                            .obstacle()
+                            .map(reason -> "up to " + time + ". The load cannot be scaled, because " + reason + ".")
+                    : Optional.of("about " + time + ". For a faster answer, add --estimate.");
+            notice.ifPresent(
+                    text -> Output.error(spec.commandLine().getErr(), "Expected time of " + each.name() + ": " + text));
+        }
     }
 
     private static String rounded(double seconds) {

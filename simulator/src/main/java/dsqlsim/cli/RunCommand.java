@@ -54,6 +54,7 @@ import picocli.CommandLine.Spec;
             "  dsqlsim run hot-key --set workload.orders.retry.attempts=10",
             "  dsqlsim run scenarios/*.yaml --out results --quiet   one folder per scenario",
             "  dsqlsim run region-loss --repeat 100                 100 seeds",
+            "  dsqlsim run mine.yaml --estimate                     a heavy load or long run",
             "  dsqlsim run region-loss --ranges                     sensitivity of the RTO",
             "  dsqlsim run region-loss --share answer               image and summary to paste",
             "  dsqlsim run region-loss --without ohio-dark          effect of one fault",
@@ -176,6 +177,7 @@ public final class RunCommand implements Callable<Integer> {
         repeat.applyTo(governing);
         estimate.applyTo(governing);
         List<Scenario> scenarios = load();
+        requireExact(scenarios);
         files.require(scenarios);
         traces.require(scenarios);
         history.require(scenarios, verify);
@@ -186,6 +188,9 @@ public final class RunCommand implements Callable<Integer> {
                 LongRun.handOn(scenarios, spec.commandLine().getParseResult().originalArgs());
         if (handedOn.isPresent()) {
             return handedOn.getAsInt();
+        }
+        if (!quiet) {
+            LongRun.announce(spec, scenarios, threads);
         }
         int worst = 0;
         for (Scenario scenario : scenarios) {
@@ -212,6 +217,17 @@ public final class RunCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(),
                     "--link and --without cannot be combined, because a link holds every fault of the scenario");
+        }
+    }
+
+    /** Refuses the options that need every transaction, if a scenario is an estimate. */
+    private void requireExact(List<Scenario> scenarios) {
+        for (String option : List.of("--history", "--transaction-log", "--trace", "--shiviz", "--ranges")) {
+            governing.require(
+                    !spec.commandLine().getParseResult().hasMatchedOption(option)
+                            || scenarios.stream().noneMatch(Scenario::isEstimate),
+                    option + " needs every transaction, and an estimate simulates only a sample. Run without"
+                            + " --estimate, and with " + Scenario.ESTIMATE + " off.");
         }
     }
 

@@ -23,8 +23,8 @@ final class AbortBatches {
     private double[] aborted = new double[BATCHES];
     private double[] answered = new double[BATCHES];
 
-    void add(Attempt attempt, int weight) {
-        if (attempt.outcome == Outcome.COMMITTED || attempt.outcome.aborted()) {
+    void add(Attempt attempt, long weight) {
+        if (weight > 0 && (attempt.outcome == Outcome.COMMITTED || attempt.outcome.aborted())) {
             cover(attempt.offeredAt, attempt.offeredAt);
             attempts++;
             count(attempt.offeredAt, attempt.outcome.aborted() ? weight : 0, weight);

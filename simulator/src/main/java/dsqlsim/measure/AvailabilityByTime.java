@@ -36,13 +36,13 @@ final class AvailabilityByTime {
     }
 
     /** Counts a transaction that is over, or overdue at the end of the run. */
-    void finished(int workload, long offeredAt, boolean succeeded) {
+    void finished(int workload, long offeredAt, boolean succeeded, int weight) {
         while (offeredAt >= cells * cellNanos) {
             grow();
         }
         int cell = (int) (offeredAt / cellNanos);
-        finished[workload][cell]++;
-        failed[workload][cell] += succeeded ? 0 : 1;
+        finished[workload][cell] += weight;
+        failed[workload][cell] += succeeded ? 0 : weight;
     }
 
     /** Ends the run. {@code outages} gives, for a workload, one ordered list of outages per series. */

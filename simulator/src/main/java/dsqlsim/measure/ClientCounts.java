@@ -2,6 +2,7 @@ package dsqlsim.measure;
 
 import dsqlsim.kernel.LongMap;
 import dsqlsim.measure.Tally.Scope;
+import dsqlsim.measure.internal.SampleWeights;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Observer;
 import dsqlsim.txn.Operation;
@@ -19,6 +20,7 @@ final class ClientCounts implements Observer {
     private final Phases phases;
     private final RequestRouter router;
     private final TimelineCounts timeline;
+    private final SampleWeights weights;
     /** By workload. */
     private final List<ByPhase<Tally>> tallies = new ArrayList<>();
 
@@ -41,7 +43,8 @@ final class ClientCounts implements Observer {
     /** Null at the real load. */
     RealUsage realUsage;
 
-    ClientCounts(MeasurePlan plan, Phases phases, FaultWindows windows, RequestRouter router, TimelineCounts timeline) {
+    ClientCounts(MeasurePlan plan, Phases phases, FaultWindows windows, RequestRouter router, TimelineCounts timeline, SampleWeights weights) {
+        this.weights = weights;
         this.plan = plan;
         this.phases = phases;
         this.router = router;
@@ -61,17 +64,17 @@ final class ClientCounts implements Observer {
     public void offered(int workload, int region, long transaction, Plan wanted, long now) {
         slices.offered(wanted, now);
         for (int phase : phases.at(now)) {
-            of(workload, phase).offered++;
+            of(workload, phase).offered += weights.of(wanted, now);
         }
-        open.add(workload, transaction, now, router.offered(region, transaction, wanted, now));
-        timeline.of(workload).offered(now);
+        open.add(workload, transaction, now, router.offered(region, transaction, wanted, now), weights.of(wanted));
+        timeline.of(workload).offered(now, weights.of(wanted));
         beforeFaults[workload].offered(wanted);
     }
 
     @Override
     public void started(Attempt attempt) {
         for (int phase : phases.at(attempt.startedAt)) {
-            of(attempt.plan.workload, phase).attempts++;
+            of(attempt.plan.workload, phase).attempts += weights.of(attempt.plan, attempt.offeredAt);
         }
         duplicates.started(attempt);
     }
@@ -85,15 +88,16 @@ final class ClientCounts implements Observer {
         }
         beforeFaults[workload].answered(open.oldest(workload), now);
         boolean readOnlyCommit = operation == Operation.COMMIT && !attempt.plan.claimsRows();
+        long weight = weights.of(attempt.plan, attempt.offeredAt);
         for (int phase : phases.timedAt(from)) {
             if (readOnlyCommit) {
-                of(workload, phase).readOnlyCommits().record(now - from);
+                of(workload, phase).readOnlyCommits().record(now - from, weight);
             } else {
-                of(workload, phase).record(operation, now - from);
+                of(workload, phase).record(operation, now - from, weight);
             }
         }
         if (operation == Operation.COMMIT && !readOnlyCommit) {
-            timeline.of(workload).commitAnswered(now - from, now);
+            timeline.of(workload).commitAnswered(attempt, now - from, now);
             slices.commitAnswered(workload, from, now);
         }
     }
@@ -101,16 +105,20 @@ final class ClientCounts implements Observer {
     @Override
     public void ended(Attempt attempt) {
         int workload = attempt.plan.workload;
+        long weight = weights.of(attempt.plan, attempt.offeredAt);
         for (int phase : phases.at(attempt.startedAt)) {
-            of(workload, phase).ended(attempt.outcome, attempt.plan.writes());
-            of(workload, phase).sizes.add(attempt, 1);
-            of(workload, phase).aborts.add(attempt, 1);
+            of(workload, phase).ended(attempt.outcome, attempt.plan.writes(), weight);
+            of(workload, phase).sizes.add(attempt, weight);
+            of(workload, phase).aborts.add(attempt, weight);
             if (realUsage != null) {
                 realUsage.ended(phase, attempt);
             }
-            of(workload, phase).errors.count(attempt, 1, 0);
+            of(workload, phase).errors.count(attempt, weight, 0);
         }
-        timeline.of(workload).ended(attempt.outcome, attempt.endedAt);
+        timeline.of(workload).ended(attempt);
+        if (attempt.outcome == Outcome.COMMITTED && !attempt.plan.readOnly()) {
+            weights.committed(attempt.offeredAt);
+        }
         duplicates.ended(attempt);
         slices.ended(attempt);
         if (attempt.outcome.aborted()) {
@@ -126,12 +134,13 @@ final class ClientCounts implements Observer {
     @Override
     public void finished(long transaction, Attempt last, boolean succeeded, int attempts) {
         boolean served = succeeded && !last.wrongData;
+        long weight = weights.of(last.plan, last.offeredAt);
         router.finished(last, served);
         slices.released(last);
         if (!succeeded) {
             for (int phase : phases.at(last.offeredAt)) {
-                of(last.plan.workload, phase).gaveUp(last.outcome);
-                of(last.plan.workload, phase).errors.count(last, 0, 1);
+                of(last.plan.workload, phase).gaveUp(last.outcome, weight);
+                of(last.plan.workload, phase).errors.count(last, 0, weight);
             }
         }
         lastFailed[last.plan.workload][RequestRouter.operation(last.plan)] = !succeeded && !last.outcome.aborted();
@@ -139,7 +148,7 @@ final class ClientCounts implements Observer {
         finish(transaction, last.plan, last.region, last.offeredAt, last.endedAt, succeeded, served);
         if (duplicates.finished(last, succeeded) > 0) {
             for (int phase : phases.at(last.offeredAt)) {
-                of(last.plan.workload, phase).duplicates++;
+                of(last.plan.workload, phase).duplicates += weight;
             }
         }
     }
@@ -154,7 +163,7 @@ final class ClientCounts implements Observer {
     @Override
     public void abandoned(long attempt, int workload, long now) {
         for (int phase : phases.at(now)) {
-            of(workload, phase).abandoned++;
+            of(workload, phase).abandoned += weights.at(now);
         }
     }
 
@@ -164,7 +173,7 @@ final class ClientCounts implements Observer {
         for (int w = 0; w < plan.workloads().size(); w++) {
             int workload = w;
             of(w, Phases.WHOLE).addTimes(of(w, Phases.BEFORE));
-            open.each(w, offeredAt -> settle(workload, offeredAt, now));
+            open.each(w, (offeredAt, weight) -> settle(workload, offeredAt, now, weight));
             withoutFault[w] = beforeFaults[w].finish(open.oldest(w), now);
         }
         runEnd = now;
@@ -243,38 +252,43 @@ final class ClientCounts implements Observer {
             long transaction, Plan wanted, int region, long offeredAt, long now, boolean succeeded, boolean served) {
         int workload = wanted.workload;
         long nanos = now - offeredAt;
+        long weight = weights.of(wanted, offeredAt);
         if (succeeded && !router.hasSeenFault() && offeredAt >= plan.warmupNanos()) {
             longestUsualNanos[workload] = Math.max(longestUsualNanos[workload], nanos);
         }
         boolean inTime = succeeded && nanos <= plan.workloads().get(workload).deadlineNanos();
         for (int phase : phases.at(offeredAt)) {
-            of(workload, phase).finished(succeeded, inTime);
+            of(workload, phase).finished(succeeded, inTime, weight);
         }
         router.finished(region, transaction, wanted, open.remove(workload, transaction), offeredAt, now, served);
-        byTime.finished(workload, offeredAt, inTime && served);
+        for (int copy = weights.copies(offeredAt) - 1; copy >= 0; copy--) {
+            long at = offeredAt + copy * SampleWeights.SAMPLE_NANOS;
+            byTime.finished(workload, at, inTime && served, weights.of(wanted));
+        }
         slices.finished(wanted, offeredAt, now, inTime && served);
-        timeline.of(workload).finished(offeredAt, inTime);
+        timeline.of(workload).finished(offeredAt, inTime, weights.of(wanted));
         if (succeeded) {
             for (int phase : phases.timedAt(offeredAt)) {
-                of(workload, phase).record(Operation.TRANSACTION, nanos);
+                of(workload, phase).record(Operation.TRANSACTION, nanos, weight);
             }
-            timeline.of(workload).succeeded(nanos, now);
+            timeline.of(workload).succeeded(nanos, now, weights.of(wanted));
         }
     }
 
-    private void settle(int workload, long offeredAt, long now) {
+    private void settle(int workload, long offeredAt, long now, int weight) {
+        long copies = weights.copies(offeredAt);
         long deadline = plan.workloads().get(workload).deadlineNanos();
         beforeFaults[workload].unfinished(offeredAt, now);
         boolean overdue = now - offeredAt >= (deadline == MeasurePlan.NONE ? OVERDUE_NANOS : deadline);
         for (int phase : phases.at(offeredAt)) {
-            of(workload, phase).open++;
+            of(workload, phase).open += copies * weight;
             if (overdue) {
-                of(workload, phase).overdue++;
+                of(workload, phase).overdue += copies * weight;
             }
         }
         if (overdue) {
-            byTime.finished(workload, offeredAt, false);
-            timeline.of(workload).finished(offeredAt, false);
+            byTime.finished(workload, offeredAt, false, weight);
+            timeline.of(workload).finished(offeredAt, false, weight);
         }
     }
 

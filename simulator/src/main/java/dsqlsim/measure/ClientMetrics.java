@@ -134,7 +134,7 @@ final class ClientMetrics {
                                 name + "." + statistic,
                                 Unit.DURATION,
                                 description + ", " + statistic,
-                                part -> series.apply(part).statistic(statistic))
+                                part -> series.apply(part).statistic(statistic, part.measures.tail))
                         .by(arguments)
                         .better(chance ? Better.NEITHER : Better.LOWER));
             }

@@ -150,11 +150,11 @@ final class ClusterGrowth {
      * Counts a commit, and extends the current overloads while an open loop queues for connections. A closed loop has no backlog, and
      * clients that commit nothing wait for something else, such as a failed region.
      */
-    void ended(Attempt attempt) {
+    void ended(Attempt attempt, long weight) {
         if (attempt.outcome != Outcome.COMMITTED) {
             return;
         }
-        commits++;
+        commits += weight;
         if (saturations.isEmpty() || plan.workloads().get(attempt.plan.workload).clients() > 0) {
             return;
         }

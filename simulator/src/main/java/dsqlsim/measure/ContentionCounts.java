@@ -90,46 +90,46 @@ final class ContentionCounts {
         return known ? attempt.plan.rows[attempt.plan.index(attempt.conflictAccess)] : UNKNOWN;
     }
 
-    void ended(Attempt attempt) {
+    void ended(Attempt attempt, long weight) {
         Plan plan = attempt.plan;
         int transaction = numberOfKind[plan.workload][plan.kind];
         int row = blamedRow(attempt);
         int table = row == UNKNOWN ? UNKNOWN : owners[subjects.tableOf(row)];
         for (int phase : phases.at(attempt.startedAt)) {
             if (phase != Phases.WHOLE) {
-                count(phase, transaction, attempt, table);
+                count(phase, transaction, attempt, table, weight);
             }
         }
         if (attempt.endedAt < warmupNanos) {
             return;
         }
-        count(Phases.WHOLE, transaction, attempt, table);
+        count(Phases.WHOLE, transaction, attempt, table, weight);
         if (attempt.outcome == Outcome.COMMITTED) {
             for (int i = plan.reads; i < plan.rows.length; i++) {
-                writes[owners[subjects.tableOf(plan.rows[i])]]++;
+                writes[owners[subjects.tableOf(plan.rows[i])]] += weight;
             }
         } else if (isBlamed(attempt)) {
             int step = row == UNKNOWN ? 0 : plan.step(plan.statementOf(attempt.conflictAccess));
             int winner = attempt.winner < 0
                     ? UNKNOWN
                     : numberOfKind[subjects.workloadOf(attempt.winner)][subjects.kindOf(attempt.winner)];
-            blames.computeIfAbsent(new Blame(transaction, step, winner, table), key -> new long[1])[0]++;
+            blames.computeIfAbsent(new Blame(transaction, step, winner, table), key -> new long[1])[0] += weight;
         } else if (attempt.outcome == Outcome.ABORTED_OCC_DATA) {
-            injected++;
+            injected += weight;
         }
     }
 
-    private void count(int phase, int transaction, Attempt attempt, int table) {
-        outcomes.get(phase)[transaction * OUTCOMES.length + attempt.outcome.ordinal()]++;
-        batches.get(transaction).get(phase).add(attempt, 1);
+    private void count(int phase, int transaction, Attempt attempt, int table, long weight) {
+        outcomes.get(phase)[transaction * OUTCOMES.length + attempt.outcome.ordinal()] += weight;
+        batches.get(transaction).get(phase).add(attempt, weight);
         if (table != UNKNOWN) {
-            abortsOn.get(phase)[table]++;
+            abortsOn.get(phase)[table] += weight;
         }
     }
 
-    void gaveUp(Plan plan, long now) {
+    void gaveUp(Plan plan, long now, long weight) {
         if (now >= warmupNanos) {
-            gaveUp[numberOfKind[plan.workload][plan.kind]]++;
+            gaveUp[numberOfKind[plan.workload][plan.kind]] += weight;
         }
     }
 

@@ -1,5 +1,6 @@
 package dsqlsim.measure;
 
+import dsqlsim.measure.internal.SampleWeights;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,11 +26,13 @@ final class DatabaseWaits {
     }
 
     private final Phases phases;
+    private final SampleWeights weights;
     private final int regions;
     /** By kind and region. */
     private final List<ByPhase<Latency>> waits = new ArrayList<>();
 
-    DatabaseWaits(Phases phases, int regions) {
+    DatabaseWaits(Phases phases, int regions, SampleWeights weights) {
+        this.weights = weights;
         this.phases = phases;
         this.regions = Math.max(1, regions);
         for (int i = 0; i < WaitKind.values().length * this.regions; i++) {
@@ -39,7 +42,7 @@ final class DatabaseWaits {
 
     void record(WaitKind kind, int region, long nanos, long now) {
         for (int phase : phases.timedAt(Math.max(0, now - nanos))) {
-            latency(phase, kind, region).record(nanos);
+            latency(phase, kind, region).record(nanos, weights.at(now - nanos));
         }
     }
 

@@ -19,7 +19,10 @@ final class ErrorCounts {
     private final long[] specificTransactions = new long[specificAttempts.length];
 
     /** Counts an ended attempt if a connection limit or a read-only instance refused it. */
-    void count(Attempt attempt, int attempts, int transactions) {
+    void count(Attempt attempt, long attempts, long transactions) {
+        if (attempts + transactions == 0) {
+            return;
+        }
         if (attempt.refusedBy != null) {
             merge(new ErrorCount(attempt.refusedBy.cause, attempt.refusedBy.sqlState, null, attempts, transactions));
         } else if (attempt.isReadOnlyError(attempt.outcome)) {

@@ -8,6 +8,7 @@ import dsqlsim.txn.RestoredCluster.Damage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntFunction;
 
 /** The acknowledged commits that one fault lost, made unavailable or caused to be overwritten. */
@@ -35,6 +36,9 @@ final class Loss {
 
     /** The real commits that one simulated commit stands for. */
     double weight = 1;
+
+    /** Adds the commits that an estimate left out before the injection. */
+    DoubleUnaryOperator withSkipped = count -> count;
 
     /** True for a load or a slight degradation. It is charged with lost commits only if no other fault can be. */
     boolean mild;
@@ -171,7 +175,7 @@ final class Loss {
     }
 
     private long real(long commits) {
-        return Math.round(commits * weight);
+        return Math.round(withSkipped.applyAsDouble((double) commits) * weight);
     }
 
     /** From the earliest lost acknowledgement to the injection, or the last lost one if later; 0 when nothing is lost. */

@@ -17,6 +17,9 @@ public final class Measures {
     private final Double cost;
     private final Map<PhaseClients, Tally> tallies = new HashMap<>(); // Looked up, never iterated.
 
+    /** The factor on the tail of each percentile. */
+    double tail = 1;
+
     private record PhaseClients(Scope clients, int phase) {}
 
     /** Of what was recorded, what the safety checks found, and what a month would cost; null where nothing can be said of that. */
@@ -47,6 +50,18 @@ public final class Measures {
     public Optional<List<Double>> abortRateInterval(List<String> arguments, String phase) {
         RunPart part = new RunPart(this, recorder, arguments, recorder.phases.find(phase));
         return ClientMetrics.aborts(part).sample().map(AbortSample::interval);
+    }
+
+    /** Returns these measures with other percentiles. With the factor 2, p99 stands for p98. */
+    public Measures withTails(double factor) {
+        Measures other = new Measures(recorder, safety, cost);
+        other.tail = factor;
+        return other;
+    }
+
+    /** Returns the transactions that a region or workload offered in a phase. */
+    public long offered(List<String> arguments, String phase) {
+        return new RunPart(this, recorder, arguments, recorder.phases.find(phase)).tally().offered;
     }
 
     /** The verdict of a safety check as results write it. */

@@ -13,6 +13,7 @@ final class OpenTransactions {
     private final int[] newest;
     private long[] offeredAt = new long[64];
     private long[] operation = new long[64];
+    private int[] weights = new int[64];
     private int[] next = new int[64];
     private int[] previous = new int[64];
     private int used;
@@ -26,9 +27,10 @@ final class OpenTransactions {
     }
 
     /** Adds one, with the number of its operation in a log of operations, to be answered when it is removed. */
-    void add(int workload, long transaction, long now, long operationNumber) {
+    void add(int workload, long transaction, long now, long operationNumber, int weight) {
         int slot = take();
         offeredAt[slot] = now;
+        weights[slot] = weight;
         operation[slot] = operationNumber;
         next[slot] = NONE;
         previous[slot] = newest[workload];
@@ -72,12 +74,12 @@ final class OpenTransactions {
 
     /** A visitor of each open transaction of a workload, oldest first. */
     interface Visitor {
-        void visit(long offeredAt);
+        void visit(long offeredAt, int weight);
     }
 
     void each(int workload, Visitor visitor) {
         for (int slot = oldest[workload]; slot != NONE; slot = next[slot]) {
-            visitor.visit(offeredAt[slot]);
+            visitor.visit(offeredAt[slot], weights[slot]);
         }
     }
 
@@ -90,6 +92,7 @@ final class OpenTransactions {
         if (used == offeredAt.length) {
             offeredAt = Arrays.copyOf(offeredAt, 2 * used);
             operation = Arrays.copyOf(operation, 2 * used);
+            weights = Arrays.copyOf(weights, 2 * used);
             next = Arrays.copyOf(next, 2 * used);
             previous = Arrays.copyOf(previous, 2 * used);
         }

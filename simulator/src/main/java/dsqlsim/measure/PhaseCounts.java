@@ -15,9 +15,9 @@ final class PhaseCounts {
     }
 
     /** Counts an event. Its region is -1 if it has none. */
-    void counted(int kind, int region, long now) {
+    void counted(int kind, int region, long now, long weight) {
         for (int phase : phases.at(now)) {
-            counts.get(phase)[kind * places + region + 1]++;
+            counts.get(phase)[kind * places + region + 1] += weight;
         }
     }
 

@@ -7,6 +7,7 @@ import dsqlsim.measure.TimelineCounts.SystemOverTime;
 import dsqlsim.measure.internal.BlockerLog;
 import dsqlsim.measure.internal.ControlRunner;
 import dsqlsim.measure.internal.NormalRun;
+import dsqlsim.measure.internal.SampleWeights;
 import dsqlsim.measure.internal.ScenarioTraits;
 import dsqlsim.report.Figures;
 import dsqlsim.report.ScalingResult;
@@ -26,6 +27,7 @@ import java.util.TreeMap;
 import java.util.function.DoubleSupplier;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Measures a run: is told what happens and hands it to the measures, each in its own file. Once {@link #finish} was called,
@@ -61,6 +63,7 @@ public final class Recorder implements Observer {
     /** The downtime of each fault. Null until the run is over. */
     FaultExperiments recoveries;
 
+    private final SampleWeights weights = new SampleWeights();
     private final PhaseCounts cacheReads;
     private final RequestRouter router;
     private final Overwrites overwrites;
@@ -88,14 +91,14 @@ public final class Recorder implements Observer {
         unserved = new Unserved(plan);
         poolWaits = new PoolWaits(plan.workloads().size());
         cacheReads = new PhaseCounts(phases, 2, plan.regions().size());
-        waits = new DatabaseWaits(phases, plan.regions().size());
+        waits = new DatabaseWaits(phases, plan.regions().size(), weights);
         incidents =
                 new PhaseCounts(phases, Incident.values().length, plan.regions().size());
-        timeline = new TimelineCounts(plan);
+        timeline = new TimelineCounts(plan, weights);
         audit = new DurabilityAudit(plan.faults().size(), survivors);
         windows = new FaultWindows(plan.faults());
         router = new RequestRouter(plan, phases, windows, audit::recovered);
-        clients = new ClientCounts(plan, phases, windows, router, timeline);
+        clients = new ClientCounts(plan, phases, windows, router, timeline, weights);
         overwrites = new Overwrites(windows, audit);
         actions = new OperatorActions(plan, windows, clients::areFailing);
     }
@@ -192,17 +195,21 @@ public final class Recorder implements Observer {
 
     @Override
     public void ended(Attempt attempt) {
+        long weight = weights.of(attempt.plan, attempt.offeredAt);
         if (attempt.endedAt >= plan.warmupNanos()) {
-            hotKeys.ended(attempt);
+            // A row keeps its real rate in a scale model, so only the copies count.
+            for (int copy = weights.copies(attempt.offeredAt); copy > 0; copy--) {
+                hotKeys.ended(attempt);
+            }
         }
-        if (contention != null) {
-            contention.ended(attempt);
+        if (contention != null && weight > 0) {
+            contention.ended(attempt, weight);
         }
         clients.ended(attempt);
         unserved.ended(attempt);
         poolWaits.ended(attempt);
         if (growth != null) {
-            growth.ended(attempt);
+            growth.ended(attempt, weight);
         }
         router.ended(attempt);
         audit.ended(attempt);
@@ -212,7 +219,7 @@ public final class Recorder implements Observer {
     public void finished(long transaction, Attempt last, boolean succeeded, int attempts) {
         clients.finished(transaction, last, succeeded, attempts);
         if (contention != null && !succeeded) {
-            contention.gaveUp(last.plan, last.endedAt);
+            contention.gaveUp(last.plan, last.endedAt, weights.of(last.plan, last.offeredAt));
         }
     }
 
@@ -221,7 +228,7 @@ public final class Recorder implements Observer {
             long transaction, int workload, int region, Plan wanted, long offeredAt, long now) {
         clients.finishedWithoutAttempt(transaction, workload, region, wanted, offeredAt, now);
         if (contention != null) {
-            contention.gaveUp(wanted, now);
+            contention.gaveUp(wanted, now, weights.of(wanted, offeredAt));
         }
     }
 
@@ -234,7 +241,7 @@ public final class Recorder implements Observer {
     public void connected(
             int workload, int region, int endpoint, long connection, long from, long now, boolean succeeded) {
         router.connected(workload, region, endpoint, connection, from, now, succeeded);
-        unserved.connected(workload, endpoint, succeeded);
+        unserved.connected(workload, endpoint, succeeded ? 0 : weights.at(now));
     }
 
     @Override
@@ -247,7 +254,7 @@ public final class Recorder implements Observer {
     public void refusedAtLimit(ConnectionLimit limit, long now) {
         router.queued(limit.subject, now, now + OutageRules.RULES.windowNanos());
         if (now >= plan.warmupNanos()) {
-            refusedConnections[limit.ordinal()]++;
+            refusedConnections[limit.ordinal()] += weights.at(now);
         }
     }
 
@@ -356,7 +363,7 @@ public final class Recorder implements Observer {
 
     @Override
     public void counted(Incident what, int region, long now) {
-        incidents.counted(what.ordinal(), region, now);
+        incidents.counted(what.ordinal(), region, now, weights.at(now));
         if (what == Incident.LOST_UPDATES) {
             overwrites.lostUpdate(now);
         }
@@ -364,7 +371,7 @@ public final class Recorder implements Observer {
 
     @Override
     public void cacheRead(int region, boolean hit, long now) {
-        cacheReads.counted(hit ? HIT : MISS, region, now);
+        cacheReads.counted(hit ? HIT : MISS, region, now, 1);
     }
 
     @Override
@@ -406,6 +413,7 @@ public final class Recorder implements Observer {
         router.injected(now, normal);
         if (!windows.answers(fault)) {
             audit.injected(fault, now);
+            audit.loss(fault).withSkipped = weights.withSkippedCommits();
             clients.slices.faultsChanged(now);
         }
     }
@@ -470,6 +478,13 @@ public final class Recorder implements Observer {
                         .allMatch(each -> recoveries.of(each.fault()).doubts().isEmpty());
     }
 
+    /** True if an outage of the finished run began or ended in a period that samples stand for. */
+    public boolean changedBetweenSamples() {
+        return AwayPeriods.of(recoveries.outages()).stream()
+                .flatMap(each -> Stream.of(each.from(), each.to()))
+                .anyMatch(seconds -> weights.copies((long) (seconds * 1e9)) != 1);
+    }
+
     /** When the run ended. */
     long endNanos() {
         return endNanos;
@@ -502,8 +517,8 @@ public final class Recorder implements Observer {
             failed = new long[plan.workloads().size()][plan.regions().size()];
         }
 
-        void connected(int workload, int endpoint, boolean succeeded) {
-            failed[workload][endpoint] += succeeded ? 0 : 1;
+        void connected(int workload, int endpoint, long failures) {
+            failed[workload][endpoint] += failures;
         }
 
         void ended(Attempt attempt) {
@@ -549,5 +564,12 @@ public final class Recorder implements Observer {
         this.scale = scale;
         clients.slices.scale = scale;
         clients.realUsage = new RealUsage(scale, phases);
+    }
+
+    /** Makes every count refer to the real load, and returns the weights. This is not meant for users. */
+    public SampleWeights weighAll() {
+        weights.scaleBy(scale);
+        clients.realUsage = null;
+        return weights;
     }
 }

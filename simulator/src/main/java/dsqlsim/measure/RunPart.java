@@ -10,7 +10,7 @@ import java.util.Optional;
 final class RunPart {
     final Recorder recorder;
     final int phase;
-    private final Measures measures;
+    final Measures measures;
     private final List<String> arguments;
 
     RunPart(Measures measures, Recorder recorder, List<String> arguments, int phase) {

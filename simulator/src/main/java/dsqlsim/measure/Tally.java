@@ -40,35 +40,35 @@ final class Tally {
     final ErrorCounts errors = new ErrorCounts();
 
     /** An attempt ended that meant to write so many rows. */
-    void ended(Outcome outcome, int writes) {
-        outcomes[outcome.ordinal()]++;
+    void ended(Outcome outcome, int writes, long weight) {
+        outcomes[outcome.ordinal()] += weight;
         if (outcome == Outcome.COMMITTED && writes > 0) {
-            writing++;
-            rowsWritten += writes;
+            writing += weight;
+            rowsWritten += weight * writes;
         }
     }
 
     /** An operation was answered. */
-    void record(Operation operation, long nanos) {
-        own(operation.ordinal()).record(nanos);
+    void record(Operation operation, long nanos, long weight) {
+        own(operation.ordinal()).record(nanos, weight);
     }
 
     /** A transaction is over. */
-    void finished(boolean success, boolean withinDeadline) {
+    void finished(boolean success, boolean withinDeadline, long weight) {
         if (success) {
-            succeeded++;
+            succeeded += weight;
             if (withinDeadline) {
-                inTime++;
+                inTime += weight;
             }
 
         } else {
-            gaveUp++;
+            gaveUp += weight;
         }
     }
 
     /** Notes the outcome of the last attempt of a transaction that was given up. */
-    void gaveUp(Outcome last) {
-        lastOutcomes[last.ordinal()]++;
+    void gaveUp(Outcome last, long weight) {
+        lastOutcomes[last.ordinal()] += weight;
     }
 
     long gaveUpAfter(Outcome last) {

@@ -1,5 +1,6 @@
 package dsqlsim.measure;
 
+import dsqlsim.measure.internal.SampleWeights;
 import dsqlsim.report.Timeline;
 import dsqlsim.report.Timeline.Heatmap;
 import dsqlsim.report.Timeline.Series;
@@ -21,14 +22,14 @@ final class TimelineCounts {
     private final WorkloadOverTime[] workloads;
     private final SystemOverTime system;
 
-    TimelineCounts(MeasurePlan plan) {
+    TimelineCounts(MeasurePlan plan, SampleWeights weights) {
         boolean timed = plan.timed();
         bucketNanos = timed ? bucketNanos(plan.durationNanos()) : SHORTEST_NANOS;
         buckets = timed ? bucketsIn(plan.durationNanos(), bucketNanos) : 0;
         system = new SystemOverTime(plan, bucketNanos, buckets);
         workloads = new WorkloadOverTime[plan.workloads().size()];
         for (int w = 0; w < workloads.length; w++) {
-            workloads[w] = new WorkloadOverTime(plan.workloads().get(w).name(), bucketNanos, buckets);
+            workloads[w] = new WorkloadOverTime(plan.workloads().get(w).name(), bucketNanos, buckets, weights);
         }
     }
 

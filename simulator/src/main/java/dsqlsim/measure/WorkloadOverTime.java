@@ -1,7 +1,9 @@
 package dsqlsim.measure;
 
+import dsqlsim.measure.internal.SampleWeights;
 import dsqlsim.report.Timeline.Heatmap;
 import dsqlsim.report.Timeline.Series;
+import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,6 +14,7 @@ final class WorkloadOverTime {
     private static final String SHARE = "share";
 
     private final String name;
+    private final SampleWeights weights;
     private final long bucketNanos;
     private final int[] offered;
     private final int[] finished;
@@ -23,7 +26,8 @@ final class WorkloadOverTime {
     private final QuantilesOverTime transactions;
     private final HeatOverTime heat;
 
-    WorkloadOverTime(String name, long bucketNanos, int buckets) {
+    WorkloadOverTime(String name, long bucketNanos, int buckets, SampleWeights weights) {
+        this.weights = weights;
         this.name = name;
         this.bucketNanos = bucketNanos;
         this.offered = new int[buckets];
@@ -37,29 +41,33 @@ final class WorkloadOverTime {
         this.heat = new HeatOverTime(bucketNanos, buckets);
     }
 
-    void offered(long now) {
-        count(offered, now);
+    void offered(long now, int weight) {
+        count(offered, now, now, weight);
     }
 
     /** A transaction is over, or overdue at the end of the run. */
-    void finished(long offeredAt, boolean succeededInTime) {
-        count(finished, offeredAt);
+    void finished(long offeredAt, boolean succeededInTime, int weight) {
+        count(finished, offeredAt, offeredAt, weight);
         if (succeededInTime) {
-            count(inTime, offeredAt);
+            count(inTime, offeredAt, offeredAt, weight);
         }
     }
 
-    void succeeded(long nanos, long now) {
-        transactions.record(nanos, now);
-        heat.record(nanos, now);
+    void succeeded(long nanos, long now, int weight) {
+        int copies = weights.copies(now - nanos);
+        transactions.record(nanos, now, weight, copies);
+        for (int copy = 0; copy < copies; copy++) {
+            heat.record(nanos, now + copy * SampleWeights.SAMPLE_NANOS, weight);
+        }
     }
 
-    void commitAnswered(long nanos, long now) {
-        commits.record(nanos, now);
+    void commitAnswered(Attempt attempt, long nanos, long now) {
+        commits.record(nanos, now, weights.of(attempt.plan), weights.copies(attempt.offeredAt));
     }
 
-    void ended(Outcome outcome, long now) {
-        count(outcome == Outcome.COMMITTED ? committed : outcome.aborted() ? aborted : failed, now);
+    void ended(Attempt attempt) {
+        int[] counts = attempt.outcome == Outcome.COMMITTED ? committed : attempt.outcome.aborted() ? aborted : failed;
+        count(counts, attempt.endedAt, attempt.offeredAt, weights.of(attempt.plan));
     }
 
     /** The first so many buckets of every series. */
@@ -84,10 +92,12 @@ final class WorkloadOverTime {
         return heat.heatmap("transaction-latency", name, end);
     }
 
-    private void count(int[] counts, long at) {
-        long index = at / bucketNanos;
-        if (index < counts.length) {
-            counts[(int) index]++;
+    private void count(int[] counts, long at, long offeredAt, int weight) {
+        for (int copy = weights.copies(offeredAt) - 1; copy >= 0; copy--) {
+            long index = (at + copy * SampleWeights.SAMPLE_NANOS) / bucketNanos;
+            if (index < counts.length) {
+                counts[(int) index] += weight;
+            }
         }
     }
 
@@ -124,6 +134,9 @@ final class WorkloadOverTime {
         private final Latency current = new Latency();
         private int bucket;
 
+        /** The last bucket that the current latencies stand for. */
+        private int lastBucket;
+
         QuantilesOverTime(long bucketNanos, int buckets) {
             this.bucketNanos = bucketNanos;
             this.p50 = new double[buckets];
@@ -134,14 +147,19 @@ final class WorkloadOverTime {
             Arrays.fill(p99, Double.NaN);
         }
 
-        void record(long nanos, long now) {
+        void record(long nanos, long now, int weight, int copies) {
             int index = (int) Math.min(p50.length, now / bucketNanos);
-            if (index > bucket) {
+            if (copies == 0) {
+                return;
+            }
+            if (index > bucket && index >= lastBucket) {
                 close();
                 bucket = index;
             }
             if (index < p50.length) {
-                current.record(nanos);
+                current.record(nanos, weight);
+                long last = (now + (copies - 1) * SampleWeights.SAMPLE_NANOS) / bucketNanos;
+                lastBucket = (int) Math.max(lastBucket, Math.min(p50.length - 1, last));
             }
         }
 
@@ -162,9 +180,9 @@ final class WorkloadOverTime {
 
         private void close() {
             if (current.count() > 0) {
-                p50[bucket] = current.quantile(50);
-                p90[bucket] = current.quantile(90);
-                p99[bucket] = current.quantile(99);
+                Arrays.fill(p50, bucket, lastBucket + 1, current.quantile(50));
+                Arrays.fill(p90, bucket, lastBucket + 1, current.quantile(90));
+                Arrays.fill(p99, bucket, lastBucket + 1, current.quantile(99));
                 current.clear();
             }
         }
@@ -196,14 +214,14 @@ final class WorkloadOverTime {
             counts = new int[(buckets + joined - 1) / joined][];
         }
 
-        void record(long nanos, long now) {
+        void record(long nanos, long now, int weight) {
             long column = now / columnNanos;
             if (column < counts.length) {
                 int index = (int) column;
                 if (counts[index] == null) {
                     counts[index] = new int[ROWS];
                 }
-                counts[index][row(nanos)]++;
+                counts[index][row(nanos)] += weight;
             }
         }
 

@@ -61,6 +61,6 @@ record ConnectionWarnings(Experiment run) {
     }
 
     private String stated(String parameter) {
-        return parameter + " = " + WaitSettings.textOf(run.scenario, parameter);
+        return parameter + " = " + WaitSettings.textOf(run.stated(), parameter);
     }
 }

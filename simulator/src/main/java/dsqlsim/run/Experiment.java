@@ -4,6 +4,7 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Deployment.Waiting;
 import dsqlsim.architecture.Guarantees;
+import dsqlsim.failure.internal.EstimatedRun;
 import dsqlsim.fault.RunningSystem;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.Simulation;
@@ -49,6 +50,9 @@ public final class Experiment {
     /** True if a shortened run has reduced its load. Its control run may then do the same. */
     boolean reducedLoad;
 
+    /** True if the run has {@link Shortening#SAMPLED}, as its control runs then do. */
+    boolean sampled;
+
     final Simulation simulation;
     final World world;
     final Keyspace keyspace;
@@ -73,6 +77,9 @@ public final class Experiment {
 
     /** Null unless this is a try of a scenario that states no duration. */
     FollowedRun followed;
+
+    /** Null unless the result is reported as an estimate. */
+    EstimatedRun estimate;
 
     Experiment(Scenario given, Architecture architecture, long seed, Options options) {
         this(given, architecture, seed, options, null);
@@ -233,9 +240,29 @@ public final class Experiment {
 
     /** Runs a scenario once, for its result and its scalars. Without a stated duration, the run follows a pending recovery. */
     public static Trial trial(Scenario scenario, Architecture architecture, long seed, Options options) {
+        EstimatedRun estimate = scenario.isEstimate() ? new EstimatedRun(scenario, architecture) : null;
+        Scenario simulated = estimate == null ? scenario : estimate.simulated();
         return scenario.hasDefaultDuration()
-                ? new FollowedRun(scenario, architecture, seed).trial(options)
-                : new Experiment(scenario, architecture, seed, options).run();
+                ? new FollowedRun(simulated, architecture, seed, estimate).trial(options)
+                : new ResultOfRun(played(simulated, architecture, seed, options, estimate)).trial();
+    }
+
+    /** Returns a run that has reached its end. {@code estimate} is null for an exact run. */
+    static Experiment played(
+            Scenario scenario, Architecture architecture, long seed, Options options, EstimatedRun estimate) {
+        if (estimate != null) {
+            Experiment run = ShortRun.sampled(scenario, architecture, seed, options);
+            run.estimate = estimate;
+            return run;
+        }
+        Experiment run = new Experiment(scenario, architecture, seed, options);
+        run.play(EarlyEnd.NEVER);
+        return run;
+    }
+
+    /** Returns the scenario whose pools and limits a report names. */
+    Scenario stated() {
+        return estimate == null ? scenario : estimate.stated();
     }
 
     /** Runs a scenario once, while {@code driver} advances the time. The run ends where the driver leaves it. */
@@ -290,11 +317,6 @@ public final class Experiment {
     private void stop() {
         stopped = true;
         simulation.stop();
-    }
-
-    Trial run() {
-        play(EarlyEnd.NEVER);
-        return new ResultOfRun(this).trial();
     }
 
     void play(EarlyEnd end) {

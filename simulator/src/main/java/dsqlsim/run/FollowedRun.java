@@ -1,6 +1,7 @@
 package dsqlsim.run;
 
 import dsqlsim.architecture.Architecture;
+import dsqlsim.failure.internal.EstimatedRun;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Figures;
 import dsqlsim.report.OpenQuestions.PendingChange;
@@ -15,7 +16,7 @@ import java.util.TreeSet;
  * Runs a scenario that states no duration. While a recovery is pending at its end, the run is repeated with the same seed and a later
  * end. The result is that of a scenario which states the last of these durations.
  */
-record FollowedRun(Scenario scenario, Architecture architecture, long seed) {
+record FollowedRun(Scenario scenario, Architecture architecture, long seed, EstimatedRun estimate) {
     private static final long SECOND = 1_000_000_000L;
 
     /** A run continues for this long after a recovery step, as it does after a fault. */
@@ -81,9 +82,9 @@ record FollowedRun(Scenario scenario, Architecture architecture, long seed) {
     }
 
     private FinishedTry run(Scenario tried, Options options) {
-        Experiment experiment = new Experiment(tried, architecture, seed, options);
+        Experiment experiment = Experiment.played(tried, architecture, seed, options, estimate);
         experiment.followed = this;
-        return new FinishedTry(tried, experiment.run(), experiment.clients.offered());
+        return new FinishedTry(tried, new ResultOfRun(experiment).trial(), experiment.clients.offered());
     }
 
     private static boolean hasOpenOutage(Trial trial) {

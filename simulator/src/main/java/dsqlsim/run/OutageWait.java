@@ -98,7 +98,7 @@ final class OutageWait {
             condition = eviction().or(this::obstacle).or(this::recurrence).orElse(null);
             phase = condition == null ? phase : RecoveryPhase.FAULT;
         }
-        DecidingWait wait = new WaitSettings(run.scenario, workload, time, events).of(phase, condition, timer);
+        DecidingWait wait = new WaitSettings(run.stated(), run.stated().workloads().get(run.scenario.workloads().indexOf(workload)), time, events).of(phase, condition, timer);
         return new OutageEvidence(
                 evidence.subjects(), evidence.remedies(), evidence.without(), evidence.cause(), soFar, wait);
     }

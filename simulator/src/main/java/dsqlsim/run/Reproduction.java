@@ -27,6 +27,13 @@ public final class Reproduction {
         return line("dsqlsim", argument(scenario, path(scenario)), scenario, seed, checks);
     }
 
+    /** Returns the command that runs the scenario of an estimate exactly. */
+    public static String exact(Scenario scenario, long seed, boolean checks) {
+        String line = line(scenario, seed, checks).replace(" --set " + Scenario.ESTIMATE + "=on", "");
+        boolean stated = line.contains(Scenario.ESTIMATE) || scenario.source().text().contains("estimate");
+        return stated ? line + " --set " + Scenario.ESTIMATE + "=off" : line;
+    }
+
     /** Another command on a scenario, as results name it. */
     public static String of(String subcommand, Scenario scenario, long seed) {
         return PROGRAM + subcommand + line(scenario, seed, true).substring((PROGRAM + "run").length());

@@ -118,7 +118,7 @@ final class ResultOfRun {
         List<RegionResult> regions = builder.regions();
         Map<String, Double> scalars = Scalars.of(measures, of.plan);
         RunVerdict verdict = Judge.run(safety, expectations, faults, workloads);
-        return new Trial(
+        Trial trial = new Trial(
                 Trial.Judgements.of(verdict, expectations, faults, safety),
                 of.simulation.seed(),
                 scalars,
@@ -146,11 +146,15 @@ final class ResultOfRun {
                         .expectations(expectations)
                         .timeline(builder.timeline().with(of.places.topology()))
                         .cost(cost)
-                        .assumptions(AssumptionsUsed.of(scenario, of.architecture))
+                        .assumptions(AssumptionsUsed.of(scenario, of.stated(), of.architecture))
                         .warnings(warnings(faults, measures))
                         .contention(builder.contention())
                         .scaling(builder.scaling())
                         .build());
+        return of.estimate == null
+                ? trial
+                : trial.with(of.estimate.mark(
+                        trial.result(), measures, of.listeners.recorder.weighAll(), of.options.checks()));
     }
 
     private Integer pool(int workload) {
@@ -267,7 +271,7 @@ final class ResultOfRun {
         }
         warnings.addAll(builder.warnings());
         if (scenario.settings().asked("router.connect-rate")) {
-            warnings.addAll(builder.unserved(() -> scenario.settings().number("router.connect-rate")));
+            warnings.addAll(builder.unserved(() -> of.stated().settings().number("router.connect-rate")));
         }
         if (!of.driven) {
             warnings.addAll(new ConnectionWarnings(of).all());
@@ -381,11 +385,11 @@ final class ResultOfRun {
         private AssumptionsUsed() {}
 
         /** The entries that the run of a scenario asked for, that the scenario sets, and that were used to read it. */
-        static List<AssumptionUse> of(Scenario scenario, Architecture architecture) {
+        static List<AssumptionUse> of(Scenario scenario, Scenario stated, Architecture architecture) {
             List<AssumptionUse> uses = new ArrayList<>();
             boolean multi = architecture.span().most() > 1;
             List<String> unused = new UnusedSettings(scenario).ids();
-            for (Setting each : scenario.settings().all()) {
+            for (Setting each : stated.settings().all()) {
                 if (concerns(scenario, each)
                         && !unused.contains(each.assumption().id())) {
                     uses.add(new AssumptionUse(
@@ -396,8 +400,7 @@ final class ResultOfRun {
                             each.overridden(),
                             each.overridden() ? each.assumption().standard(scenario.preset(), multi) : null,
                             each.overridden()
-                                    && !scenario.settings()
-                                            .stated(each.assumption().id())));
+                                    && !stated.settings().stated(each.assumption().id())));
                 }
             }
             return uses;
@@ -410,7 +413,7 @@ final class ResultOfRun {
             }
             boolean asked = scenario.settings().asked(id);
             boolean read = READ_WITH_THE_SCENARIO.contains(id.substring(0, id.indexOf('.')));
-            return each.overridden() || asked || read && scenario.follows(id);
+            return !id.equals(Scenario.ESTIMATE) && (each.overridden() || asked || (read && scenario.follows(id)));
         }
     }
 }

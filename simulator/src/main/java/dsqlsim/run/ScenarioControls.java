@@ -48,7 +48,7 @@ final class ScenarioControls implements ControlRunner {
         Shortening shortening = main.isTimed() && scenario.durationNanos() >= ShortRun.MAX_RECOVERY_NANOS
                 ? Shortening.UNTIL_RECOVERED
                 : Shortening.SETTLED;
-        return ShortRun.control(control, main, QUIET, shortening);
+        return ShortRun.control(control, main, QUIET, main.sampled ? Shortening.SAMPLED : shortening);
     }
 
     @Override

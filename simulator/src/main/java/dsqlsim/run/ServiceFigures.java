@@ -101,6 +101,7 @@ final class ServiceFigures {
                         .toList())
                 .build();
         boolean openEnded = run.isTimed() && scenario.durationNanos() >= ShortRun.MAX_RECOVERY_NANOS;
+        Shortening reduced = run.sampled ? Shortening.SAMPLED : Shortening.WAITS;
         return ShortRun.of(
                         control,
                         run.architecture,
@@ -110,7 +111,7 @@ final class ServiceFigures {
                                 : Options.STANDARD.withoutChecks(),
                         openEnded
                                 ? Shortening.UNTIL_RECOVERED
-                                : run.reducedLoad ? Shortening.WAITS : Shortening.SETTLED)
+                                : run.reducedLoad ? reduced : Shortening.SETTLED)
                 .trial()
                 .result()
                 .faults();

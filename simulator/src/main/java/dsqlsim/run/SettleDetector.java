@@ -2,6 +2,7 @@ package dsqlsim.run;
 
 import dsqlsim.architecture.Deployment.Waiting;
 import dsqlsim.architecture.Outlook;
+import dsqlsim.measure.internal.SampleWeights;
 import dsqlsim.txn.internal.Deadline;
 import dsqlsim.world.Node;
 import java.util.ArrayList;
@@ -51,6 +52,15 @@ final class SettleDetector implements Experiment.EarlyEnd {
     /** Arrivals per second and workload while a settled run waits for a repair. */
     private static final double SETTLED_RATE = 10;
 
+    /** A sampled run has about this many cycles, so that its load costs the same at any duration. */
+    private static final int CYCLES = 24;
+
+    /** A shorter cycle saves too little. */
+    private static final long MIN_CYCLE_NANOS = 30 * SECOND;
+
+    /** Arrivals per second and workload between two samples. They only reveal a change. */
+    private static final double WATCH_RATE = 4;
+
     private final Experiment run;
     private final ClientWatch clients;
     private final SteadyConditions conditions;
@@ -60,6 +70,12 @@ final class SettleDetector implements Experiment.EarlyEnd {
     private final long backlogLeadNanos;
     private final List<Long> interrupted = new ArrayList<>();
 
+    /** Null unless the run is sampled. */
+    private final SampleWeights weights;
+
+    private long cycleStartNanos = -1;
+    private long cycleEndNanos = -1;
+    private boolean sampling;
     private long nextCheckNanos;
     private long seenFaultChangeNanos = -1;
     private long downSinceNanos = -1;
@@ -80,6 +96,8 @@ final class SettleDetector implements Experiment.EarlyEnd {
         this.conditions = conditions;
         this.shortening = shortening;
         this.quietNanos = quietNanos;
+        run.sampled = shortening == Shortening.SAMPLED;
+        this.weights = run.sampled ? run.listeners.recorder.weighAll() : null;
         this.endNanos = run.scenario.durationNanos();
         this.backlogLeadNanos = (long) Math.min((double) BACKLOG_LEAD_NANOS, conditions.backlogBuildsNanos());
     }
@@ -92,7 +110,7 @@ final class SettleDetector implements Experiment.EarlyEnd {
         nextCheckNanos = now + SECOND;
         clients.endSecond(now);
         long lastChange = clients.lastFaultChangeNanos();
-        if (lastChange < 0 || now >= endNanos) {
+        if ((lastChange < 0 && !run.sampled) || now >= endNanos) {
             return false;
         }
         if (lastChange != seenFaultChangeNanos) {
@@ -102,7 +120,7 @@ final class SettleDetector implements Experiment.EarlyEnd {
                 interrupted.add(lastChange);
             }
         }
-        Outlook database = run.deployment.outlook(lastChange);
+        Outlook database = run.deployment.outlook(Math.max(0, lastChange));
         Outlook outlook = new Outlook(
                 database.down() || run.surroundings.application.isDown(), database.busy(), database.deadlineNanos());
         long deadline = nextDeadline(now, outlook);
@@ -139,6 +157,10 @@ final class SettleDetector implements Experiment.EarlyEnd {
         downSinceNanos = !idle ? -1 : downSinceNanos < 0 ? now : downSinceNanos;
         lastDeadlineSeenNanos = deadline == Outlook.NONE ? lastDeadlineSeenNanos : now;
         boolean quiet = !outlook.down() && now - clients.quietSinceNanos() >= quietNanos && clients.allServed();
+        if (run.sampled) {
+            sample(now, quiet && !outlook.busy(), deadline, Math.min(endNanos, Math.min(deadline, faultChange)));
+            return false;
+        }
 
         if (shortening == Shortening.UNTIL_RECOVERED && faultChange >= endNanos) {
             settled = quiet && deadline == Outlook.NONE;
@@ -173,6 +195,35 @@ final class SettleDetector implements Experiment.EarlyEnd {
         return false;
     }
 
+    /** Sets the load of a sampled run. It is reduced between the samples of a period in which clients are all served, or all down. */
+    private void sample(long now, boolean quiet, long deadline, long nextChangeNanos) {
+        boolean staysDown = downSinceNanos >= 0 && now - downSinceNanos >= backlogLeadNanos;
+        long rampNanos = conditions.rampNanos();
+        if (now >= cycleEndNanos) {
+            long left = nextChangeNanos - now - (staysDown ? backlogLeadNanos : quietNanos);
+            long length = Math.min(left, Math.max(2 * MIN_CYCLE_NANOS, endNanos / CYCLES));
+            boolean continues = sampling && clients.quietSinceNanos() < cycleStartNanos;
+            // The backlog of a failed replica grows with the load, and can decide a later failure.
+            boolean carriesOver = !run.faults.active().isEmpty()
+                    && (deadline < endNanos || conditions.faultBeginsAfter(now));
+            boolean begins = length >= MIN_CYCLE_NANOS + 2 * rampNanos
+                    && run.restores == null
+                    && conditions.canSample(now - quietNanos)
+                    && (staysDown || (quiet && !carriesOver && (continues || isSteady(now, nextChangeNanos))));
+            if (begins) {
+                cycleStartNanos = now;
+                cycleEndNanos = weights.beginCycle(now, (int) (length / SampleWeights.SAMPLE_NANOS));
+            }
+            if (begins != sampling) {
+                sampling = begins;
+                run.listeners.recorder.loadChanged(sampling, now);
+            }
+        }
+        boolean between = now >= cycleStartNanos + SampleWeights.SAMPLE_NANOS + rampNanos - 2 * SECOND
+                && now < Math.min(cycleEndNanos, nextChangeNanos) - rampNanos;
+        setRate(now, between && (quiet || staysDown) ? WATCH_RATE : FULL_RATE);
+    }
+
     /** True if the database runs, but a fault keeps every client from connecting. */
     private boolean isUnreachable(long now) {
         return now - clients.lastConnectedNanos() >= DOWN_NANOS
@@ -205,7 +256,9 @@ final class SettleDetector implements Experiment.EarlyEnd {
             firstReducedNanos = firstReducedNanos < 0 ? now : firstReducedNanos;
             run.clients.throttle(perSecond);
             run.reducedLoad = true;
-            run.listeners.recorder.loadChanged(perSecond != FULL_RATE, now);
+            if (!run.sampled) {
+                run.listeners.recorder.loadChanged(perSecond != FULL_RATE, now);
+            }
         }
     }
 

@@ -125,6 +125,23 @@ public record ShortRun(
                 watch.aborts);
     }
 
+    /** Makes the run of an estimate. If an outage began or ended in a period that seemed steady, the run is repeated without samples. */
+    static Experiment sampled(Scenario scenario, Architecture architecture, long seed, Options options) {
+        ClientWatch watch = new ClientWatch(scenario, LatencyMargin.strictestNanos(scenario));
+        Experiment run = new Experiment(scenario, architecture, seed, options.observing(watch));
+        run.play(new SettleDetector(run, watch, new SteadyConditions(scenario), Shortening.SAMPLED, QUIET_NANOS));
+        if (!run.listeners.recorder.changedBetweenSamples()) {
+            return run;
+        }
+        // An observer must see exactly one run.
+        Options unobserved =
+                new Options(options.checks(), true, null, null, List.of(), options.progress(), options.controlRuns());
+        Experiment whole = new Experiment(scenario, architecture, seed, unobserved);
+        whole.listeners.recorder.weighAll();
+        whole.play(Experiment.EarlyEnd.NEVER);
+        return whole;
+    }
+
     /** Makes a control run of an experiment and returns its recorder. It is repeated in full if the shortened run leaves an RTO open. */
     static Recorder control(Scenario scenario, Experiment main, Options options, Shortening shortening) {
         boolean open = shortening == Shortening.UNTIL_RECOVERED;

@@ -17,5 +17,8 @@ public enum Shortening {
      */
     UNTIL_RECOVERED,
     /** Like {@link #WAITS} while the database is down. Otherwise the run keeps its full load, and does not end early. */
-    WHILE_DOWN
+    WHILE_DOWN,
+
+    /** Runs to the end, and takes short samples of each steady period. All counts refer to the real load and the whole duration. */
+    SAMPLED
 }

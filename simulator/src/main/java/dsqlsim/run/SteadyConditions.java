@@ -2,21 +2,38 @@ package dsqlsim.run;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Outlook;
+import dsqlsim.fault.Action;
 import dsqlsim.fault.ClockFault;
 import dsqlsim.fault.ConnectionFailure;
+import dsqlsim.fault.Dns;
+import dsqlsim.fault.Impair;
+import dsqlsim.fault.Partition;
 import dsqlsim.fault.RandomFaults;
+import dsqlsim.fault.Slow;
+import dsqlsim.kernel.internal.LoadScale.WorkloadScale;
 import dsqlsim.ledger.Settings;
+import dsqlsim.ledger.internal.AcuRange;
 import dsqlsim.run.internal.ScenarioTimers;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.surroundings.Clusters;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.RetrySpec;
 import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
+import java.util.List;
 
 /** The conditions that a scenario must meet before a quiet run may end early or reduce its load. */
 final class SteadyConditions {
 
+    /** The share of its connections that a pool can lose per second without a queue. */
+    private static final double EXPIRING_SHARE = 0.1;
+
+    /** The connections per second that a pool surely opens if it opens one at a time. */
+    private static final double REFILL_RATE = 10;
+
     private final Scenario scenario;
+    private final boolean followsLoad;
+    private final long rampNanos;
 
     private final long returnHomeNanos;
     private final boolean canSettle;
@@ -29,6 +46,27 @@ final class SteadyConditions {
                 .max()
                 .orElse(0);
         canSettle = hasNoSlowProcess();
+        Family family = scenario.topology().design().family();
+        followsLoad = family == Family.ACTIVE_ACTIVE
+                || (family == Family.AURORA && AcuRange.of(scenario.settings()).isPresent());
+        double workNanos = scenario.workloads().stream()
+                .flatMap(each -> each.transactions().stream())
+                .mapToDouble(each -> each.work().quantile(ScenarioTimers.BOUND))
+                .reduce(0, Math::max);
+        rampNanos = (long) Math.min(2e9 + 3 * workNanos, (double) ShortRun.MAX_RECOVERY_NANOS);
+    }
+
+    /** True if samples can stand for a period after a time. The size of a serverless instance and diverged writes depend on all the load. */
+    boolean canSample(long fromNanos) {
+        return canSettle
+                && !followsLoad
+                && fromNanos >= scenario.warmupNanos()
+                && scenario.workloads().stream().anyMatch(each -> each.arrivals() instanceof ArrivalsSpec.OpenLoop);
+    }
+
+    /** Returns the time in which a restored load regains its usual concurrency. */
+    long rampNanos() {
+        return rampNanos;
     }
 
     /** False if the scenario has a process whose end cannot be predicted, so that it must run in full. */
@@ -48,10 +86,12 @@ final class SteadyConditions {
 
     /** Returns true if no active fault can have an effect that a quiet period hides. */
     boolean activeFaultsAreConstant(long now) {
+        boolean expiring = scenario.workloads().stream().anyMatch(this::expires);
         return scenario.faults().stream()
+                .filter(each -> each.atNanos() <= now)
                 .filter(each -> each.lasts()
                         || each.atNanos() + (each.count() - 1L) * each.everyNanos() + each.forNanos() > now)
-                .noneMatch(each -> each.action().effect().canBeHidden());
+                .noneMatch(each -> each.action().effect().canBeHidden() || (expiring && hindersConnecting(each.action())));
     }
 
     private boolean hasNoSlowProcess() {
@@ -63,6 +103,7 @@ final class SteadyConditions {
                         .noneMatch(
                                 each -> Clusters.ACTIONS.contains(each.order().action()))
                 && scenario.clocks().isEmpty()
+                && expiryIsHarmless()
                 && !settings.overridden("lifecycle.idle-after")
                 && !settings.overridden("lifecycle.inactive-after")
                 && !settings.overridden("router.connection-max-age")
@@ -72,12 +113,42 @@ final class SteadyConditions {
                 && scenario.workloads().stream().allMatch(this::isSteady);
     }
 
-    /** False for a schedule, for a pool that replaces its connections during the run, and for client work that can time out by chance. */
+    private boolean expires(WorkloadSpec workload) {
+        ConnectionsSpec pool = workload.connections();
+        return pool.maxAgeNanos() * (1 - pool.maxAgeJitter()) <= scenario.durationNanos();
+    }
+
+    /** True if a fault can spare open connections, but fail or delay the new ones that replace them. */
+    private static boolean hindersConnecting(Action action) {
+        return action instanceof ConnectionFailure
+                || action instanceof Dns
+                || action instanceof Impair
+                || action instanceof Slow
+                || (action instanceof Partition cut && cut.clientsOnly())
+                || action.targets().stream().anyMatch(each -> "router".equals(each.role()));
+    }
+
+    /** True if all pools can replace their connections without a queue, even if those were all opened at once. */
+    private boolean expiryIsHarmless() {
+        List<WorkloadScale> scales = scenario.settings().scale().workloads();
+        double perSecond = 0;
+        for (int i = 0; i < scenario.workloads().size(); i++) {
+            ConnectionsSpec pool = scenario.workloads().get(i).connections();
+            if (expires(scenario.workloads().get(i))) {
+                double wave = pool.pool() * 1e9 / (pool.maxAgeNanos() * pool.maxAgeJitter());
+                double real = wave * (i < scales.size() ? scales.get(i).connections() : 1);
+                if (wave > EXPIRING_SHARE * pool.pool() || (pool.policy().keptFull() && real > REFILL_RATE)) {
+                    return false;
+                }
+                perSecond += wave;
+            }
+        }
+        return perSecond == 0 || perSecond <= scenario.settings().number("router.connect-rate") / 2;
+    }
+
+    /** False for a schedule, and for client work that can time out by chance. */
     private boolean isSteady(WorkloadSpec workload) {
-        double firstExpiry = workload.connections().maxAgeNanos()
-                * (1 - workload.connections().maxAgeJitter());
         return !(workload.arrivals() instanceof ArrivalsSpec.Schedule)
-                && firstExpiry > scenario.durationNanos()
                 && workload.transactions().stream()
                         .allMatch(each -> each.work().quantile(ScenarioTimers.BOUND) < workload.timeoutNanos());
     }

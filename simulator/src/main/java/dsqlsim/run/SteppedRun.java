@@ -134,7 +134,7 @@ public final class SteppedRun {
                 .unmeasured()
                 .tracing(List.of(tracer))
                 .reporting(progress);
-        Scenario whole = new FollowedRun(scenario, architecture, scenario.seed()).withFinalDuration();
+        Scenario whole = new FollowedRun(scenario, architecture, scenario.seed(), null).withFinalDuration();
         return new Experiment(whole, architecture, scenario.seed(), options);
     }
 

@@ -107,6 +107,12 @@ public final class Trial {
                 () -> result);
     }
 
+    /** Returns this trial with the verdicts of another result. */
+    Trial with(RunResult other) {
+        Judgements verdicts = Judgements.of(other.verdict(), other.expectations(), other.faults(), other.safety());
+        return new Trial(verdicts, seed, scalars, idle, away, other.faults(), pending, other::faults, () -> other);
+    }
+
     /** The longest outage of each fault that caused one. Of equally long outages, that of writes is chosen. */
     static Map<String, RecoveryTime> longestOutages(List<FaultResult> faults) {
         Map<String, RecoveryTime> longest = new LinkedHashMap<>();

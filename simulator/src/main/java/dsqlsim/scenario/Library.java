@@ -34,6 +34,7 @@ public final class Library {
                             "three-peers",
                             "client-partition",
                             "backup-to-another-region",
+                            "production-outage",
                             "detection-time")),
             new Group(
                     "Recovery strategies of a service",

@@ -336,6 +336,13 @@ public record Scenario(
         return settings.overridden(ESTIMATE) && settings.on(ESTIMATE);
     }
 
+    /** Returns this scenario for runs that are no estimates. */
+    public Scenario exact() {
+        return isEstimate()
+                ? toBuilder().settings(settings.withDefault(ESTIMATE, "off")).build()
+                : this;
+    }
+
     /** Returns a copy whose runs end at its duration, even if a recovery is pending. Paired runs need the same length. */
     public Scenario withFixedDuration() {
         return hasDefaultDuration()

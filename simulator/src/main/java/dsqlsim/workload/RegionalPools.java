@@ -120,6 +120,7 @@ final class RegionalPools {
 
     void scale(double connections) {
         pools.forEach(each -> each.scale(connections));
+        stale.scale = connections;
     }
 
     Optional<String> dnsWarning() {

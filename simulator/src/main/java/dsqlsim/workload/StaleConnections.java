@@ -16,6 +16,9 @@ final class StaleConnections {
 
     private final ClientSide at;
     private final PoolSlots slots;
+    /** The real connections that one connection of a scale model stands for. */
+    double scale = 1;
+
     private long refusedWrites;
     private long longestWaitNanos;
     /** The most read-only connections that the pool had at a refused write, and the size of the pool at the last such write. */
@@ -139,8 +142,8 @@ final class StaleConnections {
         List<String> warnings = new ArrayList<>();
         if (refusedWrites > 0) {
             warnings.add(at.spec().name() + ": the pool kept connections to a read-only instance, which refused "
-                    + refusedWrites + " write attempts (SQLSTATE 25006). The attempts used " + readOnlyMax + " of its "
-                    + sizeAtReadOnlyMax
+                    + Math.round(scale * refusedWrites) + " write attempts (SQLSTATE 25006). The attempts used " + Math.round(scale * readOnlyMax) + " of its "
+                    + Math.round(scale * sizeAtReadOnlyMax)
                     + " connections; this share varies with the seed. Set connections.on-read-only to reconnect,"
                     + " lower connections.max-age, or use a topology-aware driver.");
         }

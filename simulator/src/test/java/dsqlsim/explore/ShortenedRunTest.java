@@ -61,7 +61,7 @@ class ShortenedRunTest {
                 boolean wanted = CAMPAIGN > 0
                         ? own || scenario.durationNanos() <= MAX_FOREIGN_NANOS
                         : fit.architecture().name().equals("active-active-lww");
-                if (fit.fits() && wanted) {
+                if (fit.fits() && wanted && !scenario.isEstimate()) {
                     compare(
                             name,
                             Decisions.in(fit.scenario(), fit.architecture()).scenario(),

@@ -51,6 +51,9 @@ final class LoadSearch {
     /** Contention is negligible if it can fail only this part of the tolerated share. */
     private static final double NEGLIGIBLE = 0.1;
 
+    /** The upper estimate of an abort rate from which a report shows it. */
+    private static final double VISIBLE_ABORTS = 0.005;
+
     /** The copy may have this much less and this much more contention, beyond the error of the samples. */
     private static final double LESS = 0.95;
 
@@ -67,11 +70,14 @@ final class LoadSearch {
     private final Scenario scenario;
     private final List<WorkloadSpec> workloads;
     private final boolean optimistic;
+    private final boolean keepsAborts;
     private final double tolerated;
     private final double minTypeRate;
     private final RowContention real;
 
-    LoadSearch(Scenario scenario) {
+    /** With {@code keepsAborts}, contention also matters if retries hide it. */
+    LoadSearch(Scenario scenario, boolean keepsAborts) {
+        this.keepsAborts = keepsAborts;
         this.scenario = scenario;
         workloads = scenario.workloads();
         optimistic = scenario.topology().design().family() == Family.DSQL;
@@ -96,6 +102,7 @@ final class LoadSearch {
         scenario = other.scenario;
         workloads = other.workloads;
         optimistic = other.optimistic;
+        keepsAborts = other.keepsAborts;
         tolerated = other.tolerated;
         real = other.real;
         this.minTypeRate = minTypeRate;
@@ -131,7 +138,7 @@ final class LoadSearch {
                 i++) {
             failing *= claimsPerSecond * exposed;
         }
-        return failing > NEGLIGIBLE * tolerated;
+        return failing > NEGLIGIBLE * tolerated || (keepsAborts && claimsPerSecond * exposed > VISIBLE_ABORTS);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dsqlsim.failure.internal;
 
+import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
@@ -64,6 +65,9 @@ public record ScaleModel(
 
     private static final int LIGHT_POOL = 10;
 
+    /** The connections that an estimate keeps of a burst allowance. */
+    private static final int SCALED_BURST = 40;
+
     /** A load from this rate on is slow enough to need an explanation if it is not scaled. */
     private static final double HEAVY_RATE = 1_000;
 
@@ -120,13 +124,36 @@ public record ScaleModel(
 
     /** Builds the model of a system. That samples its transactions, so keep the result. */
     public static ScaleModel of(Scenario scenario) {
-        if (!scenario.settings().on(SETTING)) {
-            return NONE;
+        return scenario.settings().on(SETTING) ? of(scenario, false) : NONE;
+    }
+
+    /** Builds the model of an estimate. No run at full size confirms it, so it keeps more of the contention and of the connections. */
+    static ScaleModel forEstimate(Scenario scenario, Architecture architecture) {
+        if (!architecture.name().equals(scenario.topology().design().name())) {
+            return unscaled(0, false, "the scenario describes another architecture");
         }
+        return scenario.settings().on(SETTING)
+                ? of(scenario, true).forFaultsOf(scenario)
+                : unscaled(0, false, SETTING + " is off");
+    }
+
+    /** Returns the rate of an estimate. If the pools can use up DSQL's burst allowance, enough of it must remain to average out. */
+    private static double estimateRate(Scenario scenario, double rate) {
+        double burst = scenario.settings().number("router.connect-burst");
+        double pools = scenario.workloads().stream()
+                .mapToDouble(each -> each.connections().pool())
+                .sum();
+        return scenario.topology().design().family() == Family.DSQL && pools > burst
+                ? Math.max(SCALED_RATE, Math.min(HEAVY_RATE, rate * SCALED_BURST / burst))
+                : SCALED_RATE;
+    }
+
+    private static ScaleModel of(Scenario scenario, boolean estimate) {
         double rate = LoadEstimate.rate(scenario);
+        double heavy = estimate ? 2 * SCALED_RATE : HEAVY_RATE;
         String obstacle = obstacle(scenario);
         if (obstacle != null) {
-            return unscaled(0, false, rate < HEAVY_RATE ? null : obstacle);
+            return unscaled(0, false, rate < heavy ? null : obstacle);
         }
         long heartbeatNanos = heartbeatNanos(scenario);
         boolean slowLeaders = heartbeatNanos == HEARTBEAT_NANOS
@@ -134,11 +161,11 @@ public record ScaleModel(
         if (rate < MIN_REDUCED_RATE) {
             return unscaled(heartbeatNanos, slowLeaders, null);
         }
-        LoadSearch search = new LoadSearch(scenario);
+        LoadSearch search = new LoadSearch(scenario, estimate);
         boolean grows = mayWaitForGrowth(scenario);
         if (search.mayDeadlock()) {
             if (grows) {
-                return unscaled(0, false, rate < HEAVY_RATE ? null : DEADLOCKS);
+                return unscaled(0, false, rate < heavy ? null : DEADLOCKS);
             }
             SmallerLoad wholePools = search.near(LIGHT_RATE, Integer.MAX_VALUE, false);
             return new ScaleModel(
@@ -147,16 +174,16 @@ public record ScaleModel(
                     search.forWatching(wholePools, LIGHT_RATE, Integer.MAX_VALUE),
                     heartbeatNanos,
                     slowLeaders,
-                    rate < HEAVY_RATE ? null : DEADLOCKS);
+                    rate < heavy ? null : DEADLOCKS);
         }
-        SmallerLoad scaled = search.near(SCALED_RATE, SCALED_POOL, true);
-        SmallerLoad light = search.near(LIGHT_RATE, LIGHT_POOL, false);
-        if (scaled.scale().isReal() && rate >= HEAVY_RATE) {
+        SmallerLoad scaled = search.near(estimate ? estimateRate(scenario, rate) : SCALED_RATE, SCALED_POOL, true);
+        SmallerLoad light = estimate && !scaled.scale().isReal() ? scaled : search.near(LIGHT_RATE, LIGHT_POOL, false);
+        if (scaled.scale().isReal() && rate >= heavy) {
             obstacle = light.scale().isReal()
                     ? "most of its transactions contend for rows that a smaller load would leave idle"
                     : "its pools, token buckets or contended rows are too few to shrink";
         }
-        if (grows || light.factor() < scaled.factor()) {
+        if (estimate || grows || light.factor() < scaled.factor()) {
             return new ScaleModel(scaled, scaled, scaled, heartbeatNanos, slowLeaders, obstacle);
         }
         return new ScaleModel(

@@ -1,0 +1,262 @@
+package dsqlsim.failure.internal;
+
+import dsqlsim.failure.internal.ShareTest.CauseKind;
+import dsqlsim.measure.Measures;
+import dsqlsim.measure.Metric.Unit;
+import dsqlsim.measure.MetricCatalog;
+import dsqlsim.report.Contention.TransactionAborts;
+import dsqlsim.report.ExpectationResult;
+import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.FaultResult.ObjectiveResult;
+import dsqlsim.report.Judge;
+import dsqlsim.report.MeasuredRange;
+import dsqlsim.report.PoolSize;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.SettledState;
+import dsqlsim.report.Verdict;
+import dsqlsim.run.internal.LatencyMargin;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.Scenario.Expectation;
+import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.WorkloadSpec;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.commons.math3.util.FastMath;
+import org.jspecify.annotations.Nullable;
+
+/** Withholds each verdict of an estimate that the exact run could reverse. */
+final class CloseCalls {
+    /** The factor by which a downtime, a loss or a count of failures can differ in the exact run. */
+    private static final double ERROR = 1.5;
+
+    /** The same for the figures of a steady load: latency, throughput, cost and the use of a pool. */
+    private static final double STEADY_ERROR = 1.15;
+
+    /** The model need not keep an abort rate below this. */
+    private static final double ABORT_ERROR = 0.002;
+
+    /** Failures form outages by chance from this part of the tolerated share on. */
+    private static final double NOTABLE_PART = 0.25;
+
+    private static final double DEVIATIONS = 3;
+
+    private final Scenario scenario;
+    private final RunResult sample;
+    private final Measures measures;
+    private final double weight;
+    private final Set<String> reasons = new LinkedHashSet<>();
+
+    /** {@code weight} is the most real transactions that a simulated one stands for. */
+    CloseCalls(Scenario scenario, RunResult sample, Measures measures, double weight) {
+        this.scenario = scenario;
+        this.sample = sample;
+        this.measures = measures;
+        this.weight = weight;
+    }
+
+    RunResult judged() {
+        List<FaultResult> faults = sample.faults().stream().map(this::judged).toList();
+        List<ExpectationResult> expectations = new ArrayList<>();
+        for (ExpectationResult each : sample.expectations()) {
+            expectations.add(judged(each, scenario.expectations().get(expectations.size())));
+        }
+        return sample.judged(expectations, faults).toBuilder()
+                .verdict(Judge.run(sample.safety(), expectations, faults, sample.workloads()))
+                .build();
+    }
+
+    /** Returns a clause for each objective whose verdict {@link #judged} has withheld. */
+    List<String> reasons() {
+        return List.copyOf(reasons);
+    }
+
+    private FaultResult judged(FaultResult fault) {
+        ObjectiveResult objective = fault.objective();
+        if (objective == null) {
+            return fault;
+        }
+        String rto = null;
+        if (objective.rto() != null && objective.rtoVerdict() != Verdict.UNKNOWN) {
+            boolean close = Double.isFinite(FailureOutcome.downtimeSeconds(fault))
+                    && Judge.limit(objective.rto(), downtime(fault.downtime().seconds())) == Verdict.UNKNOWN;
+            rto = close ? "the RTO is close to its limit" : doubt(fault, objective.rtoVerdict());
+        }
+        boolean rpo = Judge.limit(objective.rpo(), loss(fault.dataLoss().seconds())) == Verdict.UNKNOWN
+                && fault.dataLoss().is(ExtentKind.MEASURED);
+        if (rto != null) {
+            reasons.add(rto);
+        }
+        if (rpo) {
+            reasons.add("the RPO is close to its limit");
+        }
+        return Judge.closeCall(fault, rto != null, rpo);
+    }
+
+    /** Returns the reason why a downtime can be quite different at the real load; null without one. */
+    private @Nullable String doubt(FaultResult fault, Verdict verdict) {
+        if (weight == 1) {
+            return null;
+        }
+        if (verdict == Verdict.MISSED) {
+            LongestOutage outage = LongestOutage.of(sample, fault, false);
+            boolean clear = outage.kind() == CauseKind.OTHER || outage.isPersistent(fault) || poolUse() > STEADY_ERROR;
+            return clear ? null : "queues or conflicts caused the outage";
+        }
+        if (poolUse() > 1 / STEADY_ERROR) {
+            return "a pool is almost fully used";
+        }
+        if (failsOften(fault)) {
+            return "requests also fail outside the outages";
+        }
+        boolean uncovered = fault.objective() != null
+                && sample.faults().stream().anyMatch(each -> each.objective() == null && disturbs(each));
+        return uncovered ? "a fault without an objective may cause an outage" : null;
+    }
+
+    /** Returns the highest share of its pool that an open loop needs. */
+    private double poolUse() {
+        double most = 0;
+        for (int i = 0; i < scenario.workloads().size(); i++) {
+            PoolSize pool = sample.workloads().get(i).pool();
+            boolean open = scenario.workloads().get(i).arrivals() instanceof ArrivalsSpec.OpenLoop;
+            if (open && pool != null && pool.needed() != null) {
+                most = Math.max(most, (double) pool.needed() / pool.size());
+            }
+        }
+        return most;
+    }
+
+    /** A rare type can have no failure in the sample, so its abort rate counts too. */
+    private boolean failsOften(FaultResult fault) {
+        Double required = fault.objective() == null ? null : fault.objective().served();
+        double notable = NOTABLE_PART
+                * (1 - Objects.requireNonNullElse(required, scenario.settings().number("measure.served-share")));
+        for (WorkloadSpec workload : scenario.workloads()) {
+            int attempts = Math.min(TypeEvidence.TIMELY_ATTEMPTS, workload.retry().attempts());
+            for (TransactionAborts type : sample.contention().transactions()) {
+                if (type.workload().equals(workload.name())
+                        && type.abortRate() != null
+                        && FastMath.pow(type.abortRate(), attempts) > notable) {
+                    return true;
+                }
+            }
+        }
+        SettledState state = fault.findings().settled();
+        return state != null
+                && state.workloads().stream()
+                        .flatMap(each -> Stream.of(each.before(), each.after()))
+                        .anyMatch(each -> each.served() != null && 1 - each.served() > notable);
+    }
+
+    private boolean disturbs(FaultResult fault) {
+        double margin = LatencyMargin.strictestNanos(scenario) / 1e9;
+        return !fault.rto().isEmpty()
+                && (value("gave-up", List.of(), fault.id()) > 0
+                        || value("latency.transaction.max", List.of(), fault.id()) > margin / 2);
+    }
+
+    private ExpectationResult judged(ExpectationResult found, Expectation stated) {
+        if (found.value() == null || found.verdict() == Verdict.UNKNOWN) {
+            return found;
+        }
+        MeasuredRange range = range(stated, found.value());
+        double nearest = Math.max(range.least(), Math.min(range.most(), stated.value()));
+        boolean met = found.verdict() == Verdict.MET;
+        boolean close = Stream.of(range.least(), nearest, range.most())
+                .anyMatch(each -> stated.comparator().holds(each, stated.value()) != met);
+        boolean doubtful = stated.metric().endsWith("rto")
+                && sample.faults().stream().anyMatch(each -> doubt(each, found.verdict()) != null);
+        return close || doubtful ? Judge.closeCall(found) : found;
+    }
+
+    /** Returns the values that a metric can have in the exact run. */
+    private MeasuredRange range(Expectation of, double value) {
+        return switch (of.metric()) {
+            case "rto", "endpoint-rto", "failover-gap", "leader-gap", "time-to", "catch-up", "overload-time" ->
+                downtime(value);
+            case "violations" -> MeasuredRange.exactly(value);
+            case "events", "election-terms", "shards", "partitions" -> around(value, ERROR, 0);
+            case "rpo" -> risksData() ? loss(Math.max(value, Double.MIN_NORMAL)) : MeasuredRange.exactly(value);
+            case "lost", "unavailable", "overwritten" -> risksData() ? count(value, weight) : around(value, ERROR, 0);
+            case "cost" -> around(value, STEADY_ERROR, 0);
+            case "throughput" -> around(value, STEADY_ERROR, value * (ERROR - 1) * (1 - value("availability", of)));
+            case "abort-rate" -> {
+                List<Double> ends =
+                        measures.abortRateInterval(of.arguments(), of.phase()).orElse(List.of(0.0, 1.0));
+                yield new MeasuredRange(ends.get(0) / ERROR, Math.min(1, ends.get(1) * STEADY_ERROR + ABORT_ERROR));
+            }
+            case "availability", "availability-time" -> {
+                MeasuredRange failed = share(1 - value, of);
+                yield new MeasuredRange(Math.max(0, 1 - failed.most()), 1 - failed.least());
+            }
+            case "retry-amplification" -> {
+                MeasuredRange retries = share(Math.max(0, value - 1), of);
+                yield new MeasuredRange(Math.min(1, value) + retries.least(), 1 + retries.most() + ABORT_ERROR);
+            }
+            default -> rangeByUnit(of, value);
+        };
+    }
+
+    private MeasuredRange rangeByUnit(Expectation of, double value) {
+        String metric = of.metric();
+        Unit unit = MetricCatalog.find(metric).orElseThrow().unit();
+        // The sample lacks the extremes, and these counts cover only a part of the load or of the time.
+        if (metric.endsWith(".max")
+                || metric.endsWith(".p99.9")
+                || metric.equals("stale-reads")
+                || (unit == Unit.COUNT && of.phase().startsWith("settled "))) {
+            return new MeasuredRange(value / ERROR, Double.POSITIVE_INFINITY);
+        }
+        if (unit != Unit.DURATION) {
+            return unit == Unit.COUNT ? count(value, weight) : share(value, of);
+        }
+        double heartbeat =
+                metric.startsWith("read-wait") ? scenario.settings().scale().heartbeatNanos() / 1e9 : 0;
+        // A percentile jumps if the requests of an outage make up about as much as its tail.
+        double factor = metric.endsWith(".mean") ? ERROR * ERROR : STEADY_ERROR;
+        return new MeasuredRange(
+                measures.withTails(ERROR).value(metric, of.arguments(), of.phase()) / factor - heartbeat,
+                measures.withTails(1 / ERROR / ERROR).value(metric, of.arguments(), of.phase()) * factor + heartbeat);
+    }
+
+    private boolean risksData() {
+        return sample.faults().stream().anyMatch(each -> each.dataLoss().seconds() > 0);
+    }
+
+    private MeasuredRange share(double value, Expectation of) {
+        return count(value, weight / Math.max(1, measures.offered(of.arguments(), of.phase())));
+    }
+
+    /** {@code step} is the amount that one simulated transaction adds. */
+    private static MeasuredRange count(double value, double step) {
+        double noise = DEVIATIONS * Math.sqrt(value * step);
+        return new MeasuredRange(Math.max(0, value / ERROR - noise), value * ERROR + noise + DEVIATIONS * step);
+    }
+
+    private static MeasuredRange downtime(double seconds) {
+        return around(seconds, ERROR, ScaleModel.SPARSE_ERROR_SECONDS);
+    }
+
+    /** The span of the lost commits can be short by the gaps between simulated commits. */
+    private MeasuredRange loss(double seconds) {
+        double gaps = seconds == 0 ? 0 : 2 * DEVIATIONS / Math.max(1, LoadEstimate.rate(scenario));
+        return new MeasuredRange(seconds / ERROR, seconds * ERROR + gaps);
+    }
+
+    private static MeasuredRange around(double value, double factor, double slack) {
+        return new MeasuredRange(Math.max(0, (value - slack) / factor), value * factor + slack);
+    }
+
+    private double value(String metric, Expectation of) {
+        return value(metric, of.arguments(), of.phase());
+    }
+
+    private double value(String metric, List<String> arguments, String phase) {
+        return Objects.requireNonNullElse(measures.value(metric, arguments, phase), 0.0);
+    }
+}
