@@ -14,7 +14,6 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.testing.Campaign;
 import dsqlsim.testing.FullOnly;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ class EstimateAgreementTest {
 
     @Test
     @FullOnly
-    void noEstimatePassesWhereTheExactRunFails() throws InvalidScenario, IOException {
+    void noEstimatePassesWhereTheExactRunFails() throws Exception {
         int count = Integer.getInteger("dsqlsim.estimates", Campaign.size(0, 40, 200));
         int from = Integer.getInteger("dsqlsim.estimates.from", 0);
         long seed = Long.getLong("dsqlsim.estimates.seed", 1);
@@ -144,7 +143,7 @@ class EstimateAgreementTest {
         String limit = dsql
                 ? oneOf(random, "router.max-connections: " + quota, "router.connect-burst: " + quota)
                 : "engine.max-connections: " + quota;
-        String keys = oneOf(random, "space: " + random.nextInt(500, 20_000), "space: 100000, hotspot: {share: 20%, keys: 200}");
+        String keys = oneOf(random, "space: " + random.nextInt(500, 20_000), "space: 100000, distribution: hotspot, hot-share: 20%, hot-keys: 200");
         return String.join(
                 "\n",
                 "dsqlsim: 1",
@@ -185,7 +184,7 @@ class EstimateAgreementTest {
         return text.toString();
     }
 
-    private static RunResult exact(String text) throws InvalidScenario, IOException {
+    private static RunResult exact(String text) throws Exception {
         String folder = System.getProperty("dsqlsim.estimates.cache");
         if (folder == null) {
             return run(text, List.of());
