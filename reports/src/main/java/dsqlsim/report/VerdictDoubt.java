@@ -9,6 +9,10 @@ final class VerdictDoubt {
 
     /** Returns a sentence if the range of an RTO lies on both sides of its objective, and an assumed parameter moves it. */
     static String sentence(RunResult result) {
+        RunEstimate estimate = result.run().estimate();
+        if (estimate != null && !estimate.closeCalls().isEmpty()) {
+            return " Only the exact run can decide, because " + Story.listed(estimate.closeCalls()) + ".";
+        }
         for (FaultResult fault : result.faults()) {
             Double limit = fault.objective() == null ? null : fault.objective().rto();
             List<FaultResult.RecoveryRange> ranges = fault.rto().stream()

@@ -41,7 +41,7 @@ final class DeterminismCheck {
     private static Function<EventListener, Trial> once(Scenario scenario) {
         Architecture architecture = scenario.topology().design();
         return listener ->
-                Experiment.trial(scenario, architecture, scenario.seed(), Options.STANDARD.listening(listener));
+                Experiment.trial(scenario.exact(), architecture, scenario.seed(), Options.STANDARD.listening(listener));
     }
 
     /** Runs it twice more, side by side. */

@@ -345,7 +345,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
             return Optional.empty();
         }
         progress.accept("a run at full length");
-        RunResult plain = Experiment.run(whole, whole.topology().design(), whole.seed(), Options.STANDARD);
+        RunResult plain = Experiment.run(whole.exact(), whole.topology().design(), whole.seed(), Options.STANDARD);
         return Judge.of(plain).verdict() == tried.verdict()
                 ? Optional.of(new FailureTry(tried.input(), tried.text(), plain, tried.verdict(), tried.cause(), true))
                 : Optional.empty();

@@ -336,7 +336,9 @@ final class SettledStates {
         boolean surged = injections.stream().anyMatch(each -> each.at() < period(series).to()
                 && recorder.plan.faults().get(each.fault()).kind().equals("load"));
         int clients = surged ? 0 : realConnections(workload, recorder.plan.workloads().get(workload).clients());
-        return sum(series, workload).figures(period(series).nanos(), steady, clients);
+        // A shortened period can lie between two slices.
+        long nanos = series.stream().mapToLong(each -> each.to - each.from).sum();
+        return sum(series, workload).figures(nanos, steady, clients);
     }
 
     private static StateCounts sum(List<TimeSlice> series, int workload) {

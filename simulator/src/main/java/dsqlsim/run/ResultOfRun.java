@@ -196,7 +196,7 @@ final class ResultOfRun {
         List<String> assumed = new ArrayList<>(of.clients.assumptions());
         scenario.nearWitnessNote().ifPresent(assumed::add);
         return new ScenarioSource(
-                scenario.name(), scenario.question(), source.sha256(), Reproduction.path(scenario), ScenarioInputs.of(scenario, assumed));
+                scenario.name(), scenario.question(), source.sha256(), Reproduction.path(scenario), ScenarioInputs.of(of.stated(), assumed));
     }
 
     private RunSummary summary() {

@@ -74,7 +74,7 @@ public record CellRun(String text, long seed, RunStyle style, RunRequest request
     private static CellMeasurement withoutFailure(Scenario scenario, long itsSeed, @Nullable EventListener listener) {
         TransactionTally tally = new TransactionTally(scenario);
         Options options = Options.STANDARD.withoutChecks().observing(tally).listening(listener);
-        RunResult result = Experiment.run(scenario, scenario.topology().design(), itsSeed, options);
+        RunResult result = Experiment.run(scenario.exact(), scenario.topology().design(), itsSeed, options);
         return MeasurementReader.ofBaseline(result, tally);
     }
 

@@ -51,7 +51,7 @@ final class ServiceCheck implements Observer {
     private Optional<String> run() {
         // Requests that start after the warm-up need time to exhaust their retries.
         RunResult result = Experiment.run(
-                scenario.lasting(2 * scenario.durationNanos()),
+                scenario.exact().lasting(2 * scenario.durationNanos()),
                 scenario.topology().design(),
                 scenario.seed(),
                 Options.STANDARD.withoutChecks().observing(this));

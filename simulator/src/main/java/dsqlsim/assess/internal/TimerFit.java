@@ -93,7 +93,7 @@ final class TimerFit {
         try {
             Scenario changed = ScenarioReader.readPoint("cell.yaml", text, overrides);
             RunResult result = Experiment.run(
-                    changed, changed.topology().design(), changed.seed(), Options.STANDARD.withoutChecks());
+                    changed.exact(), changed.topology().design(), changed.seed(), Options.STANDARD.withoutChecks());
             List<RecoveryTime> times = result.faults().get(0).rto();
             return times.stream().allMatch(RecoveryTime::recovered)
                     ? times.stream().max(Comparator.comparingDouble(RecoveryTime::seconds))

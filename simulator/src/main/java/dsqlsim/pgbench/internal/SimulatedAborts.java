@@ -97,7 +97,7 @@ public final class SimulatedAborts {
         }
         overrides.addAll(List.of("topology.architecture=" + architecture.name(), "stop.attempts=" + attempts));
         Scenario scenario = ScenarioReader.read(NAME, text, overrides);
-        return Experiment.run(scenario, architecture, scenario.seed(), Options.STANDARD.withoutChecks())
+        return Experiment.run(scenario.exact(), architecture, scenario.seed(), Options.STANDARD.withoutChecks())
                 .contention();
     }
 }

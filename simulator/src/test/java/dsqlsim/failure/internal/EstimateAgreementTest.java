@@ -128,7 +128,7 @@ class EstimateAgreementTest {
                 "dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2",
                 "dsql-single-region, regions: [us-east-1]",
                 "aurora-multi-az, regions: [us-east-1]");
-        boolean multi = topology.contains("multi");
+        boolean multi = topology.contains("witness");
         boolean dsql = topology.startsWith("dsql");
         String fault = multi
                 ? oneOf(random, "region-outage: us-east-1", "region-outage: us-east-2", "partition: {isolate: [us-east-2]}")
