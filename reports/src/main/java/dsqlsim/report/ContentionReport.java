@@ -92,11 +92,11 @@ final class ContentionReport {
 
     private Section section() {
         String title = "Contention" + FigureOverRuns.firstRun(result);
-        if (aborts <= BURST && !isProminent()) {
-            String few = "Too few aborts to show a pattern: " + aborts + ".";
-            return new Section("contention", title, List.of(new ReportText(few).only(DETAIL)));
-        }
         List<RowAborts> hot = hotRows();
+        boolean pattern = (aborts > BURST || isProminent()) && (hasTypes() || !hot.isEmpty());
+        if (!pattern && contention.injected() == 0) {
+            return new Section("contention", title, contention.transactions().size() > 1 ? List.of(matrix().only(FULL)) : List.of());
+        }
         boolean several = contention.transactions().size() > 1;
         boolean hasPairs = several || contention.tables().size() > 1;
         String lead = hasTypes()

@@ -162,11 +162,7 @@ final class FaultReport {
         List<RecoveryTime> times = fault.rto().stream()
                 .filter(each -> !each.operation().equals("connect") || FigureOverRuns.seconds(result, fault, each) > 0)
                 .toList();
-        double longest = times.stream()
-                .filter(time -> time.seconds() != null)
-                .mapToDouble(RecoveryTime::seconds)
-                .max()
-                .orElse(0);
+        double longest = times.stream().mapToDouble(OutageParts::total).max().orElse(0);
         TableOf<RecoveryTime> table = new TableOf<>(times)
                 .name("clients in", RecoveryTime::region)
                 .name("operation", RecoveryTime::operation)
@@ -178,7 +174,7 @@ final class FaultReport {
         return table.drawn(
                         "breakdown" + FigureOverRuns.firstRun(result),
                         time -> repeats(time, times) ? "similar to the above" : OutageParts.sum(time),
-                        time -> repeats(time, times) || time.parts().isEmpty() ? "" : OutageParts.bar(time, longest))
+                        time -> repeats(time, times) || OutageParts.total(time) == 0 ? "" : OutageParts.bar(time, longest))
                 .figure("p95 before / during", Story::slower)
                 .only(FULL)
                 .table("RTO by client region")

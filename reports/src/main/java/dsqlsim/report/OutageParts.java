@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.report.internal.Outages;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.Locale;
@@ -44,22 +45,27 @@ public final class OutageParts {
     static String bar(RecoveryTime time, double longest) {
         StringBuilder bar = new StringBuilder();
         StringBuilder key = new StringBuilder();
-        time.parts().forEach((name, seconds) -> {
+        Outages.parts(time).forEach((name, seconds) -> {
             String style = "class=\"part " + (RecoveryPhase.of(name).isPresent() ? name : "other") + "\"";
-            bar.append("<span " + style + " style=\"width:" + percent(seconds, time.seconds()) + "%\"></span>");
+            bar.append("<span " + style + " style=\"width:" + percent(seconds, total(time)) + "%\"></span>");
             key.append("<span class=\"key\"><i " + style + "></i>" + Svg.escaped(label(name, time)) + " "
                     + Figures.duration(seconds) + "</span> ");
         });
-        String whole = time.seconds() == null || longest == 0
+        String whole = longest == 0
                 ? ""
                 : "<span class=\"bar\" aria-hidden=\"true\"><span class=\"whole\" style=\"width:"
-                        + percent(time.seconds(), longest) + "%\">" + bar + "</span></span>";
+                        + percent(total(time), longest) + "%\">" + bar + "</span></span>";
         return whole + "<span class=\"parts\">" + key + "</span>";
     }
 
+    /** Returns the seconds of all phases, also for an outage that did not end. */
+    static double total(RecoveryTime time) {
+        return Outages.parts(time).values().stream().reduce(0.0, Double::sum);
+    }
+
     /** One decimal. */
-    private static String percent(double length, Double whole) {
-        double share = whole == null || whole <= 0 ? 0 : Math.max(0, Math.min(1, length / whole));
+    private static String percent(double length, double whole) {
+        double share = whole <= 0 ? 0 : Math.max(0, Math.min(1, length / whole));
         return String.format(Locale.ROOT, "%.1f", 100 * share);
     }
 }

@@ -11,6 +11,9 @@ import java.util.Map;
 
 /** Arranges the sections of a run's page in chapters. Detailed tables share a few folds, however many faults and workloads there are. */
 final class PageChapters {
+    /** The columns of figures that fit on a phone. */
+    private static final int COLUMNS_MAX = 4;
+
     private final List<Section> unplaced;
     private final List<Section> chapters = new ArrayList<>();
     private final Map<String, List<String>> anchors = new HashMap<>(); // Looked up, never iterated.
@@ -62,6 +65,10 @@ final class PageChapters {
         for (ReportBlock block : section.blocks()) {
             if (block instanceof ReportTable table && table.importance() == Importance.FULL) {
                 tables.add(table.titled(prefix + table.title()));
+            } else if (block instanceof ReportTable table && section.id().equals("states")) {
+                kept.addAll(table.split(COLUMNS_MAX));
+            } else if (block instanceof ReportTable table && table.columns().size() > COLUMNS_MAX) {
+                kept.add(table.asRecords());
             } else {
                 kept.add(block instanceof Section inner ? withoutTables(inner, inner.title() + ": ") : block);
             }

@@ -104,9 +104,12 @@ public record ReportTable(
 
     @Override
     public ReportTable showing(Set<Importance> shown) {
-        int[] kept = IntStream.range(0, columns.size())
+        return withColumns(IntStream.range(0, columns.size())
                 .filter(i -> shown.contains(columns.get(i).importance()))
-                .toArray();
+                .toArray());
+    }
+
+    private ReportTable withColumns(int[] kept) {
         return new ReportTable(
                 importance,
                 title,
@@ -115,6 +118,16 @@ public record ReportTable(
                 most,
                 alike,
                 records);
+    }
+
+    /** Splits this table into parts that each have the first column and at most {@code width} others. */
+    List<ReportTable> split(int width) {
+        List<ReportTable> parts = new ArrayList<>();
+        for (int from = 1; from < columns.size(); from += width) {
+            IntStream others = IntStream.range(from, Math.min(columns.size(), from + width));
+            parts.add(withColumns(IntStream.concat(IntStream.of(0), others).toArray()));
+        }
+        return parts;
     }
 
     private static <T> List<T> those(List<T> all, int[] kept) {

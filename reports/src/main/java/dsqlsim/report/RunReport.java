@@ -23,7 +23,6 @@ import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.StateLane.Windows;
 import dsqlsim.report.Timeline.Series;
-import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.Summary;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -104,7 +103,9 @@ public final class RunReport {
     /** A page has the explanation here, below its cards. Text has it after the states. */
     private Section answer(List<Requirement> requirements) {
         List<ReportBlock> blocks = new ArrayList<>();
-        blocks.add(new KeyFigures(Headline.of(result), FigureOverRuns.statistic(result)));
+        List<Headline> cards = new ArrayList<>(Headline.of(result));
+        ClockFigure.of(result).ifPresent(cards::remove); // It is one of the findings below.
+        blocks.add(new KeyFigures(cards, FigureOverRuns.statistic(result)));
         for (Requirement each : requirements) {
             ReportText name = new ReportText("Requirement: " + each.name());
             blocks.add(each.isMet() ? name.then(Tone.GOOD, "PASS") : name.then(Tone.BAD, "FAIL"));
@@ -122,11 +123,10 @@ public final class RunReport {
     }
 
     private static ReportText breakdown(WorstOutage worst) {
-        double seconds = Outages.parts(worst.time()).values().stream().reduce(0.0, Double::sum);
         return ReportText.drawn(
                 Summarizer.phases(worst),
-                "<span class=\"breakdown\">" + Summarizer.phasesTitle(worst) + Figures.duration(seconds)
-                        + OutageParts.bar(worst.time(), seconds) + "</span>");
+                "<span class=\"breakdown\">" + Summarizer.phasesTitle(worst)
+                        + OutageParts.bar(worst.time(), OutageParts.total(worst.time())) + "</span>");
     }
 
     private List<ReportText> explanation() {

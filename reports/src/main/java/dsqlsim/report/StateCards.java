@@ -21,7 +21,9 @@ record StateCards(RunResult result, WorkloadStates states, WorkloadPeriod before
         if (all.stream().anyMatch(StateCards::followsFault)) {
             all.removeIf(each -> !each.followsFault());
         }
-        return all.stream().reduce((a, b) -> b.isWorse(a) ? b : a);
+        // A small sample is like every other, so only rates within the highest interval are candidates.
+        double least = all.stream().mapToDouble(each -> each.after.figures().interval().get(0)).max().orElse(0);
+        return all.stream().filter(each -> each.after.figures().abortRate() >= least).reduce((a, b) -> b.isWorse(a) ? b : a);
     }
 
     private boolean followsFault() {
@@ -29,8 +31,7 @@ record StateCards(RunResult result, WorkloadStates states, WorkloadPeriod before
     }
 
     private boolean isWorse(StateCards other) {
-        boolean alike = after.figures().compareAborts(other.after.figures()) == 0;
-        return alike && rank() != other.rank() ? rank() > other.rank() : StateReport.isWorse(change(), other.change());
+        return rank() != other.rank() ? rank() > other.rank() : StateReport.isWorse(change(), other.change());
     }
 
     /** Among like abort rates, a steady state under the fault tells most. */
@@ -45,8 +46,9 @@ record StateCards(RunResult result, WorkloadStates states, WorkloadPeriod before
     Headline aborts() {
         boolean changed = change().abortTrend() != 0;
         String first = changed ? StateReport.abortRate(before.figures()).replace(" %", " -> ") : "";
-        boolean unchanged = !changed && followsFault() && before.figures().abortRate() != null;
-        String note = periods(changed) + (unchanged ? "; no measurable change" : "");
+        boolean unchanged = !changed && followsFault() && before.figures().abortRate() != null && after.figures().abortRate() > 0;
+        String runs = result.replications().settled().isEmpty() ? FigureOverRuns.firstRun(result) : " (runs pooled)";
+        String note = periods(changed) + runs + (unchanged ? "; no measurable change" : "");
         return new Headline(
                 "Abort rate", "abort-rate", first + StateReport.abortRate(after.figures()), note + wholeRun(), Tone.PLAIN);
     }
@@ -86,6 +88,7 @@ record StateCards(RunResult result, WorkloadStates states, WorkloadPeriod before
                 + (both ? "before -> " : "")
                 + Character.toLowerCase(title.charAt(0))
                 + title.substring(1)
+                + (states.periods().size() > 1 && !followsFault() ? " the fault" : "")
                 + (after.status().isSteady() ? "" : " (" + StateTable.status(after) + ")");
     }
 }

@@ -113,7 +113,7 @@
   function narrow() { return root.clientWidth < 640; }
   function colour(index) { return ink('--w' + index % 6); }
 
-  function windows() {
+  function windows(labelled) {
     var areas = [];
     data.faults.forEach(function (fault) {
       fault.windows.forEach(function (w) {
@@ -133,8 +133,8 @@
       if (fault.outage) {
         areas.push([
           {xAxis: fault.outage[0], name: fault.label,
-           itemStyle: {color: ink('--outage'), opacity: 0.6},
-           label: {show: hasRoom(fault), position: 'top', distance: 5, color: ink('--bad'), fontSize: 11}},
+           itemStyle: {color: ink('--outage'), opacity: 0.4},
+           label: {show: labelled && hasRoom(fault), position: 'top', distance: 5, color: ink('--bad'), fontSize: 11}},
           {xAxis: fault.outage[1]}]);
       }
     });
@@ -279,7 +279,7 @@
 
   function options(format, axis, series, last) {
     if (series.length) {
-      series[0].markArea = windows();
+      series[0].markArea = windows(format === rate); // Only the throughput names the outages.
       series[0].markLine = marks();
     }
     var text = {color: ink('--soft'), fontSize: 11};

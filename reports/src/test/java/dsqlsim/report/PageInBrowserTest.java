@@ -64,7 +64,7 @@ class PageInBrowserTest {
                 + " window.early = document.querySelectorAll('#charts > figure svg').length)";
         browser.driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", count));
         browser.open(PAGE, 1280);
-        assertThat(browser.run("return window.early")).isEqualTo(3L);
+        assertThat(browser.run("return window.early")).isEqualTo(4L);
     }
 
     @Test
@@ -124,6 +124,7 @@ class PageInBrowserTest {
                 .isEqualTo("none");
         assertThat(browser.run("return getComputedStyle(document.getElementById('picture')).display"))
                 .isEqualTo("block");
+        assertThat(browser.driver.findElement(By.cssSelector("#commit svg")).isDisplayed()).isTrue();
         assertThat(browser.run("return getComputedStyle(document.getElementById('lens')).display"))
                 .isEqualTo("none");
     }

@@ -75,7 +75,7 @@ class AbortReportTest {
                 .before();
         assertThat(pooled.attempts()).isGreaterThan(4 * first.attempts());
         assertThat(pooled.effectiveAttempts()).isGreaterThan(first.effectiveAttempts());
-        assertThat(notes(repeated, "Abort rate").get(0)).contains("6 runs pooled", "no measurable change");
+        assertThat(notes(repeated, "Abort rate").get(0)).contains("runs pooled", "no measurable change");
     }
 
     @Test

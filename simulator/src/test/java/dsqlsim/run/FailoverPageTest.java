@@ -43,13 +43,12 @@ class FailoverPageTest {
         assertThat(scenes.get(1))
                 .contains("node down\" data-of=\"journal in us-east-2\"")
                 .doesNotContain("evicted");
-        assertThat(scenes.get(2)).contains("After the recovery", "place evicted");
+        assertThat(scenes.get(2)).contains("With the fault", "place evicted");
         assertThat(scenes.get(3))
                 .containsSubsequence("detects", "evicts", "elects", "recover", "waits for the witness");
         assertThat(page)
-                .contains("No single row stands out")
-                .doesNotContain("Hottest rows", "loses to", "largest share");
-        assertThat(page.split("<section ", -1)).hasSize(1 + 8);
+                .doesNotContain(">Contention<", "Hottest rows", "loses to", "largest share");
+        assertThat(page.split("<section ", -1)).hasSize(1 + 9);
         for (String anchor : List.of(
                 "answer",
                 "errors",
@@ -67,6 +66,32 @@ class FailoverPageTest {
                 "again")) {
             assertThat(page).containsOnlyOnce(" id=\"" + anchor + "\"");
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void aRepairIsToldUpToTheReadmission() {
+        String fault = "for: 20s, partition: {isolate: [us-east-2]}";
+        List<String> whole = scenes(page(100, DSQL, "arrivals: 10/s", fault));
+        assertThat(whole.get(1)).contains("With the fault", "link cut", "place evicted");
+        assertThat(whole.get(2)).contains("After the repair").doesNotContain("link cut", "place evicted");
+        assertThat(whole.get(3))
+                .containsSubsequence("evicts", "recover", "The fault ends", "has caught up", "is readmitted")
+                .doesNotContain("The run ends");
+        assertThat(scenes(page(35, DSQL, "arrivals: 10/s", fault)).get(3)).contains("The run ends before");
+    }
+
+    @Test
+    void anOpenOutageHasItsBar() {
+        assertThat(page(20, DSQL, "arrivals: 10/s", "region-outage: us-east-1"))
+                .containsPattern("Downtime so far[^<]*<span class=\"bar\"");
+    }
+
+    @Test
+    void aClockFaultHasItsChartOnPaperAndNoEmptyScenes() {
+        String page = page(10, DSQL, "arrivals: 10/s", "clock: {region: us-east-1, lose-sync: true}");
+        assertThat(page).contains("id=\"part-effect\"", "largest in each region</text>");
+        assertThat(scenes(page)).hasSize(1);
     }
 
     @Test

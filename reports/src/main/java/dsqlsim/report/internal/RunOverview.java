@@ -1,6 +1,5 @@
 package dsqlsim.report.internal;
 
-import dsqlsim.report.ComposedReport.ReportHead;
 import dsqlsim.report.Headline;
 import dsqlsim.report.ReportFormat;
 import dsqlsim.report.Requirement;
@@ -10,14 +9,14 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The row of one scenario in the overview of a folder. It quotes the head and the cards of the scenario's page. */
-public record RunOverview(String name, ReportHead head, List<Headline> figures) {
+/** The row of one scenario in the overview of a folder. It quotes the summary and the cards of the scenario's page. */
+public record RunOverview(String name, Summary summary, List<Headline> figures) {
     /** The markup by which an overview is told from a user's own page. */
     public static final String MARKER = "<meta name=\"generator\" content=\"dsqlsim overview\">";
 
     /** Returns the row of a result in the subfolder {@code name}. */
     public static RunOverview of(String name, RunResult result, List<Requirement> requirements) {
-        return new RunOverview(name, RunReport.of(result, requirements).head(), Headline.of(result));
+        return new RunOverview(name, RunReport.summary(result, requirements), Headline.of(result));
     }
 
     /** Returns the relative address of the scenario's page. */
@@ -27,6 +26,7 @@ public record RunOverview(String name, ReportHead head, List<Headline> figures) 
 
     /** Returns the cards of one measure. There are several if the faults have different objectives. */
     public List<Headline> cards(String definition) {
-        return figures.stream().filter(each -> each.definition().equals(definition)).toList();
+        List<Headline> all = definition.equals("abort-rate") ? figures : summary.measures();
+        return all.stream().filter(each -> each.definition().equals(definition)).toList();
     }
 }
