@@ -171,6 +171,26 @@ public record FaultDetail(
                     .findFirst();
         }
 
+        /** Returns this finding with the remedy for its cause, given the pool of its workload. */
+        public FailingLoad withRemedy(PoolSize pool) {
+            String change =
+                    switch (String.valueOf(cause)) {
+                        case "pool" ->
+                            pool.limit() != null
+                                    ? "lower the load, or raise " + pool.limit()
+                                    : "increase connections.pool from " + Figures.count(pool.size())
+                                            + (pool.needed() == null || pool.needed() < pool.size()
+                                                    ? ""
+                                                    : " to more than " + Figures.count(pool.needed()));
+                        case "conflicts" -> "spread the writes over more rows";
+                        case "connections" -> "open fewer connections, and reuse them";
+                        case "capacity" -> "lower the load, or add database capacity";
+                        default -> "check the workload's timeout, retry and connections";
+                    };
+            String accept = queueGrows || unserved > 0.5 ? "" : ", or lower 'served' in the objective";
+            return new FailingLoad(unserved, required, workload, operation, queueGrows, cause, change + accept);
+        }
+
         /** Returns the finding and its remedy, as one sentence each. */
         public String sentences() {
             return Story.capitalized(clause()) + "." + (remedy == null ? "" : " " + Story.capitalized(remedy) + ".");

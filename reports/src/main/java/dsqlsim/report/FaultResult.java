@@ -21,7 +21,7 @@ import java.util.function.Function;
  * @param workloadRto per workload and operation
  * @param degraded partial failures that are no outage because the required share of requests was still served
  * @param rtoUnknown the reason why the run cannot determine the RTO, as a lower-case clause; null if it can
- * @param failingBefore the share of requests that were unserved before the first fault; null unless most of them were
+ * @param failingBefore the share of requests that are unserved without any fault; null unless the load fails there
  * @param unjudged a sentence that explains why no objective covers this fault's outage or data loss; null if the run does not fail
  *     for that reason
  * @param mistake the state of a bad write or dropped table at the end of the run; null for other faults

@@ -14,13 +14,14 @@ final class Baseline {
     /** The latencies of successful requests by kind; null for a kind without any. */
     private Histogram[] kinds = {};
 
+    /** The same, with 0 for a request whose latency the client's own work explains. */
+    private Histogram[] beyondWork = {};
+
     private long started;
     private long firstStart;
     private long lastStart;
     private long ended;
-    private long conflicts;
     private long median;
-    private long slowestNanos;
 
     void started(long start) {
         if (started++ == 0) {
@@ -29,23 +30,20 @@ final class Baseline {
         lastStart = start;
     }
 
-    void ended(int kind, long nanos, boolean succeeded) {
+    void ended(int kind, long nanos, boolean succeeded, boolean withinWork) {
         ended++;
-        slowestNanos = Math.max(slowestNanos, nanos);
         if (succeeded) {
             if (kind >= kinds.length) {
                 kinds = Arrays.copyOf(kinds, kind + 1);
+                beyondWork = Arrays.copyOf(beyondWork, kind + 1);
             }
             if (kinds[kind] == null) {
                 kinds[kind] = new Histogram();
+                beyondWork[kind] = new Histogram();
             }
             kinds[kind].record(nanos);
+            beyondWork[kind].record(withinWork ? 0 : nanos);
         }
-    }
-
-    /** Counts a request that failed with a conflict. */
-    void conflicted() {
-        conflicts++;
     }
 
     /** Ends the baseline at the first fault. */
@@ -103,27 +101,15 @@ final class Baseline {
     Sample sample(LatencyLimits limits) {
         long served = 0;
         for (int kind = 0; kind < kinds.length; kind++) {
-            served += kinds[kind] == null ? 0 : kinds[kind].upTo(limits.limitNanos(kind));
+            served += kinds[kind] == null ? 0 : beyondWork[kind].upTo(limits.limitNanos(kind));
         }
         return ended < FEWEST ? Sample.EMPTY : new Sample(ended, ended - served);
-    }
-
-    /** Returns the same sample, in which a request that failed with a conflict counts as served. */
-    Sample sampleWithoutConflicts(LatencyLimits limits) {
-        Sample whole = sample(limits);
-        return new Sample(whole.requests(), Math.max(0, whole.unserved() - conflicts));
-    }
-
-    /** Returns an upper bound on the mean number of clients that wait for the unserved requests of a sample (Little's law). */
-    double mostWaitingClients(Sample sample) {
-        return sample.share() * rate() * slowestNanos / 1e9;
     }
 
     /** The latency up to which a request is on time: its usual latency plus a margin, and at least three times its usual latency. */
     static final class LatencyLimits {
         final long withinNanos;
         private final long[] usual;
-        private final long typicalNanos;
         final long marginNanos;
         private long longestNanos;
 
@@ -132,24 +118,19 @@ final class Baseline {
             this.marginNanos = marginNanos;
             this.withinNanos = withinNanos;
             this.usual = new long[kinds];
-            this.typicalNanos = limitOf(before.medianNanos());
             for (int kind = 0; kind < kinds; kind++) {
                 usual[kind] = before.medianNanos(kind);
                 longestNanos = Math.max(longestNanos, limitNanos(kind));
             }
         }
 
-        long usualNanos(int kind) {
-            return usual[kind];
+        /** Returns the usual latency of a request: that of its kind, or the client's own work if that is longer. */
+        long usualNanos(OperationLog log, long number) {
+            return Math.max(usual[log.kind(number)], log.workNanos(number));
         }
 
         long limitNanos(int kind) {
             return limitOf(usual[kind]);
-        }
-
-        /** The limit for a request of median latency. */
-        long typicalNanos() {
-            return typicalNanos;
         }
 
         /** The highest limit of any kind. */
@@ -157,7 +138,11 @@ final class Baseline {
             return longestNanos;
         }
 
-        private long limitOf(long usualNanos) {
+        long limitOf(long usualNanos) {
+            return limitOf(usualNanos, marginNanos);
+        }
+
+        static long limitOf(long usualNanos, long marginNanos) {
             return usualNanos + Math.max(marginNanos, (RULES.latencySpread() - 1) * usualNanos);
         }
     }

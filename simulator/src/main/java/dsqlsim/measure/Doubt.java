@@ -53,13 +53,11 @@ record Doubt(DoubtKind kind, SeriesId series, double amount) {
         RECURRING,
         /** The outage exceeds the objective only in a part that another fault may explain. The amount is that fault's index. */
         SHARED,
-        /** The outage of an overloaded system also occurs without any fault. */
-        WITHOUT_FAULT,
         /** More requests were unserved than the objective allows, but not significantly more than usual. The amount is their share. */
         UNDECIDED_SHARE,
         /** A shard had no leader for longer than an objective below a second, but too few requests waited for it. */
         UNSEEN_PAUSE,
-        /** Most requests were unserved before the first fault. The amount is their share. */
+        /** Most requests are unserved without any fault, or soon will be. */
         FAILING_BEFORE
     }
 }

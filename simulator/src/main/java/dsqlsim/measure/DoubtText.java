@@ -27,15 +27,12 @@ final class DoubtText {
             case SHARED ->
                 "the outage is shared with '"
                         + plan.faults().get((int) doubt.amount()).id() + "', and this fault may not have prolonged it";
-            case WITHOUT_FAULT -> "the system is overloaded, and has this outage without any fault too";
             case UNDECIDED_SHARE ->
                 Figures.share(Math.round(1000 * doubt.amount()) / 1000.0) + " of " + subject
                         + " were not served, and the run is too short to show whether that is more than usual";
             case UNSEEN_PAUSE ->
                 "a shard had no leader for " + time + ", but the requests do not show a pause of that length";
-            case FAILING_BEFORE ->
-                "the system was failing before the fault: " + Figures.value(doubt.amount(), "share") + " of " + subject
-                        + " were not served";
+            case FAILING_BEFORE -> "the system was failing before the fault";
         };
     }
 

@@ -23,7 +23,7 @@ final class DowntimeJudge {
      *
      * @param exposures one for each injection of the fault, in order; at least one
      * @param pauses the periods from an injection, or the end of an outage, until a paused load resumed
-     * @param normal the requests before the first fault
+     * @param overloaded true if the failures of normal operation can hide most outages
      * @param anyRecovered true if an outage of any client region ended after the first injection
      * @param downAtEnd true if the last outage left no service, and not a degraded one, when the run ended
      * @param endedByChance true if the last outage of a lasting fault ended without a recovery step
@@ -32,7 +32,7 @@ final class DowntimeJudge {
             List<Exposure> exposures,
             List<Period> pauses,
             long runEnd,
-            Sample normal,
+            boolean overloaded,
             boolean anyRecovered,
             boolean downAtEnd,
             boolean endedByChance) {}
@@ -166,9 +166,7 @@ final class DowntimeJudge {
             ServiceOutage outage = each.outage();
             long shown = observedNanos(outage);
             long certain = Math.max(0, Math.min(shown, each.certainUntil() - outage.from()));
-            if (certain < shown && each.causes().size() == 1) {
-                doubts.add(doubt(DoubtKind.WITHOUT_FAULT, 0));
-            } else if (certain < shown) {
+            if (certain < shown) {
                 otherFault = each.causes().get(1).fault();
             }
             if (outage.ended()) {
@@ -244,8 +242,8 @@ final class DowntimeJudge {
         if (watchedNanos < 2 * withinNanos || (pending && watchedNanos < shortestWatchNanos())) {
             return Optional.of(doubt(DoubtKind.ENDED_AFTER_FAULT, watchedNanos));
         }
-        if (seen.normal.mostlyUnserved()) {
-            return Optional.of(new Doubt(DoubtKind.FAILING_BEFORE, series, seen.normal.share()));
+        if (seen.overloaded) {
+            return Optional.of(doubt(DoubtKind.FAILING_BEFORE, 0));
         }
         return aboutSilence();
     }

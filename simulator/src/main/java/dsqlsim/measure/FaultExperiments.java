@@ -12,7 +12,6 @@ import dsqlsim.measure.internal.ControlRunner;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,16 +31,6 @@ import java.util.function.IntPredicate;
  * </ol>
  */
 final class FaultExperiments {
-    private static final int REMEMBERED_PLACEBOS = 32;
-
-    /** The run that tests for an overload ends this long after the first fault. */
-    private static final long OVERLOAD_WATCH_NANOS = 600_000_000_000L;
-
-    /**
-     * The counts of each series in the latest runs without a fault, by the inputs of those runs. The targets of a failure differ only
-     * in the fault that these runs lack. A recorder would keep its whole simulation in memory.
-     */
-    private static final Map<List<Object>, List<Sample>> PLACEBOS = new LinkedHashMap<>();
 
     /** By fault: the outages of the run as written, by that fault's rules. */
     private final List<RunOutages> main;
@@ -56,9 +45,6 @@ final class FaultExperiments {
     private final Map<Set<Integer>, Recorder> controls = new HashMap<>(); // Looked up, never iterated.
     /** By fault: its first injection; {@link FaultWindows#NEVER} for a response and for a fault that was not injected. */
     private final long[] firstAt;
-
-    /** The run that tests for an overload; null until it is needed. */
-    private Recorder withoutFaults;
 
     FaultExperiments(List<RunOutages> main, ControlRunner runner) {
         this.main = main;
@@ -234,12 +220,8 @@ final class FaultExperiments {
                     if (own.fault() == fault && outage.to() > own.at()) {
                         ServiceOutage since = series.profile()
                                 .part(outage, Math.max(run.onset(series.id(), outage), own.at()), outage.to());
-                        if (decisive && isOverload(series, outage, suspects)) {
-                            charges.add(new Charge(since, List.of(own), 0));
-                            continue;
-                        }
                         Charge charge = suspects.size() == 1
-                                ? sole(series, since, own, decisive)
+                                ? new Charge(since, List.of(own), NEVER)
                                 : contested(series, since, incident, own, decisive);
                         Charge joint = decisive ? joint(series, outage, own, suspects, charge != null) : null;
                         if (joint != null) {
@@ -286,59 +268,6 @@ final class FaultExperiments {
             return causes.size() > 1 && Math.min(outage.to(), run.runEnd()) - from > allowedNanos
                     ? new Charge(series.profile().part(outage, from, outage.to()), causes, NEVER)
                     : null;
-        }
-
-        /** True if requests already queued before the first fault, and a run without faults has an outage at the same time. */
-        private boolean isOverload(MeasuredSeries series, ServiceOutage outage, List<Injection> suspects) {
-            Injection first = run.injections().get(0);
-            if (runner == null
-                    || outage.ended()
-                    || series.limitNanos() <= 2 * entry.withinNanos()
-                    || timing.meets(suspects.get(0), outage.period())) {
-                return false;
-            }
-            if (withoutFaults == null) {
-                withoutFaults = runner.placebo(
-                        first.fault(), first.at(), Math.min(outages().runEnd(), first.at() + OVERLOAD_WATCH_NANOS));
-            }
-            return withoutFaults != null
-                    && counterpart(outagesIn(withoutFaults, fault).series(series.id()), outage, true) != null;
-        }
-
-        /** Conflicts also fail requests in normal operation. If the baseline is too short to rule that out, a control run does. */
-        private Charge sole(MeasuredSeries series, ServiceOutage outage, Injection own, boolean decisive) {
-            boolean doubtful =
-                    decisive && !outage.sample().differsFrom(series.profile().normal()) && isContention(series, outage);
-            return doubtful && happensAnyway(countsWithoutFault(series), outage)
-                    ? null
-                    : new Charge(outage, List.of(own), NEVER);
-        }
-
-        private Sample countsWithoutFault(MeasuredSeries series) {
-            List<Object> inputs = runner == null ? null : runner.placeboInputs(fault, firstAt[fault], run.runEnd());
-            if (inputs == null) {
-                return sinceFault(withoutFault(series, true));
-            }
-            synchronized (PLACEBOS) {
-                if (PLACEBOS.containsKey(inputs)) {
-                    return PLACEBOS.get(inputs).get(series.id().index());
-                }
-            }
-            List<Sample> counts = run.series().stream()
-                    .map(each -> sinceFault(withoutFault(each, true)))
-                    .toList();
-            synchronized (PLACEBOS) {
-                PLACEBOS.put(inputs, counts);
-                if (PLACEBOS.size() > REMEMBERED_PLACEBOS) {
-                    PLACEBOS.remove(PLACEBOS.keySet().iterator().next());
-                }
-            }
-            return counts.get(series.id().index());
-        }
-
-        /** Returns the requests of a control run's series since the fault's time; none for null. */
-        private Sample sinceFault(MeasuredSeries without) {
-            return without == null ? Sample.EMPTY : without.grid().sample(new Period(firstAt[fault], NEVER));
         }
 
         private Charge contested(
@@ -431,19 +360,13 @@ final class FaultExperiments {
                                     && !outage.sample().isHarderThan(each.sample()));
         }
 
+        /** True if the requests of an outage mostly lost to each other, and a control run has about the same unserved share. */
         private boolean isChance(MeasuredSeries series, MeasuredSeries without, ServiceOutage outage) {
-            return isContention(series, outage) && happensAnyway(sinceFault(without), outage);
-        }
-
-        /** True if the requests of an outage mostly lost to each other. */
-        private boolean isContention(MeasuredSeries series, ServiceOutage outage) {
-            long to = Math.min(outage.to(), run.runEnd());
-            return run.evidence()
-                            .waits(series, outage)
-                            .slices(outage.from(), to, 1, 1)
-                            .get(0)
-                            .state()
-                    == WaitState.CONFLICT;
+            Sample there = without.grid().sample(new Period(firstAt[fault], NEVER));
+            Period period = outage.period().until(run.runEnd());
+            return there.unserved() > 0
+                    && !outage.sample().differsFrom(there)
+                    && run.evidence().mainWait(series.waits(), period).state() == WaitState.CONFLICT;
         }
 
         /** True if the first injection of the fault was an operation that was rejected at once. */
@@ -455,21 +378,12 @@ final class FaultExperiments {
                             && each.subject().startsWith(entry.kind()));
         }
 
-        /** True if a control run has about the same unserved share since the fault's time. */
-        private boolean happensAnyway(Sample there, ServiceOutage outage) {
-            return there.unserved() > 0 && !outage.sample().differsFrom(there);
-        }
-
         /** The same series in the run without this fault and the later ones; null if there is no such run. */
         private MeasuredSeries withoutFault(MeasuredSeries series, boolean mayRun) {
             Set<Integer> lacking = later(fault);
             lacking.addAll(omitted);
             lacking.add(fault);
-            boolean none = lacking.equals(injected(each -> true));
-            if (none && mayRun && runner != null && !controls.containsKey(lacking)) {
-                controls.put(lacking, runner.placebo(fault, firstAt[fault], run.runEnd()));
-            }
-            Recorder control = mayRun && !none ? control(lacking) : controls.get(lacking);
+            Recorder control = mayRun ? control(lacking) : controls.get(lacking);
             return control == null ? null : outagesIn(control, fault).series(series.id());
         }
 

@@ -7,12 +7,13 @@ import dsqlsim.measure.DowntimeJudge.Observation;
 import dsqlsim.measure.DowntimeJudge.SeriesDowntime;
 import dsqlsim.measure.FaultWindows.Injection;
 import dsqlsim.measure.MeasurePlan.FaultEntry;
+import dsqlsim.report.FaultDetail.FailingLoad;
 import dsqlsim.report.MeasuredRange;
 import dsqlsim.report.OpenQuestions;
 import dsqlsim.report.OutageEvidence;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -88,8 +89,8 @@ record FaultRecovery(
                 && series.profile().down(charged.unfinished()).stream()
                         .anyMatch(each -> each.to() == FaultWindows.NEVER);
         boolean byChance = new OutageDetails(run, fault, Set.of()).endedByChance(charged);
-        Observation seen = new Observation(
-                exposures, pauses, run.runEnd(), series.profile().normal(), anyRecovered, downAtEnd, byChance);
+        boolean overloaded = series.normal().queueGrows() || series.normal().sample().mostlyUnserved();
+        Observation seen = new Observation(exposures, pauses, run.runEnd(), overloaded, anyRecovered, downAtEnd, byChance);
         return DowntimeJudge.judge(charged, seen, entry);
     }
 
@@ -136,14 +137,20 @@ record FaultRecovery(
         return clients.stream().anyMatch(SeriesDowntime::endedEarly);
     }
 
-    /** The highest unserved share of a workload before the first fault; null unless it was more than the objective tolerates. */
-    Double failingBefore() {
+    /** Returns the worst requests of a workload that fail without any fault. The finding has no remedy yet. */
+    Optional<FailingLoad> failingLoad() {
         return clients.stream()
-                .filter(each -> each.series().carriesMix())
-                .map(each -> run.series(each.series()).failingBefore())
-                .filter(Objects::nonNull)
-                .max(Double::compare)
-                .orElse(null);
+                .map(each -> run.series(each.series()))
+                .filter(each -> each.id().workload() >= 0 && each.id().carriesTransactions() && each.normal().fails())
+                .max(Comparator.comparingDouble(each -> each.normal().sample().share()))
+                .map(each -> new FailingLoad(
+                        each.normal().sample().share(),
+                        entry().servedShare(),
+                        run.plan().nameOf(each.id()),
+                        each.id().operation(),
+                        each.normal().queueGrows(),
+                        each.normal().cause(),
+                        null));
     }
 
     /** The transaction types that sent no request during the fault, unless they leave the objective in doubt or miss it. */

@@ -37,10 +37,6 @@ final class LastingShares {
 
     /** Returns the periods after the first fault, in order. The objective may tolerate their share. */
     List<ServiceOutage> find() {
-        return find(/* briefHangs= */ true);
-    }
-
-    private List<ServiceOutage> find(boolean briefHangs) {
         List<ServiceOutage> found = new ArrayList<>();
         ShareSearch search = new ShareSearch(
                 grid,
@@ -51,25 +47,11 @@ final class LastingShares {
         for (Cells each : search.within(grid.index(windows.next(0)), grid.size() - 1)) {
             Sample sample = grid.sample(each.first(), each.last());
             boolean significant = profile.compare(sample) == ServiceProfile.ShareAnswer.WORSE;
-            if (significant && (isLasting(each) || (briefHangs && isHang(each)) || isTail(each, sample))) {
+            if (significant && (isLasting(each) || isHang(each) || isTail(each, sample))) {
                 found.add(extended(each, sample));
             }
         }
         return found;
-    }
-
-    /** Returns the periods of a profile without conflicts that the objective does not tolerate, each with its requests in {@code all}. */
-    List<ServiceOutage> findBesideConflicts(ServiceGrid all) {
-        // Conflicts in the first and last cell blur the edges, which would distort a brief period.
-        return find(/* briefHangs= */ false).stream()
-                .filter(each -> !profile.tolerates(each.sample()))
-                .map(each -> new ServiceOutage(
-                        each.from(),
-                        each.to(),
-                        each.lastEvidence(),
-                        all.sample(each.period()),
-                        Detector.SHARE_WITHOUT_CONFLICTS))
-                .toList();
     }
 
     /**
@@ -82,12 +64,9 @@ final class LastingShares {
         Cells cells = new Cells(grid.index(period.from()) + 1, grid.index(period.to()));
         Sample sample = grid.sample(cells.first(), cells.last());
         boolean tooMany = profile.compare(sample) != ServiceProfile.ShareAnswer.NOT_WORSE && !profile.tolerates(sample);
-        boolean usuallyServed = profile.normal().share() <= 1 - profile.rules().servedShare();
         return period.nanos() >= RULES.lastingNanos()
                         && tooMany
-                        && (isSpread(cells)
-                                || (usuallyServed
-                                        && (recursLate(cells) || (!afterRecovery && recursSinceFault(period, cells)))))
+                        && (isSpread(cells) || recursLate(cells) || (!afterRecovery && recursSinceFault(period, cells)))
                 ? Optional.of(sample)
                 : Optional.empty();
     }

@@ -109,10 +109,11 @@ public record MeasurePlan(
 
         /** True if both define outages in the same way. */
         boolean servesAlike(FaultEntry other) {
-            return withinNanos == other.withinNanos
-                    && isFine() == other.isFine()
-                    && slowIsServed == other.slowIsServed
-                    && servedShare == other.servedShare;
+            return servedRules().equals(other.servedRules());
+        }
+
+        List<Object> servedRules() {
+            return List.of(withinNanos, isFine(), slowIsServed, servedShare);
         }
     }
 

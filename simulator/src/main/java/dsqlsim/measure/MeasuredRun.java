@@ -23,7 +23,12 @@ record MeasuredRun(
         IntUnaryOperator regionOfNode,
         LoadScale scale) {
 
-    WaitEvidence waits(MeasuredSeries series, ServiceOutage outage) {
-        return new WaitEvidence(series.waits(), queues, series.hasUsualConflicts(outage));
+    WaitEvidence waits(MeasuredSeries series) {
+        return new WaitEvidence(series.waits(), queues);
+    }
+
+    /** Returns what most unserved requests of a period met. */
+    WaitEvidence.WaitSlice mainWait(WaitLog log, Period period) {
+        return new WaitEvidence(log, queues).slices(period.from(), period.to(), 1, 1).get(0);
     }
 }

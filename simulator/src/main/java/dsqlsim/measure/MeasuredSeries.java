@@ -3,7 +3,6 @@ package dsqlsim.measure;
 import dsqlsim.kernel.LongMap;
 import dsqlsim.report.FaultResult.Slower;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * One series of a finished run, judged by one definition of "served".
@@ -13,7 +12,6 @@ import java.util.Optional;
  * @param slower by fault, the latency of successful requests before the first fault and during that one; empty unless known
  * @param firstRequests by the time of an injection, see {@link #firstRequest}
  * @param waits what the unserved requests waited for or failed with
- * @param withoutConflicts the profile of the other failures; empty unless conflicts are common in normal operation
  */
 record MeasuredSeries(
         SeriesId id,
@@ -23,7 +21,8 @@ record MeasuredSeries(
         List<Slower> slower,
         LongMap firstRequests,
         WaitLog waits,
-        Optional<ServiceProfile> withoutConflicts) {
+        NormalService normal,
+        QueueTrend trend) {
 
     /** The outages, whichever fault caused them. */
     List<ServiceOutage> outages() {
@@ -40,20 +39,6 @@ record MeasuredSeries(
 
     ServiceGrid grid() {
         return profile().grid();
-    }
-
-    /** The unserved share before the first fault; null unless it was more than the objective tolerates. */
-    Double failingBefore() {
-        Sample normal = profile().normal();
-        double tolerated = 1 - profile().rules().servedShare();
-        return normal.mostlyUnserved() || normal.exceeds(tolerated) ? (Double) normal.share() : null;
-    }
-
-    /** Returns true if other failures make a period an outage, while its conflicts stay within their usual variation. */
-    boolean hasUsualConflicts(ServiceOutage outage) {
-        return outage.detectors().contains(ServiceOutage.Detector.SHARE_WITHOUT_CONFLICTS)
-                && !grid().conflicts(outage.period())
-                        .worseThan(profile().normal().withUsualVariation());
     }
 
     /** See {@link ServiceGrid#pausedUntil}. Only an open loop can pause: a closed one is silent while its clients wait or think. */

@@ -1,5 +1,7 @@
 package dsqlsim.measure;
 
+import java.util.Arrays;
+
 /** Operations in the order of their start, numbered consecutively, with their end: a ring that is dropped from the front. */
 final class OperationLog {
     private static final long OPEN = Long.MIN_VALUE;
@@ -10,8 +12,12 @@ final class OperationLog {
 
     private int[] kinds = new int[16];
     private boolean[] queued = new boolean[16];
+    private long[] works = new long[16];
     private long first;
     private long next;
+
+    /** The longest time that a client has spent within one operation. */
+    long longestWorkNanos;
 
     long first() {
         return first;
@@ -24,6 +30,10 @@ final class OperationLog {
 
     long start(long number) {
         return starts[slot(number)];
+    }
+
+    long workNanos(long number) {
+        return works[slot(number)];
     }
 
     int kind(long number) {
@@ -66,7 +76,7 @@ final class OperationLog {
     }
 
     /** Adds one that starts after all others, and answers its number. */
-    long begin(int kind, long now) {
+    long begin(int kind, long workNanos, long now) {
         if (next - first == starts.length) {
             grow();
         }
@@ -74,6 +84,8 @@ final class OperationLog {
         starts[slot] = now;
         ends[slot] = OPEN;
         kinds[slot] = kind;
+        works[slot] = workNanos;
+        longestWorkNanos = Math.max(longestWorkNanos, workNanos);
         queued[slot] = false;
         return next++;
     }
@@ -94,22 +106,16 @@ final class OperationLog {
         return (int) number & starts.length - 1;
     }
 
+    /** Doubles the ring. Each half is a copy of the old one, so every number finds its entry. */
     private void grow() {
-        long[] oldStarts = starts;
-        long[] oldEnds = ends;
-        int[] oldKinds = kinds;
-        boolean[] oldQueued = queued;
-        int mask = oldStarts.length - 1;
-        starts = new long[2 * oldStarts.length];
-        ends = new long[starts.length];
-        kinds = new int[starts.length];
-        queued = new boolean[starts.length];
-        for (long number = first; number < next; number++) {
-            int old = (int) number & mask;
-            starts[slot(number)] = oldStarts[old];
-            ends[slot(number)] = oldEnds[old];
-            kinds[slot(number)] = oldKinds[old];
-            queued[slot(number)] = oldQueued[old];
+        int size = starts.length;
+        starts = Arrays.copyOf(starts, 2 * size);
+        ends = Arrays.copyOf(ends, 2 * size);
+        kinds = Arrays.copyOf(kinds, 2 * size);
+        queued = Arrays.copyOf(queued, 2 * size);
+        works = Arrays.copyOf(works, 2 * size);
+        for (Object each : new Object[] {starts, ends, kinds, queued, works}) {
+            System.arraycopy(each, 0, each, size, size);
         }
     }
 }

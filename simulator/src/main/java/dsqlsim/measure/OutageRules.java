@@ -11,7 +11,6 @@ package dsqlsim.measure;
  * @param downShare service is down, and not degraded, if this share of the requests is unserved
  * @param overloadShare without a baseline, an outage needs this unserved share
  * @param reportedShare a lasting failure of this share is reported even if the objective tolerates it
- * @param usualVariation failures that are common in normal operation may rise by this share of themselves
  * @param fewestUnserved fewer unserved requests may be bad luck
  * @param significance the log-likelihood ratio above which a difference is not chance, which exceeds it once in 50,000 comparisons
  * @param latencySpread a request may take this many times its usual latency
@@ -28,7 +27,6 @@ record OutageRules(
         double downShare,
         double overloadShare,
         double reportedShare,
-        double usualVariation,
         int fewestUnserved,
         double significance,
         int latencySpread,
@@ -45,7 +43,6 @@ record OutageRules(
             /* downShare= */ 0.9,
             /* overloadShare= */ 0.5,
             /* reportedShare= */ 0.01,
-            /* usualVariation= */ 0.5,
             /* fewestUnserved= */ 5,
             /* significance= */ 9,
             /* latencySpread= */ 3,

@@ -83,7 +83,10 @@ public final class Recorder implements Observer {
     /** Null if the run cannot be repeated. */
     private ControlRunner runner;
 
-    private UsualFailures normal = new UsualFailures(null);
+    private NormalRun normal;
+
+    /** The judged requests, by fault. Null until {@link #finishWithoutFaults}. */
+    List<RunOutages> withoutFaults;
 
     public Recorder(MeasurePlan plan, Survivors survivors) {
         this.plan = plan;
@@ -158,13 +161,9 @@ public final class Recorder implements Observer {
         clients.slices.loadChanged(reduced, now);
     }
 
-    /** Sets the run that measures the usual failures. Without one, the requests before the first fault do. */
+    /** Sets the run that shows normal operation. Without one, the requests before the first fault do. */
     public void compareWith(NormalRun run) {
-        normal = new UsualFailures(run);
-    }
-
-    List<Baseline> baselines() {
-        return router.baselines();
+        normal = run;
     }
 
     /** Sets the source of control runs. Without one, outages that several faults share stay uncertain. */
@@ -392,7 +391,7 @@ public final class Recorder implements Observer {
             if (ordered >= 0) {
                 phases.ordered(ordered, now);
                 windows.injected(ordered, now);
-                router.injected(now, normal);
+                router.injected(now);
                 audit.injected(ordered, now);
                 clients.slices.faultsChanged(now);
             }
@@ -410,7 +409,7 @@ public final class Recorder implements Observer {
         phases.injected(fault, now);
         actions.injected(fault, now);
         marks.injected(fault, now);
-        router.injected(now, normal);
+        router.injected(now);
         if (!windows.answers(fault)) {
             audit.injected(fault, now);
             audit.loss(fault).withSkipped = weights.withSkippedCommits();
@@ -433,9 +432,7 @@ public final class Recorder implements Observer {
     /** The run is over at {@code now}: settles what is open. To be called once, while the architecture can still be asked. */
     public void finish(long now) {
         endNanos = now;
-        MeasuredRun evidence = new MeasuredRun(
-                marks.all(), blockers.periods(), router.waits.queues, clients, traits, regionOfNode, scale);
-        recoveries = new FaultExperiments(router.finish(now, evidence), runner);
+        recoveries = new FaultExperiments(router.finish(now, evidence(), normal), runner);
         clients.finish(recoveries.outages());
         waits.finish();
         clients.slices.finish(now);
@@ -448,6 +445,15 @@ public final class Recorder implements Observer {
         audit.diverged(committedAt -> overwrites.diverged(committedAt, now));
         audit.finish(recoveries.unrecoveredFault());
         recoveries.chargeLosses(audit);
+    }
+
+    /** Ends a {@link NormalRun}, in place of {@link #finish}. */
+    public void finishWithoutFaults(long now) {
+        withoutFaults = router.finish(now, evidence(), null);
+    }
+
+    private MeasuredRun evidence() {
+        return new MeasuredRun(marks.all(), blockers.periods(), router.waits.queues, clients, traits, regionOfNode, scale);
     }
 
     /** The times at which an entry of the plan was injected; none for a response to another fault. */

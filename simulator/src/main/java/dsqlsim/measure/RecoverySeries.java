@@ -8,14 +8,12 @@ import dsqlsim.measure.Latency.Histogram;
 import dsqlsim.measure.MeasurePlan.FaultEntry;
 import dsqlsim.measure.RequestJudge.SearchRules;
 import dsqlsim.measure.SeriesId.SeriesSource;
-import dsqlsim.measure.WaitLog.WaitState;
 import dsqlsim.report.FaultResult.Slower;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * One series of requests, such as the writes of a workload, while the run lasts. Before the first fault it keeps the requests of the
@@ -34,7 +32,9 @@ final class RecoverySeries {
     final StallFinder stalls;
 
     private final OperationLog log = new OperationLog();
-    final Baseline before = new Baseline();
+    private final Baseline before = new Baseline();
+    private final QueueTrend trend = new QueueTrend();
+    private final long marginNanos;
     private final List<Measurement> measurements = new ArrayList<>();
     /** By the time of an injection, the time of the first request after it. */
     private final LongMap firstRequests = new LongMap();
@@ -42,12 +42,12 @@ final class RecoverySeries {
     private final List<Long> untested = new ArrayList<>();
 
     private FaultWindows windows;
-    private UsualFailures usual;
     private long open;
 
     /** {@code marginNanos} is the smallest latency margin of the run. */
     RecoverySeries(SeriesId id, long marginNanos) {
         this.id = id;
+        this.marginNanos = marginNanos;
         this.stalls = new StallFinder(marginNanos);
     }
 
@@ -57,7 +57,7 @@ final class RecoverySeries {
     }
 
     /** Starts a request and returns its number, or -1 if it is ignored. {@code measured} is true after warm-up. */
-    long begin(int kind, long now, boolean measured) {
+    long begin(int kind, long workNanos, long now, boolean measured) {
         open++;
         if (windows == null) {
             if (measured) {
@@ -72,14 +72,17 @@ final class RecoverySeries {
             requested(now);
             advance(now);
         }
-        return log.begin(kind, now);
+        return log.begin(kind, workNanos, now);
     }
 
     /** Ends a request. {@code measured} is true if it started after warm-up. */
-    void end(long number, int kind, long start, long now, boolean succeeded, boolean measured) {
+    void end(long number, int kind, long workNanos, long start, long now, boolean succeeded, boolean measured) {
         open--;
         if (windows == null && measured) {
-            before.ended(kind, now - start, succeeded);
+            before.ended(kind, now - start, succeeded, now - start <= LatencyLimits.limitOf(workNanos, marginNanos));
+        }
+        if (!id.carriesConnections()) {
+            trend.ended(Math.max(0, now - start - workNanos), now);
         }
         log.end(number, now, succeeded);
         for (Measurement measurement : measurements) {
@@ -90,37 +93,21 @@ final class RecoverySeries {
         }
     }
 
-    /** Notes that a request failed with a conflict. */
-    void conflicted(long start, long end, boolean measured) {
-        if (windows == null && measured) {
-            before.conflicted();
-        }
-        for (Measurement measurement : measurements) {
-            measurement.outages.grid().conflicted(start, end);
-        }
-    }
-
     /** The request that started at a time spent most of its time in a backlog for a connection. */
     void queued(long start) {
         log.markQueued(start);
     }
 
     /** Starts judging requests at the first fault. {@code listener} receives each lapse when it ends. */
-    void follow(
-            MeasurePlan plan,
-            FaultWindows faults,
-            Phases phases,
-            UsualFailures normal,
-            Consumer<ServiceOutage> listener) {
+    void follow(MeasurePlan plan, FaultWindows faults, Phases phases, Consumer<ServiceOutage> listener) {
         windows = faults;
-        usual = normal;
         before.close();
         if (!before.known() && !id.carriesTransactions()) {
             return;
         }
         for (FaultEntry fault : plan.faults()) {
             if (measurement(fault) == null) {
-                RequestJudge outages = outages(plan, fault, normal, listener);
+                RequestJudge outages = outages(plan, fault, listener);
                 TimesDuringFaults times = new TimesDuringFaults(
                         log, outages, phases, plan.faults().size());
                 measurements.add(new Measurement(fault, outages, times));
@@ -128,8 +115,7 @@ final class RecoverySeries {
         }
     }
 
-    private RequestJudge outages(
-            MeasurePlan plan, FaultEntry fault, UsualFailures normal, Consumer<ServiceOutage> listener) {
+    private RequestJudge outages(MeasurePlan plan, FaultEntry fault, Consumer<ServiceOutage> listener) {
         // A transaction type that hardly ran before the fault has no usual latency.
         boolean lenient = id.transaction() != null && !before.known() && fault.slowIsServed();
         long margin = lenient ? Math.max(fault.withinNanos(), RULES.lastingNanos()) : fault.withinNanos();
@@ -152,8 +138,7 @@ final class RecoverySeries {
         ServiceGrid grid = new ServiceGrid(origin, id.clients(), before.rate());
         SearchRules rules =
                 new SearchRules(limits, window, share, id.source() == SeriesSource.SUBSET, !id.carriesTransactions());
-        return new RequestJudge(
-                log, normal.of(id, before.sample(limits), limits), windows, rules, slow, grid, listener);
+        return new RequestJudge(log, before.sample(limits), windows, rules, slow, grid, listener);
     }
 
     /** Notes an injection, to measure the time until the next request. */
@@ -186,84 +171,44 @@ final class RecoverySeries {
      * @param workingAt a time at which other requests show that service worked, or -1. An outage may have no served request at its
      *     end, because a pool stops connecting or a transaction type is rare. It is over if this time is later.
      * @param transactions see {@link SeriesOutages#join}
+     * @param read the service in the run without faults; null to take it from the time before the first fault
      */
-    MeasuredSeries finish(FaultEntry rules, long end, long workingAt, List<SeriesOutages> transactions) {
+    MeasuredSeries finish(
+            FaultEntry rules, long end, long workingAt, List<SeriesOutages> transactions, NormalService read, MeasuredRun evidence) {
         requested(end);
         if (!known()) {
             ServiceProfile none =
                     new ServiceProfile(new ServiceGrid(0, 0, 0), windows, Sample.EMPTY, rules, end, List.of());
             SeriesOutages found = new SeriesOutages(none, List.of(), List.of());
-            return new MeasuredSeries(id, false, found, 0, List.of(), firstRequests, waits, Optional.empty());
+            NormalService idle = NormalService.before(Sample.EMPTY, Sample.EMPTY, 0);
+            return new MeasuredSeries(id, false, found, 0, List.of(), firstRequests, waits, idle, trend);
         }
         Measurement measurement = measurement(rules);
         RequestJudge requests = measurement.outages;
         requests.finish(end, workingAt);
         measurement.times.finish();
-        Sample normal = requests.normal();
-        if (id.carriesTransactions() && dependsOnUsualShare(requests, rules, end)) {
-            normal = usual.measured(id, normal, requests.limits);
-        }
-        ServiceProfile profile =
-                new ServiceProfile(requests.grid(), windows, normal, rules, end, requests.badWindows(normal));
+        Period latest = new Period(windows.next(0) / 2, windows.next(0) - rules.withinNanos());
+        NormalService normal = read != null
+                ? read
+                : NormalService.before(requests.normal(), requests.grid().sample(latest), 1 - rules.servedShare());
+        Predicate<ServiceOutage> needsFault = each -> read == null
+                || !read.explains(each.sample(), evidence.mainWait(waits, each.period().until(end)).state());
+        ServiceProfile profile = new ServiceProfile(
+                requests.grid(), windows, normal.sample(), rules, end, requests.badWindows(normal.sample(), needsFault));
         // A pool decides when it connects, so a share of its attempts means little.
-        List<ServiceOutage> shares =
-                new ArrayList<>(id.carriesConnections() ? List.of() : new LastingShares(profile).find());
-        Optional<ServiceProfile> others = withoutConflicts(profile, requests.limits);
-        others.ifPresent(each -> shares.addAll(new LastingShares(each).findBesideConflicts(profile.grid())));
+        List<ServiceOutage> shares = id.carriesConnections()
+                ? List.of()
+                : new LastingShares(profile).find().stream().filter(needsFault).toList();
         return new MeasuredSeries(
                 id,
                 true,
                 SeriesOutages.join(profile, shares, requests.stalls(stalls), transactions),
-                requests.limitNanos(),
+                requests.limits.limitOf(before.medianNanos()),
                 measurement.times.slower(before.p95()),
                 firstRequests,
                 waits,
-                others);
-    }
-
-    /** Returns the profile of the failures other than conflicts, if the usual variation of conflicts could hide them. */
-    private Optional<ServiceProfile> withoutConflicts(ServiceProfile all, LatencyLimits limits) {
-        Sample normal = all.normal();
-        if (normal.mostlyUnserved() || normal.withUsualVariation().equals(normal)) {
-            return Optional.empty();
-        }
-        Baseline source = usual.source(id, before, normal, limits);
-        Sample others = source.sampleWithoutConflicts(limits);
-        // The usual share counts requests. Client time is comparable with it only if few clients usually wait.
-        boolean byClientTime = source.mostWaitingClients(others) < RULES.reportedShare() * id.clients();
-        return others.equals(normal)
-                ? Optional.empty()
-                : Optional.of(new ServiceProfile(
-                        all.grid().withoutConflicts(all.runEnd(), byClientTime),
-                        windows,
-                        others,
-                        all.rules(),
-                        all.runEnd(),
-                        all.exact()));
-    }
-
-    /** Returns true if a period would be an outage without usual failures, and the requests before the fault are too few to decide it. */
-    private boolean dependsOnUsualShare(RequestJudge requests, FaultEntry rules, long end) {
-        Sample own = requests.normal();
-        ServiceProfile flawless = new ServiceProfile(
-                requests.grid(), windows, Sample.EMPTY, rules, end, requests.badWindows(Sample.EMPTY));
-        WaitEvidence evidence = new WaitEvidence(waits, Map.of(), /* ignoresConflicts= */ false);
-        List<ServiceOutage> found = new ArrayList<>(flawless.exact());
-        found.addAll(new LastingShares(flawless).find());
-        Period rest = new Period(found.stream().mapToLong(ServiceOutage::to).reduce(windows.next(0), Math::max), end);
-        return (rest.from() < end
-                        && new LastingShares(flawless)
-                                .undecided(rest, /* afterRecovery= */ true)
-                                .isPresent())
-                || found.stream()
-                        .filter(each -> each.unserved() > 1 - rules.servedShare()
-                                && each.sample().unserved() >= RULES.fewestUnserved()
-                                && !each.sample().differsFrom(own.withUsualVariation()))
-                        .anyMatch(each -> own.unserved() > 0
-                                || evidence.slices(each.from(), Math.min(each.to(), end), 1, 1)
-                                                .get(0)
-                                                .state()
-                                        == WaitState.CONFLICT);
+                normal,
+                trend);
     }
 
     /** The number of requests so far. */

@@ -7,6 +7,7 @@ import dsqlsim.measure.ServiceOutage.Detector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Judges the requests of one series in a single pass, in the order of their start, and counts them in a grid. It also finds the exact
@@ -39,12 +40,11 @@ final class RequestJudge {
     private final Consumer<ServiceOutage> listener;
     private final Sample baseline;
     private final double needed;
-    private final long lagNanos;
     private final long firstNumber;
     private final long firstInjection;
     private final List<ServiceOutage> lapses = new ArrayList<>();
 
-    /** The lapses, and the longer ones that a better measure of the usual failures may still prove. */
+    /** The lapses, and the longer ones that the run without faults may still prove. */
     private final List<ServiceOutage> candidates = new ArrayList<>();
     /** The requests of the last seconds before the first fault. */
     private Sample recent = Sample.EMPTY;
@@ -91,15 +91,9 @@ final class RequestJudge {
         this.grid = grid;
         this.listener = listener;
         this.needed = rules.share * (1 - baseline.share());
-        this.lagNanos = rules.windowNanos + limits.longestNanos();
         this.firstNumber = log.first();
         this.firstInjection = windows.next(0);
         this.next = firstNumber;
-    }
-
-    /** The latency up to which a typical request is on time. */
-    long limitNanos() {
-        return limits.typicalNanos();
     }
 
     ServiceGrid grid() {
@@ -123,7 +117,7 @@ final class RequestJudge {
 
     /** Judges all requests that can be judged now. */
     void advance(long now) {
-        long before = Math.min(now - lagNanos, slow.advance(now) - rules.windowNanos);
+        long before = Math.min(now - lagNanos(), slow.advance(now) - rules.windowNanos);
         while (next < log.next() && log.start(next) < before) {
             judge(now);
         }
@@ -138,8 +132,11 @@ final class RequestJudge {
         }
     }
 
-    /** Judges the remaining requests. An open outage ends with its last request if that succeeded or {@code workingAt} is later. */
+    /** Judges the remaining requests, once. An open outage ends with its last request if that succeeded or {@code workingAt} is later. */
     void finish(long end, long workingAt) {
+        if (runEnd != NEVER) {
+            return;
+        }
         runEnd = end;
         slow.advance(Long.MAX_VALUE);
         while (next < log.next()) {
@@ -152,12 +149,10 @@ final class RequestJudge {
     }
 
     /** Returns the periods of bad windows, in order: the lapses, with the pauses between them. The run must be over. */
-    List<ServiceOutage> badWindows(Sample usual) {
-        List<ServiceOutage> proven = usual.equals(normal())
-                ? lapses
-                : candidates.stream()
-                        .filter(each -> each.sample().worseThan(usual.withUsualVariation()))
-                        .toList();
+    List<ServiceOutage> badWindows(Sample usual, Predicate<ServiceOutage> needsFault) {
+        List<ServiceOutage> proven = candidates.stream()
+                .filter(each -> each.sample().worseThan(usual) && needsFault.test(each))
+                .toList();
         return SeriesOutages.bridged(proven, grid, windows);
     }
 
@@ -173,7 +168,11 @@ final class RequestJudge {
 
     /** The time after which it is certain whether a moment lies in an outage. */
     long settledNanos() {
-        return RULES.lastingNanos() + lagNanos;
+        return RULES.lastingNanos() + lagNanos();
+    }
+
+    private long lagNanos() {
+        return rules.windowNanos + Math.max(limits.longestNanos(), limits.limitOf(log.longestWorkNanos));
     }
 
     /** The number of the request that is judged next. */
@@ -254,13 +253,13 @@ final class RequestJudge {
 
     private boolean isInTime(long number, long end) {
         long nanos = end - log.start(number);
-        return nanos <= limits.limitNanos(log.kind(number)) || slow.covers(number, nanos);
+        return nanos <= limits.limitOf(limits.usualNanos(log, number)) || slow.covers(number, nanos);
     }
 
     /** The latency of a request beyond the usual. */
     private long delay(long number) {
         return log.succeeded(number)
-                ? Math.max(0, log.end(number) - log.start(number) - limits.usualNanos(log.kind(number)))
+                ? Math.max(0, log.end(number) - log.start(number) - limits.usualNanos(log, number))
                 : ENDLESS;
     }
 
@@ -357,7 +356,7 @@ final class RequestJudge {
         if (lapse.nanosUntil(runEnd) <= limits.withinNanos) {
             return;
         }
-        boolean proven = lapse.sample().worseThan(normal().withUsualVariation());
+        boolean proven = lapse.sample().worseThan(normal());
         if (proven || lapse.sample().unserved() >= RULES.fewestUnserved()) {
             candidates.add(lapse);
         }

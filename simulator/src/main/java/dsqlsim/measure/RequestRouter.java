@@ -4,6 +4,7 @@ import dsqlsim.kernel.LongMap;
 import dsqlsim.measure.FaultWindows.Injection;
 import dsqlsim.measure.MeasurePlan.MeasuredWorkload;
 import dsqlsim.measure.SeriesId.SeriesSource;
+import dsqlsim.measure.internal.NormalRun;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
@@ -180,32 +181,28 @@ final class RequestRouter {
         if (idle()) {
             return -1;
         }
+        long work = WorkloadProgress.workNanos(transaction);
         RecoverySeries[] own = subsetsOf(transaction);
         for (int i = 0; i < own.length; i++) {
-            inSubset[i].put(id, own[i].begin(kind(transaction), now, measured(now)));
+            inSubset[i].put(id, own[i].begin(kind(transaction), work, now, measured(now)));
         }
-        return origins[index(region, transaction)].begin(kind(transaction), now, measured(now));
+        return origins[index(region, transaction)].begin(kind(transaction), work, now, measured(now));
     }
 
     void finished(int region, long id, Plan transaction, long number, long offeredAt, long now, boolean succeeded) {
         if (!idle()) {
+            long work = WorkloadProgress.workNanos(transaction);
             RecoverySeries[] own = subsetsOf(transaction);
             for (int i = 0; i < own.length; i++) {
-                own[i].end(inSubset[i].remove(id), kind(transaction), offeredAt, now, succeeded, measured(offeredAt));
+                own[i].end(inSubset[i].remove(id), kind(transaction), work, offeredAt, now, succeeded, measured(offeredAt));
             }
             origins[index(region, transaction)].end(
-                    number, kind(transaction), offeredAt, now, succeeded, measured(offeredAt));
+                    number, kind(transaction), work, offeredAt, now, succeeded, measured(offeredAt));
         }
     }
 
     /** A transaction ends with this attempt. */
     void finished(Attempt last, boolean succeeded) {
-        if (!idle() && ContentionCounts.isBlamed(last)) {
-            origins[index(last.region, last.plan)].conflicted(last.offeredAt, last.endedAt, measured(last.offeredAt));
-            for (RecoverySeries each : subsetsOf(last.plan)) {
-                each.conflicted(last.offeredAt, last.endedAt, measured(last.offeredAt));
-            }
-        }
         if (!injected) {
             return;
         }
@@ -247,20 +244,20 @@ final class RequestRouter {
 
     void connecting(int workload, int region, int endpoint, long connection, long now) {
         if (!idle()) {
-            connects.put(connection, origins[SERIES * region + CONNECT].begin(workload, now, measured(now)));
-            connections.put(connection, endpoints[SERIES * endpoint + CONNECT].begin(workload, now, measured(now)));
+            connects.put(connection, origins[SERIES * region + CONNECT].begin(workload, 0, now, measured(now)));
+            connections.put(connection, endpoints[SERIES * endpoint + CONNECT].begin(workload, 0, now, measured(now)));
         }
     }
 
     void connected(int workload, int region, int endpoint, long connection, long from, long now, boolean succeeded) {
         if (!idle()) {
-            end(origins[SERIES * region + CONNECT], connects.remove(connection), workload, from, now, succeeded);
-            end(endpoints[SERIES * endpoint + CONNECT], connections.remove(connection), workload, from, now, succeeded);
+            end(origins[SERIES * region + CONNECT], connects.remove(connection), workload, 0, from, now, succeeded);
+            end(endpoints[SERIES * endpoint + CONNECT], connections.remove(connection), workload, 0, from, now, succeeded);
         }
     }
 
-    private void end(RecoverySeries series, long number, int kind, long from, long now, boolean succeeded) {
-        series.end(number, kind, from, now, succeeded, measured(from));
+    private void end(RecoverySeries series, long number, int kind, long work, long from, long now, boolean succeeded) {
+        series.end(number, kind, work, from, now, succeeded, measured(from));
         if (injected) {
             waits.log(from, now, succeeded, series);
         }
@@ -275,7 +272,8 @@ final class RequestRouter {
         progress.get(attempt.plan.workload).started(attempt);
         if (attempt.endpoint >= 0) {
             RecoverySeries series = endpoints[index(attempt.endpoint, attempt.plan)];
-            long number = series.begin(kind(attempt.plan), attempt.startedAt, measured(attempt.startedAt));
+            long work = WorkloadProgress.workNanos(attempt.plan);
+            long number = series.begin(kind(attempt.plan), work, attempt.startedAt, measured(attempt.startedAt));
             if (number >= 0) {
                 attempts.put(attempt.id, number * plan.regions().size() + attempt.endpoint);
             }
@@ -302,6 +300,7 @@ final class RequestRouter {
                     endpoints[index(endpoint, attempt.plan)],
                     known / plan.regions().size(),
                     kind(attempt.plan),
+                    WorkloadProgress.workNanos(attempt.plan),
                     attempt.startedAt,
                     attempt.endedAt,
                     answered && attempt.endpoint == endpoint);
@@ -323,17 +322,12 @@ final class RequestRouter {
 
     // ---- faults
 
-    /** The requests of each series before the first fault. */
-    List<Baseline> baselines() {
-        return all.stream().map(each -> each.before).toList();
-    }
-
-    void injected(long now, UsualFailures normal) {
+    void injected(long now) {
         if (!injected) {
             injected = true;
             for (RecoverySeries each : all) {
                 boolean writes = each.id.index() < origins.length && each.id.index() % SERIES == WRITE;
-                each.follow(plan, windows, phases, normal, writes ? this::writesAreBack : lapse -> {});
+                each.follow(plan, windows, phases, writes ? this::writesAreBack : lapse -> {});
             }
         }
         all.stream().filter(each -> each.id.carriesTransactions()).forEach(each -> each.injected(now));
@@ -351,7 +345,7 @@ final class RequestRouter {
     }
 
     /** Ends the run. Returns the outages by the rules of each fault, in the order of the plan; without a fault, one empty record. */
-    List<RunOutages> finish(long end, MeasuredRun evidence) {
+    List<RunOutages> finish(long end, MeasuredRun evidence, NormalRun normal) {
         if (idle()) {
             return List.of(new RunOutages(plan, end, List.of(), List.of(), evidence));
         }
@@ -360,6 +354,14 @@ final class RequestRouter {
                 withStallFinders(overdue, each -> each.unfinished(workload.due(overdue), end));
             }
         }
+        List<RunOutages> own = judged(end, evidence, null);
+        return normal != null && own.stream().anyMatch(NormalReading::isNeeded)
+                ? judged(end, evidence, NormalReading.of(normal, own.get(0)))
+                : own;
+    }
+
+    /** {@code normal} is null if the time before the first fault stands for normal operation. */
+    private List<RunOutages> judged(long end, MeasuredRun evidence, List<List<NormalService>> normal) {
         List<Integer> alike = IntStream.range(0, plan.faults().size())
                 .mapToObj(plan::firstAlike)
                 .toList();
@@ -367,8 +369,11 @@ final class RequestRouter {
         alike.forEach(fault -> finished.put(fault, new ArrayList<>()));
         for (RecoverySeries series : all) {
             long workingAt = workingAt(series, finished.get(0), end);
-            finished.forEach((fault, earlier) -> earlier.add(
-                    series.finish(plan.faults().get(fault), end, workingAt, transactionsBeside(series.id, earlier))));
+            finished.forEach((fault, earlier) -> {
+                NormalService read = normal == null ? null : normal.get(fault).get(series.id.index());
+                List<SeriesOutages> beside = transactionsBeside(series.id, earlier);
+                earlier.add(series.finish(plan.faults().get(fault), end, workingAt, beside, read, evidence));
+            });
         }
         return alike.stream()
                 .map(fault -> new RunOutages(plan, end, finished.get(fault), windows.injections(), evidence))

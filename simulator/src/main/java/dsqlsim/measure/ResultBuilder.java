@@ -250,6 +250,7 @@ public final class ResultBuilder {
         FaultRecovery recovery = recorder.recoveries.of(fault);
         Loss loss = recorder.audit.loss(fault);
         FaultVerdicts verdicts = new FaultVerdicts(plan, objectives);
+        FaultDetail.FailingLoad failing = recovery.failingLoad().orElse(null);
         boolean growing = windows.get(windows.size() - 1).healed() == null && loss.growsUntil(recorder.endNanos());
         return FaultResult.builder()
                 .id(entry.id())
@@ -266,8 +267,8 @@ public final class ResultBuilder {
                 .workloadRto(recovery.times().ofWorkloads)
                 .degraded(recovery.times().degraded)
                 .rtoUnknown(recovery.unknown())
-                .detail(FaultDetail.NONE.withOpen(recovery.questions()))
-                .failingBefore(recovery.failingBefore())
+                .detail(new FaultDetail(null, null, failing).withOpen(recovery.questions()))
+                .failingBefore(failing == null ? null : (Double) failing.unserved())
                 .unjudged(verdicts.unjudged(fault, recovery, loss))
                 .build()
                 .withExtents(

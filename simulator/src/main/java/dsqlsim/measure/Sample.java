@@ -22,10 +22,9 @@ record Sample(double requests, double unserved) {
         return new Sample(requests + other.requests, unserved + other.unserved);
     }
 
-    /** Returns these usual requests with the most failures that are still no outage. The conflicts of a hot row vary with the commit latency. */
-    Sample withUsualVariation() {
-        double more = RULES.usualVariation() * share() * (1 - share());
-        return more > RULES.reportedShare() ? new Sample(requests, unserved + more * requests) : this;
+    /** Returns the independent observations among requests that fail in groups of a size. */
+    Sample inGroupsOf(double size) {
+        return new Sample(requests / size, unserved / size);
     }
 
     /** True if chance does not explain the unserved requests, given a reference sample. This is a G-test. */

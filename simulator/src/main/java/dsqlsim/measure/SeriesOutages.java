@@ -43,7 +43,7 @@ record SeriesOutages(ServiceProfile profile, List<ServiceOutage> outages, List<S
         List<ServiceOutage> counted = new ArrayList<>(profile.exact());
         List<ServiceOutage> tolerated = new ArrayList<>();
         for (ServiceOutage share : shares) {
-            if (share.detectors().contains(Detector.SHARE_WITHOUT_CONFLICTS) || !profile.tolerates(share.sample())) {
+            if (!profile.tolerates(share.sample())) {
                 counted.add(share);
             } else {
                 tolerated.add(share);

@@ -9,13 +9,13 @@ import java.util.Arrays;
  */
 final class ServiceGrid {
     private static final int CELLS_MAX = 4096;
+    private static final int BURST_PARTS = 10;
     private static final long SECOND_NANOS = 1_000_000_000L;
 
     private static final class CellCounts {
         long requests;
         long unserved;
         long failed;
-        long conflicts;
         /** The first and last time at which a request was seen to be unserved. */
         long first = Long.MAX_VALUE;
 
@@ -24,10 +24,6 @@ final class ServiceGrid {
         long waits;
 
         long waitTimes;
-        /** The part of {@link #waits} and {@link #waitTimes} that belongs to conflicts. */
-        long conflictWaits;
-
-        long conflictWaitTimes;
         /** The mean number of waiting clients; set by {@link #finish}. */
         double waiting;
 
@@ -38,13 +34,10 @@ final class ServiceGrid {
             requests += other.requests;
             unserved += other.unserved;
             failed += other.failed;
-            conflicts += other.conflicts;
             first = Math.min(first, other.first);
             last = Math.max(last, other.last);
             waits += other.waits;
             waitTimes += other.waitTimes;
-            conflictWaits += other.conflictWaits;
-            conflictWaitTimes += other.conflictWaitTimes;
         }
     }
 
@@ -101,17 +94,6 @@ final class ServiceGrid {
         }
     }
 
-    /** Counts a request that failed with a conflict. It is also counted as unserved. */
-    void conflicted(long start, long end) {
-        at(start).conflicts++;
-        if (clients > 0) {
-            at(start).conflictWaits++;
-            at(start).conflictWaitTimes += start;
-            at(end).conflictWaits--;
-            at(end).conflictWaitTimes -= end;
-        }
-    }
-
     void finish(long end) {
         at(Math.max(origin, end - 1));
         long carried = 0;
@@ -147,31 +129,6 @@ final class ServiceGrid {
             cell.last = Math.max(cell.last, Math.min(period.to(), from(i + 1)));
             copy.cells[i] = cell;
         }
-        return copy;
-    }
-
-    /**
-     * Returns a copy in which conflicts count as served. The grid must be finished.
-     *
-     * @param byClientTime false to count the requests of a closed loop like those of an open loop
-     */
-    ServiceGrid withoutConflicts(long end, boolean byClientTime) {
-        ServiceGrid copy = new ServiceGrid(origin, byClientTime ? clients : 0, usualRate);
-        copy.width = width;
-        for (int i = 0; i < size; i++) {
-            CellCounts cell = copy.at(from(i));
-            cell.requests = cells[i].requests;
-            cell.unserved = Math.max(0, cells[i].unserved - cells[i].conflicts);
-            if (copy.clients > 0) {
-                cell.waits = cells[i].waits - cells[i].conflictWaits;
-                cell.waitTimes = cells[i].waitTimes - cells[i].conflictWaitTimes;
-            }
-            if (cell.unserved > 0 || cell.waits != 0) {
-                cell.first = cells[i].first;
-                cell.last = cells[i].last;
-            }
-        }
-        copy.finish(end);
         return copy;
     }
 
@@ -285,14 +242,17 @@ final class ServiceGrid {
         return unserved == 0 ? 0 : (double) failed / unserved;
     }
 
-    /** Returns the conflicts of a period, among the requests that met no other failure. */
-    Sample conflicts(Period period) {
-        Sample sum = Sample.EMPTY;
-        for (int i = index(period.from()); i <= index(period.to()); i++) {
-            CellCounts cell = cells[i];
-            sum = sum.plus(new Sample(cell.requests - cell.unserved + cell.conflicts, cell.conflicts));
+    /** Returns the factor by which the unserved requests of a period vary more than independent ones. Conflicts and queues fail them in groups. */
+    double burst(Period period) {
+        Sample all = sample(period);
+        double squares = 0;
+        long step = Math.max(width, Math.min(OutageRules.RULES.lastingNanos(), period.nanos() / BURST_PARTS));
+        for (long from = period.from(); from < period.to(); from += step) {
+            Sample part = sample(new Period(from, from + step));
+            double excess = part.unserved() - all.share() * part.requests();
+            squares += excess * excess;
         }
-        return sum;
+        return Math.max(1, squares / Math.max(1, all.unserved() * (1 - all.share())));
     }
 
     private CellCounts at(long time) {

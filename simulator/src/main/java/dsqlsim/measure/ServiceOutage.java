@@ -17,8 +17,6 @@ record ServiceOutage(long from, long to, long lastEvidence, Sample sample, Set<D
         BAD_WINDOWS,
         /** A share of the requests was unserved for a long time; see {@link LastingShares}. */
         LASTING_SHARE,
-        /** The same for the failures other than conflicts, in a series whose requests often conflict. */
-        SHARE_WITHOUT_CONFLICTS,
         /** Attempts waited or failed, and none succeeded; see {@link StallFinder}. */
         STALL
     }
@@ -43,9 +41,7 @@ record ServiceOutage(long from, long to, long lastEvidence, Sample sample, Set<D
     /** True if no request tested its last part. After the last failure of an open lasting share, requests were served. */
     boolean endsInSilence(long runEnd) {
         return Math.min(to, runEnd) - lastEvidence > OutageRules.RULES.lastingNanos()
-                && (ended()
-                        || !(detectors.contains(Detector.LASTING_SHARE)
-                                || detectors.contains(Detector.SHARE_WITHOUT_CONFLICTS)));
+                && (ended() || !detectors.contains(Detector.LASTING_SHARE));
     }
 
     Period period() {

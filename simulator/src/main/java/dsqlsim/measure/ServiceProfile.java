@@ -33,12 +33,17 @@ record ServiceProfile(
         return rules.withinNanos();
     }
 
-    /** The unserved share above which a lasting period is reported. */
+    /** The unserved share that the objective allows. */
+    double tolerated() {
+        return 1 - rules.servedShare();
+    }
+
+    /** The unserved share above which a lasting period stands out from normal operation: twice the usual, or that of a bad window. */
     double limit() {
-        double tolerance = Math.max(LEAST_TOLERANCE, Math.min(RULES.reportedShare(), 1 - rules.servedShare()));
-        return Math.max(
-                normal.withUsualVariation().share(),
-                normal.share() + Math.max(tolerance, normal.share() * (1 - normal.share()) / 4));
+        double least = Math.max(LEAST_TOLERANCE, Math.min(RULES.reportedShare(), tolerated()));
+        double usual = normal.share();
+        double clear = usual + Math.max(least, Math.min(usual, (1 - RULES.windowShare()) * (1 - usual)));
+        return usual > tolerated() ? clear : Math.min(clear, Math.max(tolerated(), usual + least));
     }
 
     /** The answers to the question whether more requests fail than usual. */
@@ -52,17 +57,18 @@ record ServiceProfile(
     /** Compares some requests with the usual ones. An excess that the objective tolerates is never undecided. */
     ShareAnswer compare(Sample sample) {
         if (sample.share() <= limit()) {
-            return ShareAnswer.NOT_WORSE;
+            boolean misses = normal.share() <= tolerated() && sample.exceeds(tolerated());
+            return misses ? ShareAnswer.UNDECIDED : ShareAnswer.NOT_WORSE;
         }
-        if (sample.worseThan(normal.withUsualVariation())) {
+        if (sample.worseThan(normal)) {
             return ShareAnswer.WORSE;
         }
         return tolerates(sample) ? ShareAnswer.NOT_WORSE : ShareAnswer.UNDECIDED;
     }
 
-    /** Returns true if the objective tolerates the failures of some requests beyond the usual ones. */
+    /** Returns true if the objective tolerates the failures of some requests. */
     boolean tolerates(Sample sample) {
-        return sample.share() - normal.share() <= 1 - rules.servedShare();
+        return sample.share() <= tolerated();
     }
 
     /** Returns the profile in which every request of a stall is unserved. */

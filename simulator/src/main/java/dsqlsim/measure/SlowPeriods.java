@@ -87,7 +87,7 @@ final class SlowPeriods {
         int kind = log.kind(number);
         return log.succeeded(number)
                 && !log.queued(number)
-                && nanos > limits.limitNanos(kind)
+                && nanos > limits.limitOf(limits.usualNanos(log, number))
                 && nanos < timeouts[kind];
     }
 

@@ -1,11 +1,10 @@
 package dsqlsim.measure;
 
 import dsqlsim.measure.MeasurePlan.FaultEntry;
-import dsqlsim.report.Figures;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Names the transaction types about which the RTO says little: they failed before the first fault, or sent nothing during one. */
+/** Names the transaction types about which the RTO says little: they sent nothing during a fault. */
 final class TransactionTypeWarnings {
     private static final int NAMED_MAX = 5;
 
@@ -14,16 +13,6 @@ final class TransactionTypeWarnings {
     static List<String> of(FaultExperiments recoveries) {
         MeasurePlan plan = recoveries.outages().plan();
         List<String> warnings = new ArrayList<>();
-        List<String> failing = new ArrayList<>();
-        for (MeasuredSeries each : recoveries.outages().ofClients()) {
-            if (each.id().transaction() != null && each.failingBefore() != null) {
-                failing.add(plan.nameOf(each.id()) + " (" + Figures.share(each.failingBefore()) + ")");
-            }
-        }
-        if (!failing.isEmpty()) {
-            warnings.add("These transaction types were partly unserved before the first fault: " + listed(failing)
-                    + ". An outage counts only the failures beyond that.");
-        }
         for (int fault = 0; fault < plan.faults().size(); fault++) {
             FaultEntry entry = plan.faults().get(fault);
             List<String> untested = recoveries.of(fault).untestedTypes().stream()

@@ -56,11 +56,9 @@ record UnprovenOutages(RunOutages run, int fault) {
         boolean decisive =
                 from < to && (injection.healed() == FaultWindows.NEVER || to - from + judged.provenNanos() > rtoNanos);
         boolean reacted = run.evidence().marks().stream().anyMatch(each -> each.at() > injection.at());
-        return decisive && series.id().carriesTransactions()
+        return decisive && series.id().carriesTransactions() && !series.normal().fails()
                 ? new LastingShares(series.profile())
                         .undecided(new Period(from, to), reacted)
-                        .or(() -> series.withoutConflicts()
-                                .flatMap(each -> new LastingShares(each).undecided(new Period(from, to), reacted)))
                         .map(each -> new Doubt(DoubtKind.UNDECIDED_SHARE, series.id(), each.share()))
                 : Optional.empty();
     }

@@ -12,7 +12,6 @@ import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.measure.MeasurePlan;
 import dsqlsim.measure.internal.BlockerLog;
-import dsqlsim.measure.internal.NormalRun;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.restore.Restores;
@@ -85,7 +84,7 @@ public final class Experiment {
         this(given, architecture, seed, options, null);
     }
 
-    private Experiment(Scenario given, Architecture architecture, long seed, Options options, MeasurePlan fixed) {
+    Experiment(Scenario given, Architecture architecture, long seed, Options options, MeasurePlan fixed) {
         scenario = given.forOneRun();
         this.architecture = architecture;
         this.options = options;
@@ -159,33 +158,12 @@ public final class Experiment {
             if ((!given.objectives().isEmpty()
                             || (options.controlRuns() && !given.faults().isEmpty()))
                     && given.workloads().stream().noneMatch(each -> each.arrivals() instanceof ArrivalsSpec.Schedule)) {
-                listeners.recorder.compareWith(normalRun(NormalScenario.of(given)));
+                listeners.recorder.compareWith(new RunWithoutFaults(this, NormalScenario.of(given)));
             }
             if (options.controlRuns()) {
                 listeners.recorder.controlWith(new ScenarioControls(this, given));
             }
         }
-    }
-
-    private NormalRun normalRun(Scenario normal) {
-        Scenario system = normal.toBuilder().source(null).settings(null).build();
-        return new NormalRun(
-                List.of(
-                        architecture,
-                        system,
-                        normal.settings().all(),
-                        normal.settings().scale()),
-                () -> {
-                    Experiment run = new Experiment(
-                            normal,
-                            architecture,
-                            normal.seed(),
-                            Options.STANDARD.withoutChecks().withoutControlRuns(),
-                            plan);
-                    run.play(EarlyEnd.NEVER);
-                    return run.listeners.recorder;
-                },
-                !scenario.objectives().isEmpty());
     }
 
     /** Prepares a control run: another scenario with the same architecture, seed and plan. */

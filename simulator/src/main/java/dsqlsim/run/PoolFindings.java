@@ -1,6 +1,7 @@
 package dsqlsim.run;
 
 import dsqlsim.measure.ResultBuilder;
+import dsqlsim.report.FaultDetail.FailingLoad;
 import dsqlsim.report.Figures;
 import dsqlsim.report.PoolSize;
 import dsqlsim.report.WorkloadResult;
@@ -34,6 +35,16 @@ record PoolFindings(Experiment run, ResultBuilder measured) {
     boolean isTooSmall(WorkloadSpec load) {
         PoolSize pool = size(run.scenario.workloads().indexOf(load));
         return load.arrivals() instanceof ArrivalsSpec.OpenLoop && pool.needed() != null && pool.needed() > pool.size();
+    }
+
+    /** Returns a finding with its remedy; null for null. */
+    FailingLoad advised(FailingLoad load) {
+        for (int i = 0; load != null && i < run.scenario.workloads().size(); i++) {
+            if ((load.workload() + "/").startsWith(run.scenario.workloads().get(i).name() + "/")) {
+                return load.withRemedy(size(i));
+            }
+        }
+        return load;
     }
 
     private PoolSize size(int workload) {

@@ -9,7 +9,6 @@ import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultDetail;
-import dsqlsim.report.FaultDetail.FailingLoad;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Judge;
@@ -24,8 +23,6 @@ import java.util.function.Supplier;
 
 /** Collects the findings of a finished run that limit what its measurements prove, and lets {@link Judge} apply them. */
 final class QualifiedVerdicts {
-    /** Unless the scenario states the share to be served, a load verifies nothing only if it fails as much as an outage does. */
-    private static final double FAILING_SHARE = 0.1;
 
     private static final double SAME_MOMENT_SECONDS = 1e-6;
     private static final List<String> DOWNTIME_METRICS = List.of("rto", "endpoint-rto");
@@ -49,10 +46,10 @@ final class QualifiedVerdicts {
     }
 
     /** Returns a fault with its {@link FaultDetail} and the verdict that follows from it. */
-    FaultResult fault(FaultResult measured) {
+    FaultResult fault(FaultResult measured, PoolFindings pools) {
         int index = run.faults.indexOf(measured.id());
         FaultDetail detail = new FaultDetail(
-                        exposure(index, measured), notCompleted(index, measured), failingLoad(measured))
+                        exposure(index, measured), notCompleted(index, measured), pools.advised(measured.findings().failingLoad()))
                 .withOpen(measured.findings().questions());
         FaultResult fault = measured.toBuilder().detail(detail).build();
         boolean diverges = fault.healed() == null
@@ -114,22 +111,6 @@ final class QualifiedVerdicts {
             }
         }
         return null;
-    }
-
-    private FailingLoad failingLoad(FaultResult measured) {
-        if (measured.failingBefore() == null) {
-            return null;
-        }
-        double required = scenario.settings().number("measure.served-share");
-        boolean stated = scenario.settings().overridden("measure.served-share");
-        for (Scenario.Objective each : scenario.objectives()) {
-            if (each.disruption().label().equals(measured.disruption()) && each.servedShare() >= 0) {
-                required = each.servedShare();
-                stated = true;
-            }
-        }
-        double tolerated = stated ? 1 - required : FAILING_SHARE;
-        return measured.failingBefore() > tolerated ? new FailingLoad(measured.failingBefore(), required) : null;
     }
 
     /** Withholds the verdict of each expectation on downtime or loss that covers a fault which verifies nothing. */

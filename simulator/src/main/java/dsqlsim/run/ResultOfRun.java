@@ -98,7 +98,7 @@ final class ResultOfRun {
         List<FaultResult> measured = new ArrayList<>(builder.faults(objectives()).stream()
                 .map(each -> of.restores == null ? each : each.withMistake(of.restores.result(each.id())))
                 .map(of.faults::markIfIdle)
-                .map(qualified::fault)
+                .map(each -> qualified.fault(each, new PoolFindings(of, builder)))
                 .toList());
         // The operations were written for the scenario's own architecture. Another one may simply not have them.
         boolean own = of.architecture.name().equals(scenario.topology().design().name());

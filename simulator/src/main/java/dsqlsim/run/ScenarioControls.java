@@ -3,7 +3,6 @@ package dsqlsim.run;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.internal.ResponseRule;
 import dsqlsim.fault.internal.ResponseRule.PossibleCause;
-import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.measure.MeasurePlan.FaultEntry;
 import dsqlsim.measure.Recorder;
 import dsqlsim.measure.internal.ControlRunner;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
@@ -22,10 +20,6 @@ import java.util.stream.IntStream;
  */
 final class ScenarioControls implements ControlRunner {
     private static final Options QUIET = Options.STANDARD.withoutChecks().withoutControlRuns();
-
-    /** The kinds of fault that leave no trace in a run until they are injected, and therefore have the same control run. */
-    private static final List<String> PLAIN_KINDS =
-            List.of("crash", "slow", "zone-outage", "region-outage", "partition", "connection-failure");
 
     /** A fault or a scheduled operation that is no disruption of its own. */
     private record Response(Object step, String kind, long atNanos) {}
@@ -49,53 +43,6 @@ final class ScenarioControls implements ControlRunner {
                 ? Shortening.UNTIL_RECOVERED
                 : Shortening.SETTLED;
         return ShortRun.control(control, main, QUIET, main.sampled ? Shortening.SAMPLED : shortening);
-    }
-
-    @Override
-    public List<Object> placeboInputs(int fault, long atNanos, long untilNanos) {
-        LoadScale scale = scenario.settings().scale();
-        boolean single = main.plan.faults().size() == 1
-                && main.listeners.recorder.injectionTimes(fault).size() == 1;
-        if (!single || main.restores != null || !scenario.around().operations().isEmpty()) {
-            return null;
-        }
-        FaultEntry entry = main.plan.faults().get(fault);
-        return List.of(
-                List.of(
-                        main.architecture,
-                        main.simulation.seed(),
-                        PLAIN_KINDS.contains(entry.kind()) ? "" : entry.kind() + " " + entry.description(),
-                        entry.withinNanos(),
-                        entry.slowIsServed(),
-                        entry.servedShare(),
-                        atNanos,
-                        untilNanos),
-                scenario.lasting(untilNanos).toBuilder()
-                        .faults(List.of())
-                        .source(null)
-                        .settings(null)
-                        .build(),
-                scenario.settings().all(),
-                scale);
-    }
-
-    @Override
-    public Recorder placebo(int fault, long atNanos, long untilNanos) {
-        Set<Integer> all = new TreeSet<>();
-        for (int each = 0; each < main.plan.faults().size(); each++) {
-            if (isDisruption(each)) {
-                all.add(each);
-            }
-        }
-        Scenario control = omitting(all);
-        if (control == null) {
-            return null;
-        }
-        Experiment run = main.repeated(control.lasting(untilNanos), QUIET);
-        Recorder recorder = run.listeners.recorder;
-        run.simulation.at(atNanos, new FaultTimeline.FaultEvent(fault, () -> recorder.injected(fault, atNanos)));
-        run.play(Experiment.EarlyEnd.NEVER);
-        return recorder;
     }
 
     /** Returns the scenario without some entries of the plan; null if an alarm orders one of them. */

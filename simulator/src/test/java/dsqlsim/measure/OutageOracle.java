@@ -242,7 +242,7 @@ final class OutageOracle {
     }
 
     private void add(List<Outage> all, long from, long to, List<Op> inside) {
-        if (Math.min(to, runEnd) - from <= within || !sample(inside).worseThan(normal().withUsualVariation())) {
+        if (Math.min(to, runEnd) - from <= within || !sample(inside).worseThan(normal())) {
             return;
         }
         Outage last = all.isEmpty() ? null : all.get(all.size() - 1);

@@ -108,7 +108,7 @@ class RecoverySeriesTest {
                 boolean hit = at + usual >= from && at + usual < to;
                 ops.add(new Op(0, at, hit && hangs ? to + ops.size() : at + usual, hangs || !hit));
             }
-            MeasuredSeries series = fed(ops, fault, true).finish(STRICT, END, -1, List.of());
+            MeasuredSeries series = fed(ops, fault, true).finish(STRICT, END, -1, List.of(), null, null);
             List<OutageOracle.Outage> expected = new OutageOracle(ops, fault, 1_000 * MS, END).stalls();
             for (OutageOracle.Outage each : expected) {
                 assertThat(series.outages())
@@ -181,7 +181,7 @@ class RecoverySeriesTest {
             ops.add(new Op(0, at * MS, away ? NEVER : (at + 1) * MS, true));
         }
         RecoverySeries series = fed(ops, new long[] {20_000 * MS}, false);
-        assertThat(nanos(series.finish(STRICT, END, -1, List.of()), 20_000 * MS))
+        assertThat(nanos(series.finish(STRICT, END, -1, List.of(), null, null), 20_000 * MS))
                 .isCloseTo(30_000 * MS, within(10 * MS));
         assertThat(series.kept()).isLessThan(15 * 500);
     }
@@ -195,7 +195,7 @@ class RecoverySeriesTest {
     }
 
     private static MeasuredSeries play(List<Op> ops, long[] injections) {
-        return fed(ops, injections, false).finish(STRICT, END, -1, List.of());
+        return fed(ops, injections, false).finish(STRICT, END, -1, List.of(), null, null);
     }
 
     /** Tells a series what happened, in the order of time. With {@code attempts}, it also looks for stalls. */
@@ -213,15 +213,15 @@ class RecoverySeriesTest {
                 phases.injected(0, at);
                 windows.injected(0, at);
                 if (at == injections[0]) {
-                    series.follow(plan, windows, phases, new UsualFailures(null), outage -> {});
+                    series.follow(plan, windows, phases, outage -> {});
                 }
             });
         }
         for (Op op : ops) {
             long[] number = {-1};
-            at(agenda, op.start(), () -> number[0] = series.begin(op.kind(), op.start(), true));
+            at(agenda, op.start(), () -> number[0] = series.begin(op.kind(), 0, op.start(), true));
             if (op.end() != NEVER) {
-                at(agenda, op.end(), () -> series.end(number[0], op.kind(), op.start(), op.end(), op.success(), true));
+                at(agenda, op.end(), () -> series.end(number[0], op.kind(), 0, op.start(), op.end(), op.success(), true));
             }
             if (attempts) {
                 Attempt attempt = new Attempt(0, Run.write(1), 1, 0, op.start(), op.start());

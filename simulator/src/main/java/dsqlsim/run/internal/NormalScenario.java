@@ -3,7 +3,7 @@ package dsqlsim.run.internal;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
 
-/** The scenario that measures the usual failures of a system. It is the same for all its faults, objectives and seeds. */
+/** The scenario that measures the normal operation of a system. It is the same for all its faults, objectives and seeds. */
 public final class NormalScenario {
     private static final long MEASURED_NANOS = 300_000_000_000L;
     private static final long MOST_ATTEMPTS = 20_000;

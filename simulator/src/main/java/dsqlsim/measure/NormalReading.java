@@ -1,0 +1,75 @@
+package dsqlsim.measure;
+
+import static dsqlsim.measure.OutageRules.RULES;
+
+import dsqlsim.measure.WaitLog.WaitState;
+import dsqlsim.measure.internal.NormalRun;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Decides whether a run needs the run without faults, and reads that run once for all seeds and faults of a system. */
+final class NormalReading {
+
+    private static final int REMEMBERED_SYSTEMS = 32;
+
+    /** By the inputs of a run. A recorder would keep its whole simulation in memory. */
+    private static final Map<List<Object>, List<List<NormalService>>> READINGS = new LinkedHashMap<>();
+
+    private NormalReading() {}
+
+    /** Returns true unless the run itself shows that its load is served without faults, and that faults caused its outages. */
+    static boolean isNeeded(RunOutages run) {
+        return !run.injections().isEmpty()
+                && run.ofClients().stream().anyMatch(each -> each.id().carriesTransactions() && leavesDoubt(each, run));
+    }
+
+    private static boolean leavesDoubt(MeasuredSeries series, RunOutages run) {
+        long firstFault = run.injections().get(0).at();
+        double tolerated = series.profile().tolerated();
+        Sample before = series.normal().sample();
+        long recovered = series.outages().stream().mapToLong(ServiceOutage::to).reduce(firstFault, Math::max);
+        Sample after = series.grid().sample(new Period(Math.min(recovered, run.runEnd()), run.runEnd()));
+        // A closed loop is judged by client time, which a count of requests does not show.
+        return (before.unserved() > 1 && (before.share() > tolerated / 2 || series.id().clients() > 0))
+                || (recovered < run.runEnd() && after.unserved() > 2 && after.share() > tolerated)
+                || series.trend().growsUntil(firstFault)
+                || series.outages().stream().anyMatch(each -> mayNeedNoFault(each, series, run));
+    }
+
+    private static boolean mayNeedNoFault(ServiceOutage outage, MeasuredSeries series, RunOutages run) {
+        Sample before = series.normal().sample();
+        WaitState state = run.evidence().mainWait(series.waits(), outage.period().until(run.runEnd())).state();
+        long firstFault = run.injections().get(0).at();
+        boolean late = outage.from() - Math.max(firstFault, series.profile().windows().last(outage.from()))
+                > series.profile().withinNanos();
+        boolean unobserved = !outage.ended() && firstFault < RULES.lastingNanos();
+        return state == WaitState.CONFLICT
+                || (before.unserved() > 0 && !outage.sample().differsFrom(before))
+                || unobserved
+                || (late && (state == WaitState.POOL || !outage.ended()));
+    }
+
+    /** Returns the service without faults, by the index of the fault whose rules judge it, and then by series. */
+    static List<List<NormalService>> of(NormalRun normal, RunOutages main) {
+        long trendNanos = main.plan().warmupNanos() + 2 * RULES.lastingNanos();
+        long leastNanos = Math.max(main.injections().get(0).at(), Math.min(main.runEnd(), trendNanos));
+        List<?> rules = main.plan().faults().stream().map(MeasurePlan.FaultEntry::servedRules).toList();
+        List<Object> inputs = List.of(normal.inputs(), main.plan().workloads(), rules, leastNanos);
+        synchronized (READINGS) {
+            if (READINGS.containsKey(inputs)) {
+                return READINGS.get(inputs);
+            }
+        }
+        List<List<NormalService>> reading = normal.simulate(leastNanos).withoutFaults.stream()
+                .map(run -> run.series().stream().map(each -> NormalService.of(each, run)).toList())
+                .toList();
+        synchronized (READINGS) {
+            READINGS.put(inputs, reading);
+            if (READINGS.size() > REMEMBERED_SYSTEMS) {
+                READINGS.remove(READINGS.keySet().iterator().next());
+            }
+        }
+        return reading;
+    }
+}

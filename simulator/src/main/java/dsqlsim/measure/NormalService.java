@@ -1,0 +1,63 @@
+package dsqlsim.measure;
+
+import static dsqlsim.measure.OutageRules.RULES;
+
+import dsqlsim.measure.WaitEvidence.WaitSlice;
+import dsqlsim.measure.WaitLog.WaitState;
+import dsqlsim.report.internal.ConnectionLimit;
+import java.util.Arrays;
+
+/**
+ * The service that one series receives without faults.
+ *
+ * @param fails true if it misses the required share, or its queue grows
+ * @param burst see {@link ServiceGrid#burst}
+ * @param waits what its unserved requests met; null without a run that shows it
+ */
+record NormalService(Sample sample, boolean fails, boolean queueGrows, double burst, WaitSlice waits) {
+
+    /** Reads the requests before the first fault. Failures that ended before the {@code latest} of them belong to the start of the run. */
+    static NormalService before(Sample all, Sample latest, double tolerated) {
+        boolean lasts = latest.requests() == 0 || latest.share() > tolerated;
+        return new NormalService(all, all.mostlyUnserved() || (all.exceeds(tolerated) && lasts), false, 1, null);
+    }
+
+    /** Reads a series of the run without faults. */
+    static NormalService of(MeasuredSeries series, RunOutages run) {
+        Period judged = new Period(series.profile().windows().next(0), run.runEnd());
+        Sample sample = series.grid().sample(judged);
+        SeriesId id = series.id();
+        // All requests of a workload wait in one queue.
+        boolean grows = run.series().stream()
+                .filter(each -> each == series || (id.workload() >= 0 && each.id().workload() == id.workload()))
+                .anyMatch(each -> each.id().transaction() == null && each.trend().growsUntil(run.runEnd()));
+        boolean fails = grows || sample.exceeds(series.profile().tolerated());
+        return new NormalService(
+                sample, fails, grows, series.grid().burst(judged), run.evidence().mainWait(series.waits(), judged));
+    }
+
+    /** Returns true if some unserved requests, which were mostly in one state, need no fault to explain them. */
+    boolean explains(Sample requests, WaitState state) {
+        boolean alike = waits != null && state != null && state == waits.state();
+        boolean queued = state == WaitState.POOL || state == WaitState.SLOW || state == null;
+        // The length of an overloaded queue depends on the time, so the shares of two periods cannot be compared.
+        boolean overloaded = queueGrows || (alike && queued && sample.share() > 1 - RULES.windowShare() && fails);
+        return overloaded
+                ? alike || queued
+                : alike && !requests.inGroupsOf(burst).differsFrom(sample.inGroupsOf(burst));
+    }
+
+    /** Returns the cause as a result states it. */
+    String cause() {
+        WaitState state = waits == null ? null : waits.state();
+        String queue = waits == null ? null : waits.queue();
+        if (state == WaitState.CONFLICT || WaitRecorder.LOCKS.equals(queue)) {
+            return "conflicts";
+        }
+        if (queue != null) {
+            boolean refused = Arrays.stream(ConnectionLimit.values()).anyMatch(each -> each.subject.equals(queue));
+            return refused ? "connections" : "capacity";
+        }
+        return state == WaitState.POOL || queueGrows ? "pool" : "other";
+    }
+}

@@ -1,0 +1,39 @@
+package dsqlsim.run;
+
+import dsqlsim.measure.Recorder;
+import dsqlsim.measure.internal.NormalRun;
+import dsqlsim.run.internal.NormalScenario;
+import dsqlsim.scenario.Scenario;
+import java.util.List;
+
+/** Runs the {@link NormalScenario} of an experiment. Its recorder is told of a fault, so that it judges the requests as it does after one. */
+record RunWithoutFaults(Experiment main, Scenario normal) implements NormalRun {
+
+    /** The first of so many parts of the run gives the usual latency, and is not judged. Pools fill during it. */
+    private static final int PARTS = 10;
+
+    @Override
+    public List<Object> inputs() {
+        Scenario system = normal.toBuilder().source(null).settings(null).build();
+        return List.of(main.architecture, system, normal.settings().all(), normal.settings().scale());
+    }
+
+    @Override
+    public Recorder simulate(long leastNanos) {
+        Options quiet = Options.STANDARD.withoutChecks().withoutControlRuns();
+        Experiment run = new Experiment(
+                normal.toBuilder().stopAttempts(0).build(), main.architecture, normal.seed(), quiet, main.plan);
+        long measuredNanos = normal.durationNanos() - normal.warmupNanos();
+        play(run, normal.stopAttempts() / PARTS, (normal.warmupNanos() + leastNanos) / 2, normal.warmupNanos() + measuredNanos / PARTS);
+        run.listeners.recorder.injected(0, run.simulation.now());
+        play(run, normal.stopAttempts(), leastNanos, normal.durationNanos());
+        run.listeners.recorder.finishWithoutFaults(run.simulation.now());
+        return run.listeners.recorder;
+    }
+
+    /** Plays some further attempts, and ends between two times. */
+    private static void play(Experiment run, long attempts, long earliest, long latest) {
+        long total = run.clients.attempts() + attempts;
+        run.playUntil(() -> run.simulation.now() >= Math.min(latest, run.clients.attempts() < total ? latest : earliest), () -> {});
+    }
+}
