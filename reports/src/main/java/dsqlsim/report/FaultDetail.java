@@ -183,7 +183,7 @@ public record FaultDetail(
                                                     ? ""
                                                     : " to more than " + Figures.count(pool.needed()));
                         case "conflicts" -> "spread the writes over more rows";
-                        case "connections" -> "open fewer connections, and reuse them";
+                        case "connections" -> "open fewer new connections";
                         case "capacity" -> "lower the load, or add database capacity";
                         default -> "check the workload's timeout, retry and connections";
                     };

@@ -165,7 +165,7 @@ final class FirstPage {
         return ((result.advice() == null ? "" : result.advice().rule()) + " " + share).strip();
     }
 
-    /** Returns a warning if a transaction type often fails without any fault, because no verdict counts that. */
+    /** Returns a warning if a transaction type often fails without any fault. */
     static Optional<ReportText> normalFailures(AssessmentResult result) {
         return result.own().transactions().stream()
                 .filter(each -> each.failed() != null && each.failed() > OFTEN)
@@ -175,7 +175,7 @@ final class FirstPage {
                                 .then(
                                         Tone.PLAIN,
                                         Figures.share(each.failed()) + " of the '" + each.name()
-                                                + "' transactions fail even in normal operation. That does not count as downtime."));
+                                                + "' transactions fail even in normal operation. A load that misses 'served' there passes no RTO objective."));
     }
 
     /** Returns the assumptions that can change a verdict. */

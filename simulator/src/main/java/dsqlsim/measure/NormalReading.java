@@ -7,11 +7,17 @@ import dsqlsim.measure.internal.NormalRun;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /** Decides whether a run needs the run without faults, and reads that run once for all seeds and faults of a system. */
 final class NormalReading {
 
     private static final int REMEMBERED_SYSTEMS = 32;
+
+    /** A queue that grows for this long, and over this many requests, needs no further run. */
+    private static final long TREND_NANOS = 20_000_000_000L;
+
+    private static final int TREND_REQUESTS = 20_000;
 
     /** By the inputs of a run. A recorder would keep its whole simulation in memory. */
     private static final Map<List<Object>, List<List<NormalService>>> READINGS = new LinkedHashMap<>();
@@ -43,17 +49,24 @@ final class NormalReading {
         long firstFault = run.injections().get(0).at();
         boolean late = outage.from() - Math.max(firstFault, series.profile().windows().last(outage.from()))
                 > series.profile().withinNanos();
-        boolean unobserved = !outage.ended() && firstFault < RULES.lastingNanos();
+        boolean queued = state == WaitState.POOL || state == WaitState.SLOW;
+        boolean unobserved = !outage.ended() && queued && firstFault < RULES.lastingNanos();
         return state == WaitState.CONFLICT
-                || (before.unserved() > 0 && !outage.sample().differsFrom(before))
+                || ((before.unserved() > 0 || !outage.ended()) && !outage.sample().differsFrom(before))
                 || unobserved
                 || (late && (state == WaitState.POOL || !outage.ended()));
     }
 
     /** Returns the service without faults, by the index of the fault whose rules judge it, and then by series. */
-    static List<List<NormalService>> of(NormalRun normal, RunOutages main) {
-        long trendNanos = main.plan().warmupNanos() + 2 * RULES.lastingNanos();
-        long leastNanos = Math.max(main.injections().get(0).at(), Math.min(main.runEnd(), trendNanos));
+    static List<List<NormalService>> of(NormalRun normal, List<RunOutages> own) {
+        RunOutages main = own.get(0);
+        long firstFault = main.injections().get(0).at();
+        if (firstFault >= TREND_NANOS
+                && main.ofClients().stream()
+                        .anyMatch(each -> each.normal().sample().requests() >= TREND_REQUESTS && each.trend().growsUntil(firstFault))) {
+            return read(own, NormalService::ofOverloaded);
+        }
+        long leastNanos = Math.max(firstFault, Math.min(main.runEnd(), main.plan().warmupNanos() + TREND_NANOS));
         List<?> rules = main.plan().faults().stream().map(MeasurePlan.FaultEntry::servedRules).toList();
         List<Object> inputs = List.of(normal.inputs(), main.plan().workloads(), rules, leastNanos);
         synchronized (READINGS) {
@@ -61,9 +74,7 @@ final class NormalReading {
                 return READINGS.get(inputs);
             }
         }
-        List<List<NormalService>> reading = normal.simulate(leastNanos).withoutFaults.stream()
-                .map(run -> run.series().stream().map(each -> NormalService.of(each, run)).toList())
-                .toList();
+        List<List<NormalService>> reading = read(normal.simulate(leastNanos).withoutFaults, NormalService::of);
         synchronized (READINGS) {
             READINGS.put(inputs, reading);
             if (READINGS.size() > REMEMBERED_SYSTEMS) {
@@ -71,5 +82,11 @@ final class NormalReading {
             }
         }
         return reading;
+    }
+
+    private static List<List<NormalService>> read(List<RunOutages> runs, BiFunction<MeasuredSeries, RunOutages, NormalService> reader) {
+        return runs.stream()
+                .map(run -> run.series().stream().map(each -> reader.apply(each, run)).toList())
+                .toList();
     }
 }

@@ -26,14 +26,26 @@ record NormalService(Sample sample, boolean fails, boolean queueGrows, double bu
     static NormalService of(MeasuredSeries series, RunOutages run) {
         Period judged = new Period(series.profile().windows().next(0), run.runEnd());
         Sample sample = series.grid().sample(judged);
-        SeriesId id = series.id();
-        // All requests of a workload wait in one queue.
-        boolean grows = run.series().stream()
-                .filter(each -> each == series || (id.workload() >= 0 && each.id().workload() == id.workload()))
-                .anyMatch(each -> each.id().transaction() == null && each.trend().growsUntil(run.runEnd()));
+        boolean grows = queueGrows(series, run, run.runEnd());
         boolean fails = grows || sample.exceeds(series.profile().tolerated());
         return new NormalService(
                 sample, fails, grows, series.grid().burst(judged), run.evidence().mainWait(series.waits(), judged));
+    }
+
+    /** Reads a series of a run whose queue already grew before its first fault. */
+    static NormalService ofOverloaded(MeasuredSeries series, RunOutages run) {
+        Period rest = new Period(run.injections().get(0).at(), run.runEnd());
+        return queueGrows(series, run, rest.from())
+                ? new NormalService(series.normal().sample, true, true, 1, run.evidence().mainWait(series.waits(), rest))
+                : series.normal();
+    }
+
+    /** All requests of a workload wait in one queue. */
+    private static boolean queueGrows(MeasuredSeries series, RunOutages run, long until) {
+        int workload = series.id().workload();
+        return run.series().stream()
+                .filter(each -> each.id().equals(series.id()) || (workload >= 0 && each.id().workload() == workload))
+                .anyMatch(each -> each.id().transaction() == null && each.trend().growsUntil(until));
     }
 
     /** Returns true if some unserved requests, which were mostly in one state, need no fault to explain them. */

@@ -356,7 +356,7 @@ final class RequestRouter {
         }
         List<RunOutages> own = judged(end, evidence, null);
         return normal != null && own.stream().anyMatch(NormalReading::isNeeded)
-                ? judged(end, evidence, NormalReading.of(normal, own.get(0)))
+                ? judged(end, evidence, NormalReading.of(normal, own))
                 : own;
     }
 

@@ -1,7 +1,6 @@
 package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.OpenQuestions.RtoDoubt;
@@ -12,8 +11,6 @@ import dsqlsim.testing.Campaign;
 import dsqlsim.testing.FullOnly;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,65 +94,6 @@ class ShareOfFailuresTest implements AnswerProperty {
                     .isNotEqualTo(PassStatus.PASS);
         };
         property.checkAll(UserSystem.sequence(Campaign.size(1, 40)));
-    }
-
-    /** About 7 % of the transactions conflict in normal operation. The fault's errors alone would miss the objective. */
-    @Test
-    @FullOnly
-    void usualConflictsHideNoOtherFailures() throws Exception {
-        String text = """
-                dsqlsim: 1
-                duration: 60s
-                topology: {architecture: dsql-single-region, regions: [us-east-1], shards: 1}
-                workload: [{name: app, arrivals: 100/s, retry: none, transactions: {writes: 1}, keys: {space: 10}}]
-                faults: [{id: first, at: 10s, conflict: {share: 3%}}]
-                objectives: {application: {rto: 20s}}
-                """;
-        AnswerProperty property = system -> {
-            String seed = "seed=" + system.seed;
-            RunResult failing = new LoggedRun(text, seed).result;
-            assertThat(failing.faults().get(0).failingBefore()).isBetween(0.05, 0.12);
-            assertThat(PassStatus.of(failing)).isEqualTo(PassStatus.FAIL);
-            String rare = text.replace("100/s", "30/s").replace("3%", "2%");
-            if (PassStatus.of(new LoggedRun(rare, seed, "workload.app.keys.space=1000000").result) == PassStatus.FAIL) {
-                assertThat(PassStatus.of(new LoggedRun(rare, seed, "workload.app.keys.space=3").result))
-                        .as("a fault that fails without the hot row")
-                        .isNotEqualTo(PassStatus.PASS);
-            }
-            assertThat(PassStatus.of(new LoggedRun(text, seed, "faults.first.conflict.share=0.1%").result))
-                    .isEqualTo(PassStatus.PASS);
-        };
-        property.checkAll(UserSystem.sequence(Campaign.size(1, 20)));
-    }
-
-    /** About 7 % of the transactions conflict in normal operation. One hung client fails one request, but is 3 % of the client time. */
-    @Test
-    @Tag("campaign")
-    void usualConflictsHideNoHungClient() throws Exception {
-        String text = """
-                dsqlsim: 1
-                duration: 45s
-                topology: {architecture: dsql-single-region, regions: [us-east-1], shards: 1}
-                settings: {adjudicator.promise-interval: 200ms}
-                workload: [{name: app, clients: {count: 30, think: exponential(1s)}, timeout: 25s, retry: none, transactions: {writes: 1}, keys: {space: 50}}]
-                faults: [{at: 10s, pause: {role: query-processor, share: 5%}, disruption: application}]
-                objectives: {application: {rto: 10s}}
-                """;
-        Set<PassStatus> seen = ConcurrentHashMap.newKeySet();
-        AnswerProperty property = system -> {
-            String seed = "seed=" + system.seed;
-            RunResult hot = new LoggedRun(text, seed).result;
-            RunResult cold = new LoggedRun(text, seed, "workload.app.keys.space=1000000").result;
-            assertThat(hot.faults().get(0).failingBefore()).isBetween(0.03, 0.12);
-            assertThat(PassStatus.of(hot)).isEqualTo(PassStatus.of(cold));
-            seen.add(PassStatus.of(cold));
-            assertThat(hot.faults().get(0).downtime().seconds())
-                    .isCloseTo(cold.faults().get(0).downtime().seconds(), within(3.0));
-            assertThat(PassStatus.of(new LoggedRun(text, seed, "faults=[{at: 10s, conflict: {share: 0.01%}}]").result))
-                    .isEqualTo(PassStatus.PASS);
-        };
-        property.checkAll(UserSystem.sequence(Campaign.size(1, 20)));
-        assertThat(seen).contains(PassStatus.FAIL);
     }
 
     @Test

@@ -126,15 +126,11 @@ class DowntimeJudgeTest {
                         .outage(100, 160)
                         .sharedFrom(110)
                         .isAtLeast(10, "the outage is shared with 'other', and this fault may not have prolonged it"),
-                new Row("an outage that needs no fault")
-                        .outage(130, OPEN)
-                        .alsoWithoutFault()
-                        .isAtLeast(0, "the system is overloaded, and has this outage without any fault too"),
                 new Row("failing before")
                         .normal(new Sample(100, 80))
                         .isAtLeast(
                                 0,
-                                "the system was failing before the fault: 80 % of writes of orders were not served"));
+                                "the system was failing before the fault"));
     }
 
     @ParameterizedTest
@@ -211,14 +207,6 @@ class DowntimeJudgeTest {
             return this;
         }
 
-        Row alsoWithoutFault() {
-            Charge charge = charges.get(0);
-            charges.set(
-                    0,
-                    new Charge(charge.outage(), charge.causes(), charge.outage().from()));
-            return this;
-        }
-
         Row again(double at) {
             injections.add(new Injection(0, nanos(at), NEVER, injections.size()));
             return this;
@@ -287,7 +275,7 @@ class DowntimeJudgeTest {
                     .toList();
             return DowntimeJudge.judge(
                     new SeriesCharges(new SeriesId(0, SeriesSource.SUBSET, 0, "write", 0, transaction, 0), charges),
-                    new Observation(exposures, List.of(), nanos(end), normal, anyRecovered, down, false),
+                    new Observation(exposures, List.of(), nanos(end), normal.mostlyUnserved(), anyRecovered, down, false),
                     new FaultEntry("first", "crash", "a crash", "zone", nanos(1), true, 0.99, nanos(rto), null));
         }
 

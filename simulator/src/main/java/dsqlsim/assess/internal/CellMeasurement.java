@@ -8,11 +8,15 @@ import dsqlsim.report.EffectDetail;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.Figures;
+import dsqlsim.report.SettledState;
+import dsqlsim.report.SettledState.StateChange;
+import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.AbortSample;
 import dsqlsim.run.internal.MeasuredOutage;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The part of a run's result that an assessment needs. Times are seconds.
@@ -137,6 +141,7 @@ public record CellMeasurement(
      * @param assumedCost the part of the cost that pays for backups at an assumed price
      * @param bill the items of the cost
      * @param aborts the abort rate of each type with its error, or null for a type without attempts
+     * @param states the figures of each workload, by its name
      */
     public record NormalOperation(
             Double cost,
@@ -144,9 +149,23 @@ public record CellMeasurement(
             List<TransactionType> types,
             double assumedCost,
             List<CostEstimate.Item> bill,
-            List<AbortSample> aborts) {
+            List<AbortSample> aborts,
+            Map<String, StateFigures> states) {
         public NormalOperation {
             bill = bill == null ? List.of() : List.copyOf(bill);
+            states = states == null ? Map.of() : states;
+        }
+
+        /** Returns a state whose figures before the failure are those of this run; null for null. */
+        SettledState before(SettledState state) {
+            if (state == null) {
+                return null;
+            }
+            List<StateChange> changes = state.workloads().stream()
+                    .map(each -> new StateChange(
+                            each.workload(), each.pool(), states.getOrDefault(each.workload(), each.before()), each.after()))
+                    .toList();
+            return new SettledState(state.status(), state.from(), state.to(), changes, state.runs());
         }
 
         AbortSample abortsOf(TransactionType type) {

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 public record CellRun(String text, long seed, RunStyle style, RunRequest request) implements Serializable {
     private static final int REMEMBERED_TEXTS = 32;
 
-    /** If a type fails more often without a fault, the document shows the run by which the verdicts were judged. */
-    private static final double USUAL_FAILURES = 0.01;
+    /** A brief run without a failure suffices if it gives the abort rate of each type with aborts to within this width. */
+    private static final double ABORT_INTERVAL = 0.01;
     /** The scenarios of the latest texts, the oldest first. Every replication of a target has the same text. */
     private static final Map<String, Scenario> PARSED = new LinkedHashMap<>();
 
@@ -52,8 +52,10 @@ public record CellRun(String text, long seed, RunStyle style, RunRequest request
         if (scenario.faults().isEmpty()) {
             Scenario scaled = request.model().apply(scenario, request.fidelity());
             CellMeasurement brief = withoutFailure(scaled, seed, listener);
-            if (brief.normal().types().stream()
-                    .noneMatch(each -> each.failed() != null && each.failed() > USUAL_FAILURES)) {
+            if (brief.normal().types().stream().noneMatch(each -> each.failed() != null && each.failed() > 0)
+                    && brief.normal().aborts().stream()
+                            .filter(each -> each != null && each.rate() > 0)
+                            .allMatch(each -> each.interval().get(1) - each.interval().get(0) < ABORT_INTERVAL)) {
                 return brief;
             }
             Scenario normal = NormalScenario.of(scaled);

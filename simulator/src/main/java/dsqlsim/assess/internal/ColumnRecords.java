@@ -74,7 +74,7 @@ record ColumnRecords(Trials trials) {
                         extremes,
                         own.downtime(),
                         own.dataLoss(),
-                        row.state(),
+                        trials.normal(row.worst().system()).before(row.state()),
                         workloads.isEmpty() ? null : workloads));
     }
 

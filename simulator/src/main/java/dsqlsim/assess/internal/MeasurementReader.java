@@ -31,6 +31,7 @@ import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.PhaseResult;
 import dsqlsim.report.ServiceReturn;
+import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.Story;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorkloadResult;
@@ -100,13 +101,16 @@ final class MeasurementReader {
 
     static CellMeasurement ofBaseline(RunResult result, TransactionTally tally) {
         Double cost = result.cost() == null ? null : (Double) result.cost().total();
+        Map<String, StateFigures> states = new LinkedHashMap<>();
+        result.workloads().forEach(load -> load.periods().forEach(each -> states.put(load.name(), each.figures())));
         NormalOperation normal = new NormalOperation(
                 cost,
                 result.metrics().get("latency.commit.p50"),
                 tally.types(result.run().simulated()),
                 cost == null ? 0 : result.cost().assumedAmount(),
                 cost == null ? List.of() : result.cost().items(),
-                tally.aborts());
+                tally.aborts(),
+                states);
         return new CellMeasurement(null, null, null, null, null, result.run().simulated(), normal, RunSample.UNJUDGED);
     }
 

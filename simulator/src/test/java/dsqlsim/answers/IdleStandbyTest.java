@@ -1,0 +1,82 @@
+package dsqlsim.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.report.FaultDetail.FailingLoad;
+import dsqlsim.report.Gist;
+import dsqlsim.report.PassStatus;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.Verdict;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.testing.Campaign;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The crash of an idle standby never misses an objective, whatever the load suffers without it. */
+@Tag("slow")
+class IdleStandbyTest implements AnswerProperty {
+
+    private static final String CRASH = "crash: {role: adjudicator-standby}";
+
+    @Test
+    @Tag("campaign")
+    void holds() throws Exception {
+        checkAll(UserSystem.sequence(Campaign.size(3, 60)));
+    }
+
+    @Override
+    public void check(UserSystem system) throws InvalidScenario {
+        SplittableRandom random = new SplittableRandom(system.seed);
+        String load = (random.nextBoolean()
+                        ? "clients: {count: " + random.nextInt(3, 30) + ", think: exponential(1s)}"
+                        : "arrivals: " + random.nextInt(2, 30) + "/s")
+                + (random.nextBoolean() ? "" : ", retry: none")
+                + (random.nextBoolean() ? "" : ", timeout: 2s")
+                + (random.nextBoolean() ? "" : ", connections: {pool: " + random.nextInt(1, 5) + "}");
+        String text = HotterKeysTest.SYSTEM.formatted(system.seed, load, random.nextInt(20), CRASH);
+        String keys = "workload.app.keys.space=" + (2 << random.nextInt(10));
+        RunResult result = new LoggedRun(text, keys, "duration=150s").result;
+        assertThat(result.faults().get(0).objective().verdict())
+                .as("%s%s: %s", text, keys, Gist.of(result))
+                .isNotEqualTo(Verdict.MISSED);
+    }
+
+    @Test
+    void aLoadThatMissesItsShareCannotPassUntilTheShareIsLowered() throws InvalidScenario {
+        String load = "arrivals: 20/s, retry: none";
+        String keys = "workload.app.keys.space=50";
+        RunResult result = run(load, 10, keys);
+        FailingLoad found = FailingLoad.of(result).orElseThrow();
+        assertThat(PassStatus.of(result)).isEqualTo(PassStatus.UNKNOWN);
+        assertThat(Gist.of(result)).startsWith(found.sentences()).contains("Spread the writes", "lower 'served'");
+        assertThat(run(load, 10, keys, "objectives.application.served=99%").faults()).isEqualTo(result.faults());
+        assertThat(PassStatus.of(run(load, 10, keys, "objectives.application.served=85%"))).isEqualTo(PassStatus.PASS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 12})
+    void aGrowingQueueCannotPassButAClearOutageStillFails(int at) throws InvalidScenario {
+        String load = "arrivals: 45/s, connections: {pool: 1}";
+        RunResult result = run(load, at);
+        assertThat(PassStatus.of(result)).isEqualTo(PassStatus.UNKNOWN);
+        assertThat(FailingLoad.of(result).orElseThrow().queueGrows()).isTrue();
+        assertThat(Gist.of(result)).contains("Increase connections.pool");
+        String pause = "faults=[{at: " + at + "s, for: 15s, pause: {role: adjudicator, share: 100%}, disruption: application}]";
+        assertThat(PassStatus.of(run(load, at, pause))).isEqualTo(PassStatus.FAIL);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 20})
+    void theWorkOfAClientMakesNoRequestLate(int at) throws InvalidScenario {
+        RunResult result = run("arrivals: 20/s", at, "workload.app.transactions={writes: 1, work: exponential(1s)}");
+        assertThat(PassStatus.of(result)).as(Gist.of(result)).isEqualTo(PassStatus.PASS);
+        assertThat(result.faults().get(0).downtime().seconds()).isZero();
+    }
+
+    private static RunResult run(String load, int at, String... overrides) throws InvalidScenario {
+        return new LoggedRun(HotterKeysTest.SYSTEM.formatted(1, load, at, CRASH), overrides).result;
+    }
+}
