@@ -237,12 +237,22 @@ final class StateReport {
         return value == null ? 0 : value;
     }
 
-    /** Returns the line with the intervals of a row of an assessment; empty without aborts. */
+    /** Returns the line with the interval of a row of an assessment; empty unless its abort rate changed. */
     static Optional<String> note(MatrixCell cell) {
         return stateOf(cell)
                 .flatMap(StateReport::rated)
-                .filter(StateReport::hasAborts)
-                .map(each -> "aborts: " + error(each));
+                .filter(each -> each.abortTrend() != 0)
+                .map(each -> "aborts: interval (95 %) " + interval(each.after()));
+    }
+
+    /** Returns a sentence on the abort rate in normal operation, which all rows of an architecture share; empty without aborts. */
+    static Optional<String> normalAborts(List<MatrixCell> column) {
+        return column.stream()
+                .flatMap(each -> stateOf(each).flatMap(StateReport::rated).stream())
+                .filter(each -> each.before().abortRate() > 0)
+                .findFirst()
+                .map(each -> "In normal operation, " + abortRate(each.before()) + " of the attempts of '" + each.workload()
+                        + "' abort (95 % interval: " + interval(each.before()) + ").");
     }
 
     /** Returns the abort rates of a row of an assessment. */
@@ -259,7 +269,7 @@ final class StateReport {
         }
         SettledState state = stateOf(cell).orElseThrow();
         StateChange change = worst(state).orElseThrow();
-        String rest = (hasAborts(change) ? error(change) + "; " : "") + label(state) + ": commit p50 "
+        String rest = (hasAborts(change) ? "interval (95 %) " + interval(change.after()) + "; " : "") + label(state) + ": commit p50 "
                 + Figures.duration(change.before().commitP50()) + " -> "
                 + Figures.duration(change.after().commitP50()) + ", needs "
                 + needed(change.after().connections(), change.pool()) + " connections";
