@@ -108,7 +108,7 @@ public final class Gist {
                 .map(share -> Figures.coarseShare(share) + " of a workload's reads or writes were already failing before the fault"
                         + FigureOverRuns.firstRun(result) + ". ");
         return FailingLoad.of(result)
-                .map(each -> each.sentences() + " ")
+                .map(each -> each.sentences() + " " + OutageWithoutFault.sentence(result))
                 .orElseGet(() -> OutageWithoutFault.sentence(result) + failingBefore.orElse(""));
     }
 

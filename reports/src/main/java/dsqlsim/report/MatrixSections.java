@@ -92,7 +92,8 @@ final class MatrixSections {
                 : "";
         if (cells.stream().anyMatch(each -> !StateReport.abortRates(each).equals(Figures.NONE))) {
             table.column(CellKind.NAME, "Abort rate before and after", StateReport::summary);
-            note = "The states before and after are those of the worst workload. Their abort rates pool the runs. "
+            note = StateReport.normalAborts(cells).map(each -> each + " ").orElse("")
+                    + "The states are those of the worst workload. The abort rates after a failure pool the runs. "
                     + note;
         } else if (cells.stream()
                 .anyMatch(each -> !AssessmentWords.abortRate(each).equals(Figures.NONE))) {

@@ -12,14 +12,15 @@ import java.util.Arrays;
  *
  * @param fails true if it misses the required share, or its queue grows
  * @param burst see {@link ServiceGrid#burst}
+ * @param conflicts see {@link WaitLog#conflicts}
  * @param waits what its unserved requests met; null without a run that shows it
  */
-record NormalService(Sample sample, boolean fails, boolean queueGrows, double burst, WaitSlice waits) {
+record NormalService(Sample sample, boolean fails, boolean queueGrows, double burst, double conflicts, WaitSlice waits) {
 
     /** Reads the requests before the first fault. Failures that ended before the {@code latest} of them belong to the start of the run. */
     static NormalService before(Sample all, Sample latest, double tolerated) {
         boolean lasts = latest.requests() == 0 || latest.share() > tolerated;
-        return new NormalService(all, all.mostlyUnserved() || (all.exceeds(tolerated) && lasts), false, 1, null);
+        return new NormalService(all, all.mostlyUnserved() || (all.exceeds(tolerated) && lasts), false, 1, 0, null);
     }
 
     /** Reads a series of the run without faults. */
@@ -29,14 +30,14 @@ record NormalService(Sample sample, boolean fails, boolean queueGrows, double bu
         boolean grows = queueGrows(series, run, run.runEnd());
         boolean fails = grows || sample.exceeds(series.profile().tolerated());
         return new NormalService(
-                sample, fails, grows, series.grid().burst(judged), run.evidence().mainWait(series.waits(), judged));
+                sample, fails, grows, series.grid().burst(judged), series.waits().conflicts(judged), run.evidence().mainWait(series.waits(), judged));
     }
 
     /** Reads a series of a run whose queue already grew before its first fault. */
     static NormalService ofOverloaded(MeasuredSeries series, RunOutages run) {
         Period rest = new Period(run.injections().get(0).at(), run.runEnd());
         return queueGrows(series, run, rest.from())
-                ? new NormalService(series.normal().sample, true, true, 1, run.evidence().mainWait(series.waits(), rest))
+                ? new NormalService(series.normal().sample, true, true, 1, 0, run.evidence().mainWait(series.waits(), rest))
                 : series.normal();
     }
 

@@ -169,7 +169,7 @@ final class OutageDetails {
         return new RecoveryParts(
                 events,
                 blocked,
-                evidence.waits(series),
+                evidence.waits(series, outage),
                 evidence.traits().rowNames(),
                 outage.period().until(run.runEnd()),
                 outage.ended());

@@ -57,7 +57,7 @@ record ServiceProfile(
     /** Compares some requests with the usual ones. An excess that the objective tolerates is never undecided. */
     ShareAnswer compare(Sample sample) {
         if (sample.share() <= limit()) {
-            boolean misses = normal.share() <= tolerated() && sample.exceeds(tolerated());
+            boolean misses = normal.share() <= tolerated() && !tolerates(sample) && sample.differsFrom(normal);
             return misses ? ShareAnswer.UNDECIDED : ShareAnswer.NOT_WORSE;
         }
         if (sample.worseThan(normal)) {

@@ -25,9 +25,12 @@ final class WaitEvidence {
     private final WaitLog log;
     private final Map<String, Occupancy> queues;
 
-    WaitEvidence(WaitLog log, Map<String, Occupancy> queues) {
+    private final boolean ignoresConflicts;
+
+    WaitEvidence(WaitLog log, Map<String, Occupancy> queues, boolean ignoresConflicts) {
         this.log = log;
         this.queues = queues;
+        this.ignoresConflicts = ignoresConflicts;
     }
 
     int hotRow() {
@@ -65,7 +68,9 @@ final class WaitEvidence {
         WaitState[] states = WaitState.values();
         double[][] seconds = new double[states.length][];
         for (WaitState each : states) {
-            seconds[each.ordinal()] = log.of(each).between(bounds);
+            seconds[each.ordinal()] = ignoresConflicts && each == WaitState.CONFLICT
+                    ? new double[count]
+                    : log.of(each).between(bounds);
         }
         double[] successes = log.successes().between(bounds);
         double[] working = log.working().between(bounds);

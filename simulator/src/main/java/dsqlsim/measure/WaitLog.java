@@ -51,6 +51,11 @@ final class WaitLog {
         return states[state.ordinal()];
     }
 
+    /** Returns the mean number of requests that conflicts held up in a period. */
+    double conflicts(Period period) {
+        return of(WaitState.CONFLICT).between(new long[] {period.from(), period.to()})[0] * 1e9 / Math.max(1, period.nanos());
+    }
+
     Occupancy successes() {
         return successes;
     }

@@ -227,7 +227,7 @@ class JudgedCasesTest {
         assertThat(PassStatus.of(result)).isEqualTo(status);
         assertThat(result.expectations().get(0).verdict())
                 .isEqualTo(result.faults().get(0).objective().verdict());
-        assertThat(Gist.of(result).contains("already failing before the fault"))
+        assertThat(Gist.of(result).contains("fails without any fault"))
                 .isEqualTo(status == PassStatus.UNKNOWN);
     }
 

@@ -145,7 +145,7 @@ class MisleadingVerdictsTest {
                         + " [{name: ok, weight: 19, reads: 1}, {name: slow, weight: 1, writes: 1, work: 3s}]}",
                 faults("{id: zone, at: 60s, for: 20s, zone-outage: us-east-1c}"));
 
-        assertThat(Gist.of(result)).startsWith("100 % of a workload's reads or writes were already failing");
+        assertThat(Gist.of(result)).startsWith("The load fails without any fault: 100 % of writes of orders");
     }
 
     // ---- rejected operations

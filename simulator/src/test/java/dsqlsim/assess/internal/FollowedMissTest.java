@@ -149,7 +149,7 @@ class FollowedMissTest {
 
     @Test
     @Tag("long")
-    void everySeedIsJudgedByTheSameUsualFailures() {
+    void everySeedIsJudgedByTheSameNormalOperation() {
         Scenario hot = Assessments.read("""
                 dsqlsim: 1
                 duration: 30s
@@ -168,6 +168,6 @@ class FollowedMissTest {
         assertThat(runs)
                 .extracting(FaultResult::failingBefore)
                 .containsOnly(runs.get(0).failingBefore());
-        assertThat(runs).extracting(each -> each.objective().verdict()).containsOnly(Verdict.MET);
+        assertThat(runs).extracting(each -> each.objective().verdict()).containsOnly(Verdict.UNKNOWN);
     }
 }
