@@ -1,4 +1,5 @@
 @import dsqlsim.report.ComposedReport.CommandToRepeat
+@import dsqlsim.report.ComposedReport.FileLines
 @import dsqlsim.report.ComposedReport.Importance
 @import dsqlsim.report.ComposedReport.KeyFigures
 @import dsqlsim.report.ComposedReport.Picture
@@ -25,6 +26,8 @@
 <figcaption>${picture.caption()}<ul class="legend">@for(LegendEntry entry : picture.legend())<li><i class="${entry.style()}"></i>${entry.name()}</li>@endfor</ul></figcaption>
 <div class="scroll" tabindex="0" role="region" aria-label="Chart: ${picture.caption()}">$unsafe{picture.drawing().get()}</div>
 </figure>
+@elseif(block instanceof FileLines file)
+<pre tabindex="0">${String.join("\n", file.lines())}</pre>
 @elseif(block instanceof CommandToRepeat command)
 <pre tabindex="0">${command.text()}</pre>
 @elseif(block instanceof ReportTable table && folded)

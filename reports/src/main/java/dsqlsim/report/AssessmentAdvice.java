@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The advice of an assessment on the file's own architecture. Times are seconds.
@@ -86,6 +87,7 @@ public record AssessmentAdvice(
      * @param screened true if each target had one run. A row that met its objective then has the verdict {@code unknown}.
      * @param settings the real settings to change, of AWS, the database or a library
      * @param worse all that gets worse with equal seeds; null in results of 0.4.0 and earlier
+     * @param patch the edits as lines of the user's file, from its end to its start; left out in results of 0.6.0 and earlier
      */
     public record RemedyOption(
             @JsonProperty(required = true) List<OptionMerit> merits,
@@ -95,7 +97,21 @@ public record AssessmentAdvice(
             @JsonProperty(required = true) RecommendedChanges changed,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean screened,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> settings,
-            @JsonInclude(JsonInclude.Include.NON_NULL) List<String> worse) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) List<String> worse,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LineEdit> patch) {
+
+        /** Creates an option without a patch. */
+        public RemedyOption(
+                List<OptionMerit> merits,
+                List<String> summary,
+                List<String> edits,
+                List<String> caveats,
+                RecommendedChanges changed,
+                boolean screened,
+                List<String> settings,
+                List<String> worse) {
+            this(merits, summary, edits, caveats, changed, screened, settings, worse, null);
+        }
         /** Creates an option without real settings and side effects. */
         public RemedyOption(
                 List<OptionMerit> merits,
@@ -120,10 +136,23 @@ public record AssessmentAdvice(
         public RemedyOption {
             settings = settings == null ? List.of() : Frozen.list(settings);
             worse = worse == null ? null : Frozen.list(worse);
+            patch = patch == null ? List.of() : Frozen.list(patch);
             merits = Frozen.list(merits);
             summary = Frozen.list(summary);
             edits = Frozen.list(edits);
             caveats = Frozen.list(caveats);
+        }
+    }
+
+    /** Lines that take the place of {@code replaces} lines of a file, after its first {@code after} lines. */
+    public record LineEdit(int after, int replaces, @JsonProperty(required = true) List<String> lines) {
+
+        /** Returns the lines below a YAML comment that says where they belong. */
+        public List<String> printed() {
+            String range = replaces == 1 ? "line " + (after + 1) : "lines " + (after + 1) + " to " + (after + replaces);
+            String change = lines.isEmpty() ? "# Delete " + range + "." : "# Replace " + range + " with:";
+            return Stream.concat(Stream.of(replaces == 0 ? "# Add after line " + after + ":" : change), lines.stream())
+                    .toList();
         }
     }
 

@@ -747,6 +747,7 @@ public record AssessmentResult(
      * @param target the worst target, on which each remedy was tried first
      * @param remedies every change that was simulated, the best first
      * @param mechanism the difference between runs with and without a change, in sentences; left out if no experiment confirmed the cause
+     * @param evidence the measurements with which the mechanism begins; left out without one, and in results of 0.6.0 and earlier
      */
     public record AssessmentFinding(
             int number,
@@ -759,7 +760,24 @@ public record AssessmentResult(
             @JsonProperty(required = true) String target,
             @JsonProperty(required = true) FailureEffect effect,
             @JsonProperty(required = true) List<TestedRemedy> remedies,
-            @JsonInclude(JsonInclude.Include.NON_NULL) String mechanism) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) String mechanism,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String evidence) {
+
+        /** Creates a finding whose evidence is only part of its mechanism. */
+        public AssessmentFinding(
+                int number,
+                String architecture,
+                List<String> failures,
+                String objective,
+                String kind,
+                String title,
+                String cause,
+                String target,
+                FailureEffect effect,
+                List<TestedRemedy> remedies,
+                String mechanism) {
+            this(number, architecture, failures, objective, kind, title, cause, target, effect, remedies, mechanism, null);
+        }
         /** Creates a finding that no experiment has confirmed. */
         public AssessmentFinding(
                 int number,

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /** Composes the sections of an assessment, in the order of reading. */
 final class AssessmentSections {
 
-    /** The most assumptions that a first page lists. It has room for twice as many edits. */
+    /** The most assumptions that a first page lists. */
     static final int ROOM = 6;
 
     private static final int SUMMARY_LINES = 39;
@@ -50,7 +50,7 @@ final class AssessmentSections {
                 first.titleBlock(),
                 first.changes(),
                 DrillSections.measured(result),
-                first.problems(),
+                first.problems(rows -> FailureTitles.quoted(result, rows)),
                 first.picture(),
                 options.fix(ROOM),
                 MatrixSections.nowAndFixed(result, options.cells()),
@@ -88,10 +88,10 @@ final class AssessmentSections {
                 List.of(
                         first.changes(),
                         DrillSections.measured(result),
-                        MatrixSections.misses(result, options.cells()),
-                        first.problems(),
+                        first.problems(rows -> Story.listed(rows.stream().map(each -> "'" + each + "'").toList())),
                         first.picture(),
                         options.fix(room),
+                        MatrixSections.withFix(result, options.cells()),
                         new Section("again", "", end)));
         boolean fits = TerminalReport.render(report, false, 100)
                         .chars()
@@ -225,10 +225,8 @@ final class AssessmentSections {
         List<ParameterMargin> all = new ArrayList<>(recommendation == null ? List.of() : recommendation.margins());
         all.addAll(result.margins());
         if (all.isEmpty()) {
-            String text = result.stage() == AssessmentStage.END
-                    ? "No pass rests on a timer that the provider has not published."
-                    : "--until end adds the margins.";
-            return new Section("margins", "Margins", List.of(new ReportText(text)));
+            ReportText none = new ReportText("No pass rests on a timer that the provider has not published.");
+            return new Section("margins", "Margins", result.stage() == AssessmentStage.END ? List.of(none) : List.of());
         }
         ReportTable table = new TableOf<>(all)
                 .column(

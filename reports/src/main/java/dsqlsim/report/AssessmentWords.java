@@ -89,6 +89,9 @@ final class AssessmentWords {
                     + (assumed < missed.size() ? assumed + " of the misses" : assumed == 1 ? "that miss" : "each miss");
         }
         RecommendedChanges remedy = recommendation(result);
+        if (lacksOnlyApplication(new OptionSections(result).cells())) {
+            return problem + ". With the fix, the database met them in a first test, but a pass needs the key 'application'.";
+        }
         if (remedy == null) {
             return problem
                     + (result.stage() == AssessmentStage.MATRIX ? "." : ". No tested change meets every objective.");
@@ -177,6 +180,16 @@ final class AssessmentWords {
         return cell.verdict() != null && cell.verdict() != Verdict.MET && !isScreened(cell);
     }
 
+    /** Returns true if only the missing key {@code application} keeps some rows from meeting their objectives. */
+    static boolean lacksOnlyApplication(List<MatrixCell> cells) {
+        List<MatrixCell> unmet = cells.stream().filter(AssessmentWords::isUnmet).toList();
+        return !unmet.isEmpty() && unmet.stream().allMatch(each -> isUnplaced(each.effect()));
+    }
+
+    static boolean isUnplaced(FailureEffect effect) {
+        return effect != null && EffectDetail.UNPLACED.equals(effect.unknown());
+    }
+
     static Tone tone(MatrixCell cell) {
         return isScreened(cell) ? Tone.STRONG : PassStatus.of(cell.verdict()).tone();
     }
@@ -223,14 +236,17 @@ final class AssessmentWords {
         return span == null ? "unavailable" : text(new Extent(effect.dataLoss().kind(), span));
     }
 
-    /** Returns the same as a phrase; empty if no data is at risk. */
-    static Optional<String> atRisk(FailureEffect effect) {
+    /** Returns the same as a phrase, which is shorter for a table; empty if no data is at risk. */
+    static Optional<String> atRisk(FailureEffect effect, boolean brief) {
         Double span = mostAtRisk(effect);
         if (span == null || effect.dataLoss().is(ExtentKind.UNTIL_REPAIR)) {
             return Optional.of(span == null ? "data unavailable" : "data loss until the repair");
         }
-        String data = effect.detail().afterMistake() ? " of writes after the mistake" : " of data";
-        return span == 0 ? Optional.empty() : Optional.of(dataLoss(effect) + data + " at risk");
+        String phrase = brief ? "loss " + dataLoss(effect) : dataLoss(effect) + " of data at risk";
+        if (effect.detail().afterMistake()) {
+            phrase = dataLoss(effect) + (brief ? " of later writes lost" : " of writes after the mistake at risk");
+        }
+        return span == 0 ? Optional.empty() : Optional.of(phrase);
     }
 
     static String text(Extent extent) {
@@ -335,17 +351,16 @@ final class AssessmentWords {
                 phrases.add(only ? 0 : phrases.size(), (only ? "downtime: " : "longest run: ") + downtime(effect));
             }
         }
-        workloadsDown(effect).ifPresent(each -> phrases.set(0, phrases.get(0) + " (" + each + ")"));
-        atRisk(effect).ifPresent(phrases::add);
+        workloadsDown(effect, true).ifPresent(each -> phrases.set(0, phrases.get(0) + " (" + each + ")"));
+        atRisk(effect, false).ifPresent(phrases::add);
         return phrases;
     }
 
     /** Returns the downtime of the service, that of its database, and the reason for an unknown verdict. */
     static List<String> outage(FailureEffect effect) {
         List<String> phrases = new ArrayList<>();
-        boolean unplaced = EffectDetail.UNPLACED.equals(effect.unknown());
         boolean unverified = effect.unknown() != null && !RunShare.MARGINAL.equals(effect.unknown());
-        if (unplaced) {
+        if (isUnplaced(effect)) {
             return List.of("database " + back(effect.rto()), effect.unknown());
         }
         if (isOpen(effect) || (effect.rto() != null && !effect.downtime().is(ExtentKind.MEASURED))) {
@@ -439,7 +454,7 @@ final class AssessmentWords {
     }
 
     /** Names the workloads that have a downtime, if the others have less than half of it. */
-    static Optional<String> workloadsDown(FailureEffect effect) {
+    static Optional<String> workloadsDown(FailureEffect effect, boolean withOthers) {
         Map<String, Extent> all =
                 effect.detail().workloads() == null ? Map.of() : effect.detail().workloads();
         Extent longest = all.values().stream().reduce(Extent.of(0, true), Extent::worse);
@@ -452,7 +467,7 @@ final class AssessmentWords {
         return all.values().stream()
                 .filter(spared)
                 .reduce(Extent::worse)
-                .map(rest -> "workload " + Story.listed(names) + "; the others: " + text(rest));
+                .map(rest -> "workload " + Story.listed(names) + (withOthers ? "; the others: " + text(rest) : ""));
     }
 
     /** Returns true if service had not fully returned when the run ended. */

@@ -131,7 +131,7 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
 
     /** A piece of a section. */
     public sealed interface ReportBlock
-            permits Section, ReportText, Points, ReportTable, KeyFigures, SharesOverTime, Picture, CommandToRepeat {
+            permits Section, ReportText, Points, ReportTable, KeyFigures, SharesOverTime, Picture, CommandToRepeat, FileLines {
         default Importance importance() {
             return Importance.FIRST;
         }
@@ -360,4 +360,13 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
 
     /** The command line that reproduces the result. */
     public record CommandToRepeat(String text) implements ReportBlock {}
+
+    /** Lines to paste into a file. No format wraps them. */
+    public record FileLines(List<String> lines) implements ReportBlock {
+
+        @Override
+        public boolean isEmpty() {
+            return lines.isEmpty();
+        }
+    }
 }

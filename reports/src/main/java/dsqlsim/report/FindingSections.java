@@ -45,10 +45,6 @@ final class FindingSections {
         return result.architectures().size() == 1 ? "" : DatabaseName.of(result, finding.architecture()) + ": ";
     }
 
-    private static boolean isUnplaced(AssessmentFinding finding) {
-        return EffectDetail.UNPLACED.equals(finding.effect().unknown());
-    }
-
     /** Returns a finding and its remedies as plain text. */
     static String text(AssessmentResult result, AssessmentFinding finding) {
 
@@ -77,7 +73,7 @@ final class FindingSections {
                 .filter(each -> each.fixes()
                         || !each.worse().isEmpty()
                         || each.breaks() != null
-                        || isUnplaced(finding)
+                        || AssessmentWords.isUnplaced(finding.effect())
                         || helps(finding.objective(), finding.effect(), each.effect()))
                 .toList();
     }
@@ -113,7 +109,7 @@ final class FindingSections {
                     + worse;
         }
         // The table of failures has the figures of a fix. Each alternative standby needs its own figures.
-        String figures = !remedy.fixes() || (isUnplaced(finding) && !remedy.recommended())
+        String figures = !remedy.fixes() || (AssessmentWords.isUnplaced(finding.effect()) && !remedy.recommended())
                 ? "; " + AssessmentWords.effect(remedy.effect())
                 : "";
         return (!remedy.fixes() ? "not enough" : confirmed ? "fixes it" : "fixes it in a first test") + figures + worse;

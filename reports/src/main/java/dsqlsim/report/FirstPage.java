@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The first page of an assessment. It must be clear without the folded sections. */
@@ -75,10 +76,11 @@ final class FirstPage {
         return new Section("changes", "Changes since the baseline", "", blocks);
     }
 
-    Section problems() {
+    /** {@code names} lists rows as the table beside this section names them. */
+    Section problems(Function<List<String>, String> names) {
         List<ReportText> findings = result.findingsOf(result.own().name()).stream()
                 .map(each -> new ReportText(Tone.STRONG, each.number() + ". " + each.title() + ".")
-                        .then(Tone.PLAIN, evidence(each)))
+                        .then(Tone.PLAIN, evidence(each, names) + unverifiedRemedy(each)))
                 .toList();
         if (!findings.isEmpty()) {
             return new Section("problems", "What fails, and why", findings);
@@ -93,25 +95,36 @@ final class FirstPage {
                 risky.isEmpty()
                         ? List.of()
                         : List.of(new ReportText("No objective covers the long downtime or data loss in "
-                                + FailureTitles.quoted(result, risky) + ".")));
+                                + names.apply(risky) + ".")));
     }
 
     /** Returns the rows of a finding and the measurements that explain it. The table has the downtime and the limit. */
-    private String evidence(AssessmentFinding finding) {
-        String rows = "It affects " + FailureTitles.quoted(result, finding.failures());
+    private String evidence(AssessmentFinding finding, Function<List<String>, String> names) {
+        String rows = "It affects " + names.apply(finding.failures());
         if (finding.mechanism() == null) {
             return rows + ". " + FindingSections.explanation(result, finding);
         }
         FailureEffect effect = finding.effect();
-        String part = AssessmentWords.workloadsDown(effect)
+        String part = AssessmentWords.workloadsDown(effect, false)
                 .filter(each -> finding.objective().equals("rto"))
-                .map(each -> " (" + each.substring(0, each.lastIndexOf(';')) + ")")
+                .map(each -> " (" + each + ")")
                 .orElse("");
-        // A mechanism begins with its measurements. Its experiment follows, which can use another change than the fix.
         String some = AssessmentWords.isOpen(effect) && effect.back() != null ? ": " + effect.degradation() : "";
-        return (rows + part + some + ". "
-                        + AssessmentWords.units(finding.mechanism().split("(In '[^']*', i|I)f you ", 2)[0]))
-                .strip();
+        // An older result has its measurements only at the start of its mechanism.
+        String measured = finding.evidence() != null
+                ? finding.evidence()
+                : finding.mechanism().split("(In '[^']*', i|I)f you ", 2)[0];
+        return (rows + part + some + ". " + AssessmentWords.units(measured)).strip();
+    }
+
+    /** Returns a sentence on a remedy that lacks only the key {@code application}, after a space; empty if the fix says the same. */
+    private String unverifiedRemedy(AssessmentFinding finding) {
+        boolean shown = AssessmentWords.lacksOnlyApplication(new OptionSections(result).cells());
+        return finding.remedies().stream()
+                .filter(each -> !shown && each.fixes() && AssessmentWords.isUnplaced(each.effect()))
+                .findFirst()
+                .map(each -> " With 'application: external', this removes it: " + each.change() + ".")
+                .orElse("");
     }
 
     /** Returns the cost of the unchanged system in a sentence; empty without an estimate. */

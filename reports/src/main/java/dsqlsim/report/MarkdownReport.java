@@ -1,6 +1,7 @@
 package dsqlsim.report;
 
 import dsqlsim.report.ComposedReport.CommandToRepeat;
+import dsqlsim.report.ComposedReport.FileLines;
 import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.KeyFigures;
 import dsqlsim.report.ComposedReport.Phrase;
@@ -77,6 +78,8 @@ public final class MarkdownReport {
             table(key.table());
         } else if (block instanceof ReportTable table) {
             table(table);
+        } else if (block instanceof FileLines file) {
+            paragraph(file.lines().stream().map(each -> "    " + Ink.safe(each)).collect(Collectors.joining("\n")));
         } else if (block instanceof CommandToRepeat command) {
             paragraph("    " + Ink.safe(command.text()));
         }

@@ -54,7 +54,7 @@ final class MatrixLines {
         if (effect == null) {
             return notes;
         }
-        AssessmentWords.workloadsDown(effect).ifPresent(notes::add);
+        AssessmentWords.workloadsDown(effect, true).ifPresent(notes::add);
         // Another target can have a shorter outage that hits every request.
         if (effect.degradation() != null
                 && (effect.rto() == null

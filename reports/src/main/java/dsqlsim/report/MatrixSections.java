@@ -1,7 +1,6 @@
 package dsqlsim.report;
 
 import dsqlsim.report.AssessmentResult.MatrixCell;
-import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
@@ -9,11 +8,11 @@ import dsqlsim.report.EffectDetail.TransactionToll;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.ReportTable.CellKind;
 import dsqlsim.report.ReportTable.TableOf;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The tables of an assessment that have one row for each failure. */
 final class MatrixSections {
@@ -38,41 +37,15 @@ final class MatrixSections {
                 List.of(sideBySide(result, columns), new ReportText(Tone.SOFT, note)));
     }
 
-    /** Returns the same for a terminal, which has already shown every row. It repeats those that miss, now or with the fix. */
-    static Section misses(AssessmentResult result, List<MatrixCell> fixed) {
-        List<MatrixCell> rows = result.column(result.own().name()).stream()
-                .filter(each -> result.stage() != AssessmentStage.MATRIX
-                        && (AssessmentWords.isUnmet(each)
-                                || CellChange.same(each, fixed)
-                                        .filter(AssessmentWords::isUnmet)
-                                        .isPresent()))
-                .toList();
-        TableOf<MatrixCell> table = new TableOf<>(rows)
-                .name("Failure", each -> FailureTitles.of(result, each.failure()))
-                .column(CellKind.NAME, NOW, MatrixSections::figures);
-        if (!fixed.isEmpty()) {
-            table.column(
-                    CellKind.NAME,
-                    titleOf(fixed),
-                    row -> CellChange.same(row, fixed)
-                            .map(MatrixSections::figures)
-                            .orElse(ABSENT));
-        }
-        ReportTable body = table.table("Misses");
-        // A terminal prints no heads above columns of text.
-        List<List<ReportText>> lines = new ArrayList<>(body.rows());
-        lines.add(
-                0,
-                body.columns().stream()
-                        .map(each -> new ReportText(Tone.SOFT, each.title()))
-                        .toList());
-        return new Section(
-                "matrix",
-                "",
-                rows.isEmpty()
-                        ? List.of()
-                        : List.of(new ReportTable(
-                                Importance.FIRST, body.title(), body.columns(), lines, body.most(), false, true)));
+    /** Returns the effect of the fix for a terminal, which has already shown every row. It has the rows that miss, now or with the fix. */
+    static Section withFix(AssessmentResult result, List<MatrixCell> fixed) {
+        List<MatrixCell> now = result.column(result.own().name());
+        String rows = fixed.stream()
+                .filter(each -> AssessmentWords.isUnmet(each)
+                        || CellChange.same(each, now).filter(AssessmentWords::isUnmet).isPresent())
+                .map(each -> " " + each.failure() + " " + figures(each).plain() + ".")
+                .collect(Collectors.joining());
+        return new Section("matrix", "", rows.isEmpty() ? List.of() : List.of(new ReportText(titleOf(fixed) + ":" + rows)));
     }
 
     /** Returns the runs, ranges, abort rates and transactions behind each row. */
@@ -206,12 +179,7 @@ final class MatrixSections {
             return new ReportText(Tone.SOFT, "no effect");
         }
         String text = AssessmentWords.downtime(cell.effect()).replaceFirst("^none$", "no downtime")
-                + AssessmentWords.atRisk(cell.effect())
-                        .map(each -> "; "
-                                + each.replaceFirst("(.*) of data at risk", "loss $1")
-                                        .replaceFirst(
-                                                "(.*) of writes after the mistake at risk", "$1 of later writes lost"))
-                        .orElse("");
+                + AssessmentWords.atRisk(cell.effect(), true).map(each -> "; " + each).orElse("");
         return cell.verdict() == null
                 ? new ReportText(text)
                 : new ReportText(

@@ -4,6 +4,7 @@ import dsqlsim.report.AssessmentAdvice.AttainableObjective;
 import dsqlsim.report.AssessmentAdvice.RemedyOption;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
+import dsqlsim.report.ComposedReport.FileLines;
 import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
@@ -61,10 +62,9 @@ final class OptionSections {
                     whole && result.advice() != null && option.summary().get(0).startsWith("Migrate")
                             ? " " + result.advice().reason()
                             : "";
-            blocks.add(new ReportText(Tone.STRONG, whole ? "Fix:" : "Incomplete fix:")
+            blocks.add(new ReportText(Tone.STRONG, whole || AssessmentWords.lacksOnlyApplication(cells()) ? "Fix:" : "Incomplete fix:")
                     .then(Tone.PLAIN, String.join(". ", option.summary()) + "." + reason));
-            blocks.addAll(AssessmentSections.firstOf(
-                    option.edits().stream().map(OptionSections::edit).toList(), 2 * room, "edits"));
+            blocks.add(fits(option, room) ? edits(option) : new ReportText(Tone.SOFT, "The document lists the lines to change."));
             if (!option.settings().isEmpty()) {
                 blocks.add(labelled("Where:", String.join(". ", option.settings()) + ".")
                         .only(Importance.DETAIL));
@@ -95,8 +95,16 @@ final class OptionSections {
         return new ReportText(Tone.STRONG, label).then(Tone.PLAIN, text);
     }
 
-    private static ReportText edit(String line) {
-        return ReportText.drawn("  " + line, "<code>" + Svg.escaped(line) + "</code>");
+    /** An older result has no patch, so its changed values are listed. */
+    private static FileLines edits(RemedyOption option) {
+        List<String> patch =
+                option.patch().stream().flatMap(each -> each.printed().stream()).toList();
+        return new FileLines(patch.isEmpty() ? option.edits() : patch);
+    }
+
+    /** A patch is shown whole or not at all, because a part of it fixes nothing. */
+    private static boolean fits(RemedyOption option, int room) {
+        return edits(option).lines().size() <= 4 * room;
     }
 
     private boolean changesDatabase(RemedyOption option) {
@@ -204,11 +212,9 @@ final class OptionSections {
         List<ReportBlock> blocks = new ArrayList<>();
         if (!options.isEmpty()) {
             RemedyOption option = options.get(0);
-            blocks.add(new ReportText("With --out, " + option.changed().scenario() + " has the fix."
-                    + (options.size() > 1
-                            ? " Further options are in the folder 'remedies', and in the JSON file under advice.options."
-                            : "")));
-            option.edits().stream().skip(2L * AssessmentSections.ROOM - 1).forEach(each -> blocks.add(edit(each)));
+            if (!fits(option, AssessmentSections.ROOM)) {
+                blocks.add(edits(option));
+            }
             if (worse(option).size() > 2) {
                 blocks.add(labelled("All side effects:", sentences(worse(option))));
             }
@@ -220,16 +226,16 @@ final class OptionSections {
         if (hasSmallFix()) {
             blocks.addAll(attainable());
         }
+        if (options.size() > 1 && !blocks.isEmpty()) {
+            blocks.add(new ReportText("Further options are in the folder 'remedies', and in the JSON file under advice.options."));
+        }
         return new Section("option-details", "The options in detail", blocks);
     }
 
-    /** Returns the architectures that are no option, or that were not searched. */
+    /** Returns the architectures that are no option, if nothing is recommended. */
     Section considered() {
-        List<String> sentences =
-                result.advice() == null ? List.of() : result.advice().considered();
-        if (!sentences.isEmpty() && AssessmentWords.recommendation(result) != null) {
-            sentences = List.of("To assess other databases too, add --architectures.");
-        }
+        boolean wanted = result.advice() != null && AssessmentWords.recommendation(result) == null;
+        List<String> sentences = wanted ? result.advice().considered() : List.of();
         return new Section("considered", "Other architectures", "", List.of(AssessmentSections.points(sentences)));
     }
 }

@@ -147,7 +147,9 @@ public record SearchResult(
         long tested =
                 coverage.stream().filter(each -> each.passed + each.failed > 0).count();
         sections.add(new Section("coverage", "Coverage", tested + " of " + coverage.size() + " targets", covered));
-        sections.add(new Section("again", "Reproduce", List.of(new CommandToRepeat(reproduce))));
+        if (!lacksOnlyApplication()) {
+            sections.add(new Section("again", "Reproduce", List.of(new CommandToRepeat(reproduce))));
+        }
         PassStatus status = PassStatus.of(verdict);
         String subject = "Search for missed objectives of " + scenario;
         return new ComposedReport(new ReportHead(answer(), status.tone(), status.label(), subject, "", ""), sections);
@@ -161,7 +163,15 @@ public record SearchResult(
         return names.isEmpty() ? "" : label + ": " + String.join("; ", names) + ". ";
     }
 
+    /** Returns true if nothing failed, and a warning asks for the key {@code application}. */
+    private boolean lacksOnlyApplication() {
+        return unplaced && verdict == Verdict.UNKNOWN && findings.isEmpty() && !warnings.isEmpty();
+    }
+
     private String answer() {
+        if (lacksOnlyApplication()) {
+            return "The database missed no objective in " + Figures.counted(runs, "generated failure") + ".";
+        }
         long passed = coverage.stream().mapToLong(TargetCoverage::passed).sum();
         long failed = coverage.stream().mapToLong(TargetCoverage::failed).sum();
         return (failed == 0 ? passed : failed) + " of " + Figures.counted(runs, "generated failure")
@@ -179,7 +189,7 @@ public record SearchResult(
         }
         if (findings.isEmpty()) {
             Ending ending = verdict == Verdict.MET ? Ending.PASSED : Ending.FAILED;
-            cases.add(new JUnitCase("findings", "objectives", ending, answer(), ""));
+            cases.add(new JUnitCase("findings", "objectives", ending, answer(), String.join(". ", warnings)));
         }
         for (TargetCoverage each : coverage) {
             if (each.failed == 0) {

@@ -1,6 +1,7 @@
 package dsqlsim.report;
 
 import dsqlsim.report.ComposedReport.CommandToRepeat;
+import dsqlsim.report.ComposedReport.FileLines;
 import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.KeyFigures;
 import dsqlsim.report.ComposedReport.Points;
@@ -116,6 +117,8 @@ public final class TerminalReport {
             table(table, indent);
         } else if (block instanceof SharesOverTime curves) {
             curves(curves);
+        } else if (block instanceof FileLines file) {
+            file.lines().forEach(each -> screen.line(Ink.safe(each)));
         } else if (block instanceof CommandToRepeat command) {
             screen.line(ink.dim("again: ") + Ink.safe(command.text()));
         }

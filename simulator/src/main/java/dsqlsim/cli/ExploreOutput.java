@@ -8,6 +8,7 @@ import dsqlsim.explore.StateFile;
 import dsqlsim.explore.Totals;
 import dsqlsim.explore.Totals.Finding;
 import dsqlsim.explore.ViolationFile;
+import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.report.ReportPage;
 import dsqlsim.report.SearchResult;
@@ -48,13 +49,14 @@ record ExploreOutput(
         for (Finding each : totals.findings()) {
             Path file =
                     state.otherModel().isPresent() ? ViolationFile.stored(folder, each, request) : writeViolation(each);
-            String replay = " replay " + Reproduction.quoted(file.toString()) + ViolationFile.budgetOption(request);
+            String replay = " " + ViolationFile.command(Reproduction.quoted(file.toString()), each, request);
             found.add(new FoundViolation(each.check(), file.toString(), Terminal.command() + replay));
         }
         Output output = new Output(spec);
         ExploreReport report = new ExploreReport(request, totals);
         (quiet ? report.lines().subList(0, 1) : report.lines()).forEach(output::line);
-        found.forEach(each -> output.line(each.check() + ": " + each.scenario() + ", again: " + each.reproduce()));
+        String label = state.otherModel().isPresent() ? ", with the model that found it: " : ", again: ";
+        found.forEach(each -> output.line(each.check() + ": " + each.scenario() + label + each.reproduce()));
         JsonFile.write(
                 json,
                 new ExplorationSummary(
@@ -90,10 +92,13 @@ record ExploreOutput(
         Exploration search = new Exploration(request, totals, each -> {});
         SearchResult result = state.otherModel().isPresent()
                 ? search.stored(state, command)
-                : search.explained(shrinks, this::writeMiss, command);
+                : search.reproduced(shrinks, this::writeMiss, command);
         Output output = new Output(spec);
         if (quiet) {
             output.line(result.report().head().answer() + search.omittedChecks());
+            if (state.otherModel().isEmpty()) {
+                result.warnings().forEach(each -> output.line(each + "."));
+            }
             result.findings().forEach(each -> output.line(each.cause() + ", again: " + each.reproduce()));
         } else {
             output.report(result.report(), request.base());
@@ -109,10 +114,12 @@ record ExploreOutput(
     }
 
     /** Writes the scenario of a finding, and returns the command that runs it. */
-    private String writeMiss(String text) {
+    private String writeMiss(FailureTry tried) {
+        String text = tried.file();
         try {
             Path file = ViolationFile.writeNumbered(folder, "miss", each -> text.getBytes(StandardCharsets.UTF_8));
-            return Reproduction.quoted(Terminal.command()) + " run " + Reproduction.quoted(file.toString());
+            return Reproduction.quoted(Terminal.command()) + " " + tried.command() + " "
+                    + Reproduction.quoted(file.toString());
         } catch (UnwritableOutputException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }

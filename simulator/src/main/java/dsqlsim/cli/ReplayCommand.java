@@ -1,7 +1,12 @@
 package dsqlsim.cli;
 
+import dsqlsim.assess.internal.FailureCell;
 import dsqlsim.explore.Budget;
 import dsqlsim.explore.ViolationStory;
+import dsqlsim.failure.internal.FailureOutcome;
+import dsqlsim.report.Judge;
+import dsqlsim.report.Ruling;
+import dsqlsim.report.internal.Summary;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
@@ -26,7 +31,7 @@ import picocli.CommandLine.Spec;
             "  dsqlsim replay violation-1.yaml --set faults.planted-bug=none",
             "  dsqlsim replay violation-1.yaml --budget survivable",
             "",
-            "Exit status: 0 no violation; 2 usage error or invalid scenario; 3 a check was violated.",
+            "Exit status: 0 no violation; 1 objective missed or not verified (--objectives); 2 usage error or invalid scenario; 3 a check was violated.",
         })
 public final class ReplayCommand implements Callable<Integer> {
     private static final int VIOLATED = 3;
@@ -53,11 +58,31 @@ public final class ReplayCommand implements Callable<Integer> {
     @Option(names = "--quiet", description = "Omit the event excerpt.")
     private boolean quiet;
 
+    @Option(
+            names = "--objectives",
+            description = "Judge the objectives as 'explore --objectives' does, which adapts the length of the run.")
+    private boolean objectives;
+
+    @Option(names = "--await-operator", description = "With --objectives: run until the operator has restored service.")
+    private boolean awaitsOperator;
+
     @Override
     public Integer call() throws InvalidScenario {
         Scenario scenario = InputFiles.scenario(file, overrides);
-        ViolationStory story = ViolationStory.of(scenario, budget());
         Output output = new Output(spec);
+        if (objectives) {
+            FailureOutcome outcome = FailureCell.simulate(scenario, awaitsOperator);
+            Ruling ruling = Judge.of(outcome.withViolation());
+            output.line(ruling.status().label() + "  " + scenario.name());
+            Summary.of(outcome.withViolation()).text().lines().forEach(output::line);
+            if (outcome.shortfall() != null) {
+                output.line("The objective is not verified: " + outcome.shortfall() + ".");
+            }
+            return ruling.exitStatus();
+        } else if (awaitsOperator) {
+            throw new ParameterException(spec.commandLine(), "--await-operator: expected a command with --objectives");
+        }
+        ViolationStory story = ViolationStory.of(scenario, budget());
         if (!story.violated()) {
             output.line(scenario.name() + ": no violation"
                     + (story.quorumLost()

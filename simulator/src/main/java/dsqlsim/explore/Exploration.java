@@ -1,6 +1,7 @@
 package dsqlsim.explore;
 
 import dsqlsim.explore.Totals.ExploredRun;
+import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
 import dsqlsim.explore.internal.GeneratedFailure.SystemFailures;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.report.SearchResult;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -74,6 +76,11 @@ public final class Exploration {
 
     /** Explains the misses of a search of objectives. {@code store} saves a scenario's text, and returns the command that runs it. */
     public SearchResult explained(boolean shrinks, UnaryOperator<String> store, String command) {
+        return reproduced(shrinks, tried -> store.apply(tried.text()), command);
+    }
+
+    /** Does the same with commands that also repeat a miss which no plain run confirms. The type of a try is internal to dsqlsim. */
+    public SearchResult reproduced(boolean shrinks, Function<FailureTry, String> store, String command) {
         return search.result(totals, shrinks, store, command);
     }
 

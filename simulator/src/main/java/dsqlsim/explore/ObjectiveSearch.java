@@ -1,5 +1,6 @@
 package dsqlsim.explore;
 
+import dsqlsim.assess.internal.FailureCell;
 import dsqlsim.explore.Totals.ExploredRun;
 import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
 import dsqlsim.failure.internal.ScaleModel;
@@ -20,12 +21,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /** The runs and the result of an exploration that looks for missed objectives. A violation's check is its cause. */
 final class ObjectiveSearch {
     /** The key under which the tries that passed with sparse heartbeats are counted. */
     private static final String SPARSE = "sparse heartbeats";
+
+    /** The key under which the tries are counted that lack only the key {@code application} for a pass. */
+    private static final String UNPLACED = "application not stated";
 
     private static final int REMEMBERED_MISSES = 16;
 
@@ -42,8 +45,9 @@ final class ObjectiveSearch {
 
     ExploredRun explore(int number) {
         VariedFailure failure = generator.generate(request.seed(), number);
+        String pass = failure.needsApplication(request.base()) ? UNPLACED : failure.label() + " " + Verdict.MET;
         if (failure.passesWithSparseHeartbeats()) {
-            Map<String, Long> counts = new TreeMap<>(Map.of(failure.label() + " " + Verdict.MET, 1L, SPARSE, 1L));
+            Map<String, Long> counts = new TreeMap<>(Map.of(pass, 1L, SPARSE, 1L));
             return new ExploredRun(number, List.of(), counts, new Coverage(), 0, null);
         }
         FailureTry tried = failure.simulate(List.of());
@@ -52,7 +56,8 @@ final class ObjectiveSearch {
         }
         List<Violation> misses =
                 tried.cause() == null ? List.of() : List.of(new Violation(tried.cause(), failure.kind(), List.of()));
-        Map<String, Long> count = Map.of(failure.label() + " " + tried.verdict(), 1L);
+        Map<String, Long> count =
+                Map.of(tried.verdict() == Verdict.MET ? pass : failure.label() + " " + tried.verdict(), 1L);
         return new ExploredRun(number, misses, count, new Coverage(), 0, null);
     }
 
@@ -66,7 +71,14 @@ final class ObjectiveSearch {
                         + ScaleModel.SETTING + " to off.";
     }
 
-    SearchResult result(Totals totals, boolean shrinks, UnaryOperator<String> store, String command) {
+    /** Returns the request for a missing key, if its absence kept a try from passing. */
+    static List<String> missingKey(Request request, Totals totals) {
+        return totals.events().containsKey(UNPLACED)
+                ? List.of(FailureCell.applicationRequest(request.base()))
+                : List.of();
+    }
+
+    SearchResult result(Totals totals, boolean shrinks, Function<FailureTry, String> store, String command) {
         Map<String, SearchFinding> byCause = new LinkedHashMap<>();
         for (Totals.Finding each : totals.findings()) {
             VariedFailure failure = generator.generate(request.seed(), each.number());
@@ -80,10 +92,12 @@ final class ObjectiveSearch {
             long failed = tries.apply(Verdict.MISSED) + tries.apply(Verdict.UNKNOWN);
             coverage.add(new TargetCoverage(each.kind(), each.target(), tries.apply(Verdict.MET), failed));
         }
+        List<String> missing = missingKey(request, totals);
+        boolean passed = missing.isEmpty() && coverage.stream().anyMatch(each -> each.passed() > 0);
         Verdict verdict = Judge.worst(
                 Judge.worst(
                         byCause.values().stream().map(SearchFinding::verdict).toList()),
-                coverage.stream().anyMatch(each -> each.passed() > 0) ? Verdict.MET : Verdict.UNKNOWN);
+                passed ? Verdict.MET : Verdict.UNKNOWN);
         Scenario system = request.base();
         return new SearchResult(
                 system.name(),
@@ -99,6 +113,6 @@ final class ObjectiveSearch {
                 ProgramVersion.NUMBER,
                 ModelId.current(),
                 request.seed(),
-                List.of());
+                missing);
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The result of a search that another model has finished. This model's generator and runs would not reproduce its findings. */
 final class StoredSearch {
@@ -35,6 +36,8 @@ final class StoredSearch {
                                 a.kind(), a.target(), a.passed() + b.passed(), a.failed() + b.failed()));
             }
         });
+        List<String> missing = ObjectiveSearch.missingKey(request, totals);
+        missing.forEach(each -> verdicts.add(Verdict.UNKNOWN));
         Verdict verdict = verdicts.isEmpty() ? Verdict.UNKNOWN : Judge.worst(verdicts);
         List<SearchFinding> findings = totals.findings().stream()
                 .map(each -> new SearchFinding(
@@ -63,6 +66,6 @@ final class StoredSearch {
                 state.version(),
                 state.model(),
                 request.seed(),
-                state.otherModel().stream().toList());
+                Stream.concat(state.otherModel().stream(), missing.stream()).toList());
     }
 }

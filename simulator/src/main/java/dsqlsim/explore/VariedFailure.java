@@ -19,6 +19,7 @@ import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.DetectorNotes;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.RecoveryPhase;
+import dsqlsim.report.internal.Summary;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.run.internal.ScenarioTimers;
@@ -35,15 +36,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A generated variation of a cell. The draft lists the cell's own fault first. */
 record VariedFailure(String kind, FailureCell cell, Draft draft) implements GeneratedFailure {
     /** The id of a surge that only accompanies the failure. */
     static final String SURGE = "extra-load";
-
-    private static final String UNPLACED = "The file does not say where the application runs";
 
     private static final int OTHER_SEEDS = 4;
 
@@ -140,6 +138,11 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
     }
 
     @Override
+    public boolean needsApplication(Scenario system) {
+        return cell.losesUnplacedClients(system);
+    }
+
+    @Override
     public FailureTry simulate(List<String> overrides) {
         YamlMap file = Document.editable(text());
         overrides.forEach(each -> OverrideEdit.apply(file, each));
@@ -172,7 +175,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
                 && !carriesSurge(varied)) {
             List<Draft> lighter = FaultReductions.milder(varied);
             return lighter.isEmpty()
-                    ? new FailureTry(tried.input(), tried.text(), tried.result(), null, null, false)
+                    ? new FailureTry(tried.input(), tried.text(), tried.result(), null, null, tried.command())
                     : judged(lighter.get(lighter.size() - 1));
         }
         if (tried.verdict() == Verdict.UNKNOWN && first.containsKey("every") && first.containsKey("count")) {
@@ -211,8 +214,8 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
 
     /** A surge that causes an outage by itself says nothing about the failure. */
     private boolean carriesSurge(Draft varied) {
-        FailureOutcome alone = cell.simulate(
-                read(only(varied, varied.list("faults").size() - 1).text()));
+        FailureOutcome alone = FailureCell.simulate(
+                read(only(varied, varied.list("faults").size() - 1).text()), cell.awaitsOperator());
         return alone.downtimeAfter(0) == 0;
     }
 
@@ -221,9 +224,8 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
     }
 
     private FailureTry once(Draft varied, Scenario scenario) {
-        FailureOutcome outcome = cell.simulate(scenario);
-        RunResult checked = outcome.first().trial().result();
-        RunResult result = checked.verdict() == RunVerdict.VIOLATED ? checked : outcome.result();
+        FailureOutcome outcome = FailureCell.simulate(scenario, cell.awaitsOperator());
+        RunResult result = outcome.withViolation();
         boolean violated = result.verdict() == RunVerdict.VIOLATED;
         Verdict verdict = violated ? Verdict.MISSED : outcome.verdict();
         if (verdict != Verdict.MISSED && result.faults().stream().allMatch(each -> each.noEffect() != null)) {
@@ -232,18 +234,16 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
         String cause = verdict == null || verdict == Verdict.MET
                 ? null
                 : violated ? "A safety check is violated" : cause(scenario, outcome);
-        if (verdict == Verdict.MET && cell.losesUnplacedClients(scenario)) {
-            verdict = Verdict.UNKNOWN;
-            cause = UNPLACED;
-        }
         RunResult plain = violated ? result : outcome.last().trial().result();
         boolean exact = !outcome.last().shortened()
-                && outcome.seconds() == result.run().simulated()
+                && Math.ceil(outcome.seconds()) == result.run().simulated()
+                && (!violated || !outcome.extended())
                 && outcome.shortfall() == null
                 && (violated || Judge.objectives(plain.faults(), plain.workloads()) == outcome.verdict())
                 && scenario.settings().scale().heartbeatNanos() == 0;
         Draft whole = varied.copy().put("duration", (long) Math.ceil(outcome.seconds()) + "s");
-        return new FailureTry(varied.text(), whole.text(), exact ? plain : result, verdict, cause, exact);
+        String command = exact ? "run" : "replay --objectives" + (cell.awaitsOperator() ? " --await-operator" : "");
+        return new FailureTry(varied.text(), whole.text(), exact ? plain : result, verdict, cause, command);
     }
 
     private String cause(Scenario scenario, FailureOutcome outcome) {
@@ -273,13 +273,13 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
     }
 
     @Override
-    public SearchFinding explain(FailureTry tried, UnaryOperator<String> command, Consumer<String> progress) {
+    public SearchFinding explain(FailureTry tried, Function<FailureTry, String> command, Consumer<String> progress) {
         return explain(tried, command, progress, this::once);
     }
 
     private SearchFinding explain(
             FailureTry tried,
-            UnaryOperator<String> command,
+            Function<FailureTry, String> command,
             Consumer<String> progress,
             Function<Draft, FailureTry> run) {
         List<FailureTry> failed = new ArrayList<>(List.of(tried));
@@ -296,19 +296,10 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
                 .findFirst();
         FailureTry shown = confirmed.orElse(tried);
         RunResult result = shown.result();
-        List<String> details = new ArrayList<>(Judge.of(result).reasons());
+        List<String> details = new ArrayList<>(Summary.of(result).text().lines().toList());
         Optional<FaultResult> missed = missed(result, shown.verdict());
-
-        missed.filter(each -> each.objective().rtoVerdict() == Verdict.MISSED)
-                .map(each -> LongestOutage.of(result, each, false).longest())
-                .map(OutageCause::waitOf)
-                .filter(each -> each.setting() != null)
-                .ifPresent(each -> details.add("The wait depends on " + each.setting() + " = " + each.value() + "."));
-        if (UNPLACED.equals(shown.cause())) {
-            details.add("The command tests only the database, which passes. Give each workload an 'application',"
-                    + " or write 'application: external'.");
-        } else if (confirmed.isEmpty()) {
-            details.add("This result comes from a shortened run, and no plain run has confirmed it.");
+        if (confirmed.isEmpty()) {
+            details.add("No plain run has confirmed this result, so the command repeats the run of the search.");
         }
         List<String> faults = Draft.of(shown.text()).list("faults").stream()
                 .map(each -> YamlNode.of(each).flow().toString().strip())
@@ -322,11 +313,11 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
                 missed.map(each -> assumptions(result, each)).orElse(List.of()),
                 OTHER_SEEDS,
                 failed.size() - 1,
-                command.apply(shown.text()));
+                command.apply(shown));
     }
 
     /** Explains a try, with sparse heartbeats for the other seeds. The figures still come from real ones. */
-    SearchFinding explainQuickly(FailureTry tried, UnaryOperator<String> command) {
+    SearchFinding explainQuickly(FailureTry tried, Function<FailureTry, String> command) {
         boolean violated = tried.result().verdict() == RunVerdict.VIOLATED;
         return explain(
                 tried,
@@ -337,7 +328,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
 
     /** Returns a try with the figures that {@code run} prints for its text; empty if that run has another verdict, or is too long. */
     private static Optional<FailureTry> confirmed(FailureTry tried, Consumer<String> progress) {
-        if (tried.exact() || UNPLACED.equals(tried.cause())) {
+        if (tried.exact()) {
             return Optional.of(tried);
         }
         Scenario whole = read(tried.text());
@@ -347,7 +338,8 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
         progress.accept("a run at full length");
         RunResult plain = Experiment.run(whole.exact(), whole.topology().design(), whole.seed(), Options.STANDARD);
         return Judge.of(plain).verdict() == tried.verdict()
-                ? Optional.of(new FailureTry(tried.input(), tried.text(), plain, tried.verdict(), tried.cause(), true))
+                        && Judge.of(plain).violated() == Judge.of(tried.result()).violated()
+                ? Optional.of(new FailureTry(tried.input(), tried.text(), plain, tried.verdict(), tried.cause(), "run"))
                 : Optional.empty();
     }
 

@@ -77,10 +77,17 @@ public final class ViolationFile {
                 : " --budget " + request.budget().label();
     }
 
+    /** Returns the arguments that reproduce a finding from its file. One run cannot show that two runs differ. */
+    public static String command(String file, Finding finding, Request request) {
+        return finding.check().equals(Violation.DIFFERS)
+                ? "run " + file + " --verify"
+                : "replay " + file + budgetOption(request);
+    }
+
     private static byte[] content(Path file, Finding finding, Request request, String body) {
         String header = "# Found by dsqlsim explore: run " + finding.number() + " of seed " + request.seed()
-                + ", budget " + request.budget().label() + ". Reproduce: dsqlsim replay " + file.getFileName()
-                + budgetOption(request) + "\n#\n";
+                + ", budget " + request.budget().label() + ". Reproduce: dsqlsim "
+                + command(file.getFileName().toString(), finding, request) + "\n#\n";
         return (header + body).getBytes(StandardCharsets.UTF_8);
     }
 

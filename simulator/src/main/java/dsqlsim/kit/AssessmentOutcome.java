@@ -109,6 +109,7 @@ public final class AssessmentOutcome {
                     .ifPresent(remedy ->
                             message.append(" Remedy: ").append(remedy.change()).append('.'));
         }
-        return new AssertionError(message + "\nagain: " + result().reproduce());
+        // Without a finding, the command passes and only shows the figures.
+        return new AssertionError(message + (findings.isEmpty() ? "\nreport: " : "\nagain: ") + result().reproduce());
     }
 }

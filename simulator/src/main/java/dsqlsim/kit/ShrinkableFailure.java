@@ -4,14 +4,18 @@ import dsqlsim.assess.internal.FailureCell;
 import dsqlsim.explore.internal.GeneratedFailure;
 import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
 import dsqlsim.report.PassStatus;
+import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SearchResult.SearchFinding;
 import dsqlsim.report.Story;
+import dsqlsim.report.Verdict;
+import dsqlsim.report.internal.Summary;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.jqwik.api.Shrinkable;
 import net.jqwik.api.ShrinkingDistance;
@@ -88,21 +92,32 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
         sequence.count(failure.label(), unplaced ? " (database only)" : "", tried.verdict() != null);
         missed = tried.cause() != null;
         Dsqlsim whole = Dsqlsim.yaml(tried.text());
+        Supplier<String> explanation = missed ? () -> message(tried) : null;
+        // A miss must not shrink to a failure that only lacks a key.
+        if (!missed && parent == null && failure.needsApplication(scenario)) {
+            explanation = () -> FailureCell.applicationRequest(scenario) + ".";
+        }
+        boolean violated = tried.result().verdict() == RunVerdict.VIOLATED;
         return new RunOutcome(
                 Reproduction.withCommand(tried.result(), Reproduction.piped(whole.read(), scenario.seed())),
                 whole,
-                () -> command("run", tried.text()),
-                missed ? () -> message(tried) : null);
+                () -> violated ? command(tried) : command("run", tried.text()),
+                explanation);
     }
 
     private String message(FailureTry tried) {
-        String heading = tried.cause() + " (" + failure.label() + ").\n";
+        String heading = failure.label() + "\n";
         if (superseded) {
-            return heading + "A milder form fails too.\nagain: " + command("run", tried.text());
+            return heading + Summary.of(tried.result()).headline() + "\nA milder form fails too.\nagain: "
+                    + command(tried);
         }
         SearchFinding found = failure.explain(
-                tried, text -> command("run", text) + remedies(text), step -> progress("confirming", step));
-        return heading + String.join("\n", found.lines()) + "\nagain: " + found.reproduce();
+                tried, shown -> command(shown) + remedies(shown.text()), step -> progress("confirming", step));
+        // A summary explains only downtime that was measured.
+        boolean explained = tried.verdict() == Verdict.MISSED
+                && !Summary.of(tried.result()).cause().isEmpty();
+        return heading + (explained ? "" : tried.cause() + ".\n") + String.join("\n", found.lines()) + "\nagain: "
+                + found.reproduce();
     }
 
     private static String remedies(String text) {
@@ -111,6 +126,10 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
                 + (rows.size() > 1
                         ? "\nThat command tests each fault alone. Test its remedies with this property."
                         : "");
+    }
+
+    private static String command(FailureTry tried) {
+        return command(tried.command(), tried.file());
     }
 
     /** Writes a scenario to the build's folder, and returns a command for it. The name depends on the text, so tests can run in parallel. */

@@ -59,7 +59,7 @@ export class Assessment {
     showReport('document-report', 'Assessment document', report, name + '-assessment.html');
   }
 
-  #option({facts, edits, file, scenario}) {
+  #option({facts, patch, file, scenario}) {
     const list = make('dl');
     for (const {name, phrases} of facts) {
       const value = make('dd');
@@ -69,8 +69,7 @@ export class Assessment {
       list.append(make('dt', name), value);
     }
     const details = make('details');
-    details.append(make('summary', 'Edits to the file'), make('ul'));
-    details.lastChild.append(...edits.map(each => make('li', each)));
+    details.append(make('summary', 'Edits to the file'), make('pre', patch.join('\n')));
     const open = Object.assign(make('a', 'Open the corrected scenario'), {target: '_blank'});
     this.#link(file.replace(/\.yaml$/, ''), scenario).then(address => open.href = address);
     const save = make('a', 'Download ' + file);

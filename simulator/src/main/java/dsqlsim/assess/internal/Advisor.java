@@ -46,7 +46,7 @@ final class Advisor {
 
     /** Adds the findings and options to a draft. {@code verdict} adds the work of the last stage. */
     AssessmentAdvice addTo(AssessmentDraft draft, boolean verdict) {
-        OptionChoice choice = verdict ? options.settled() : options.screened();
+        OptionChoice choice = options.choose(verdict);
         choice.options().forEach((option, merits) -> addOption(draft, option, merits, verdict));
         draft.addFindings(findings, trials.each(findings, each -> remediesOf(each, choice)));
         return new AssessmentAdvice(

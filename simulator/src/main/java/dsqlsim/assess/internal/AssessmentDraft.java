@@ -137,7 +137,8 @@ final class AssessmentDraft {
                     group.worst().trial().target().label(),
                     group.worst().effect(),
                     remedies,
-                    group.mechanism(tried.get(i))));
+                    group.mechanism(tried.get(i)),
+                    group.experiments().isEmpty() ? null : group.experiments().get(0).evidence().strip()));
         }
     }
 
@@ -239,7 +240,11 @@ final class AssessmentDraft {
                     + set.system().settings().written(id));
             file.map("settings").remove(id);
         }
-        if (fails || screened) {
+        List<String> consequences = new ArrayList<>(caveats(own, set.changes(), set.system()));
+        if (fails && Symptom.ofColumn(column).stream().allMatch(each -> each.trial().databasePasses())) {
+            consequences.add(0, FailureCell.applicationRequest(set.system().scenario()) + ".");
+            file.footer(consequences.get(0));
+        } else if (fails || screened) {
             file.footer(
                     fails
                             ? "This system still misses an objective."
@@ -259,11 +264,12 @@ final class AssessmentDraft {
                 merits,
                 set.changes().stream().map(SystemChange::words).toList(),
                 FileEdits.between(own.file(), set.system().file()),
-                caveats(own, set.changes(), set.system()),
+                consequences,
                 changes,
                 screened,
                 RealSetting.names(own, set.changes()),
-                worse));
+                worse,
+                LineEdits.of(request.scenario().source().text(), own.file(), set.system().file())));
         if (first && !fails) {
             recommendation = changes;
             recommendedText = set.system().text();

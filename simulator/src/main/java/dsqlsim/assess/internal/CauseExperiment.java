@@ -94,35 +94,29 @@ record CauseExperiment(
                 + ", ";
     }
 
-    /** Returns sentences with the measurement that explains the symptom, and then the effect of the change. The fix has the figures. */
-    String mechanism() {
+    /** Returns the measurements of the unchanged system that explain the symptom. Each sentence ends with a space. */
+    String evidence() {
         if (symptom.isUnverified()) {
-            return "The objective is not verified: " + symptom.effect().unknown() + ". " + condition()
-                    + (removesSymptom() ? "it is met." : "the harm falls.");
+            return "The objective is not verified: " + symptom.effect().unknown() + ". ";
+        }
+        // With several changes, the first run has the others, so its phases are not those of the unchanged system.
+        return symptom.losesData() ? "" : load() + (changes.size() > 1 ? "" : share("Nearly all", "About "));
+    }
+
+    /** Returns the evidence, and then the effect of the change. The fix has the figures. */
+    String mechanism() {
+        String start = evidence() + condition();
+        if (symptom.isUnverified()) {
+            return start + (removesSymptom() ? "it is met." : "the harm falls.");
         }
         if (symptom.losesData()) {
-            return condition() + "the data at risk falls"
+            return start + "the data at risk falls"
                     + (removesSymptom() ? " to within the objective." : ", but is still too much.");
         }
-        String effect = condition()
-                + (removesSymptom()
-                        ? "service is back in time."
-                        : "the harm falls by half or more, but is still too much.");
-        Optional<String> wait = Optional.ofNullable(after.measured().effect())
-                .filter(each -> each.rto() != null && !each.downtime().is(ExtentKind.AT_LEAST))
-                .flatMap(this::shortenedPhase)
-                .map(this::share);
-        if (changes.size() > 1) {
-            // The first run has the other changes, so its phases are not those of the unchanged system.
-            return load()
-                    + effect
-                    + wait.map(each -> " Without the first change, " + each + ".")
-                            .orElse("");
-        }
-        return load()
-                + wait.map(each -> each.replaceFirst("^nearly", "Nearly").replaceFirst("^(?=\\d)", "About ") + ". ")
-                        .orElse("")
-                + effect;
+        String effect =
+                removesSymptom() ? "service is back in time." : "the harm falls by half or more, but is still too much.";
+        String wait = changes.size() > 1 ? share("nearly all", "").strip() : "";
+        return start + effect + (wait.isEmpty() ? "" : " Without the first change, " + wait);
     }
 
     private static String lowered(SystemChange change) {
@@ -190,13 +184,21 @@ record CauseExperiment(
                                 && !Symptom.UNSPECIFIC.contains(each));
     }
 
-    private String share(RecoveryPhase phase) {
+    /** Returns a sentence on that phase, which starts with {@code all} or with {@code about} and its length; empty without one. */
+    private String share(String all, String about) {
+        RecoveryPhase phase = Optional.ofNullable(after.measured().effect())
+                .filter(each -> each.rto() != null && !each.downtime().is(ExtentKind.AT_LEAST))
+                .flatMap(this::shortenedPhase)
+                .orElse(null);
+        if (phase == null) {
+            return "";
+        }
         FailureEffect was = before.measured().effect();
         double seconds = phase.secondsIn(was.parts());
         boolean creation = phase == RecoveryPhase.REBUILD
                 && before.measured().evidence().timers().stream().anyMatch(UserFact.CREATION_TIMERS::contains);
-        return (seconds > NEARLY_ALL * was.rto() ? "nearly all" : Figures.duration(seconds))
-                + " of the downtime goes to " + (creation ? "the creation of an instance" : phase.label());
+        return (seconds > NEARLY_ALL * was.rto() ? all : about + Figures.duration(seconds))
+                + " of the downtime goes to " + (creation ? "the creation of an instance" : phase.label()) + ". ";
     }
 
     /** Returns the numbers that the change replaces, in parentheses; empty if it has none. */

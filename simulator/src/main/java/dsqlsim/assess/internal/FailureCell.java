@@ -17,6 +17,7 @@ import dsqlsim.yaml.internal.YamlMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** One failure of a system, with the operator and the objective that an assessment gives it. {@code explore} varies it. */
 public final class FailureCell {
@@ -94,6 +95,21 @@ public final class FailureCell {
                 && new SystemTarget(system, row, target).losesUnplacedClients();
     }
 
+    /** Returns the sentences that ask for the missing key {@code application}, without the last full stop. */
+    public static String applicationRequest(Scenario scenario) {
+        String names = scenario.workloads().stream()
+                .filter(each -> each.application() == null)
+                .map(each -> "'" + each.name() + "'")
+                .collect(Collectors.joining(", "));
+        return "The loss of a region cannot pass until the file says where the application runs. To judge only the"
+                + " database, add 'application: external' to the workload " + names
+                + ". To judge the whole service, add 'application: {standby: REGION}'";
+    }
+
+    public boolean awaitsOperator() {
+        return target.style() == RunStyle.OPERATED;
+    }
+
     public String kind() {
         return row.name();
     }
@@ -121,13 +137,10 @@ public final class FailureCell {
     }
 
     /** Simulates a variation of {@link #text} at full size, with safety checks, until its outcome is known. */
-    public FailureOutcome simulate(Scenario varied) {
+    public static FailureOutcome simulate(Scenario varied, boolean awaitsOperator) {
         RunRequest request = RunRequest.verdict(ScaleModel.NONE);
         return new FailureRun(
-                        varied,
-                        varied.seed(),
-                        Options.STANDARD,
-                        target.style() == RunStyle.OPERATED ? request.awaitingOperator() : request)
+                        varied, varied.seed(), Options.STANDARD, awaitsOperator ? request.awaitingOperator() : request)
                 .simulate();
     }
 

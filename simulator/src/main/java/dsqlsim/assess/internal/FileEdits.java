@@ -84,7 +84,7 @@ final class FileEdits {
         return named;
     }
 
-    private static String line(YamlNode node) {
+    static String line(YamlNode node) {
         if (node instanceof YamlMap map) {
             return map.keys().stream()
                     .map(key -> key + ": " + line(map.get(key)))

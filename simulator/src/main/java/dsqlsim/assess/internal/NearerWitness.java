@@ -35,9 +35,7 @@ final class NearerWitness implements Remedy {
                                 "Move the witness to " + each + " (topology.witness)",
                                 ChangeEffort.TOPOLOGY,
                                 (file, changed) -> move(file, changed.witness(), each))
-                        .withCaveat(
-                                "A new witness needs a new cluster. It stores the journal, so check that the data may be kept in "
-                                        + each + "."))
+                        .withCaveat("A new witness needs a new cluster, and stores the journal."))
                 .toList();
     }
 

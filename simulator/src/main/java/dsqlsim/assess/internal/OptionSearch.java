@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 
 /**
- * Finds up to three options for a system that misses: the cheapest one that keeps the database, and those with the least change, the
+ * Finds up to three options for a system that misses: the changes that confirmed the causes, and those with the least change, the
  * lowest cost and the best recovery. Candidates start from the
  * system itself and from every other architecture. They are screened with one run of each target. Only the recommended one gets a verdict.
  * If it loses its lead by that, the next one takes its place.
@@ -78,6 +78,7 @@ final class OptionSearch {
     private final Trials screening;
     private final SystemFile system;
     private final List<Symptom> symptoms;
+    private final List<SystemChange> confirmed;
     private final List<OptionCandidate> candidates = new ArrayList<>();
 
     /** By architecture: the end of the sentence that says why it is no option. */
@@ -105,6 +106,7 @@ final class OptionSearch {
         this.screening = trials.screening(symptoms);
         this.system = system;
         this.symptoms = symptoms;
+        this.confirmed = confirmed;
         if (symptoms.isEmpty()) {
             return;
         }
@@ -118,8 +120,7 @@ final class OptionSearch {
         add(own, false);
 
         starts.addAll(singles);
-        // The greedy search can choose a cheap change that causes another miss, or one that includes several.
-        if ((!own.remaining().isEmpty() || size(own) > own.changes().size()) && !confirmed.isEmpty()) {
+        if (!confirmed.isEmpty()) {
             starts.add(confirmed);
         }
         if (!own.remaining().isEmpty() || symptoms.stream().anyMatch(each -> each.part() != ObjectivePart.PLACEMENT)) {
@@ -153,10 +154,58 @@ final class OptionSearch {
                 .findFirst();
     }
 
-    /** Returns one option. Other databases are searched only if no change of the present one passes. */
-    OptionChoice screened() {
-        for (int distance = 0; distance <= OTHER_DATABASE; distance++) {
-            search(distance);
+    /** Returns the options of a stage. The first one changes only the workloads that need it. */
+    OptionChoice choose(boolean verdict) {
+        OptionChoice choice = verdict ? settled() : screened();
+        Map<OptionCandidate, List<OptionMerit>> options = new LinkedHashMap<>();
+        if (!choice.hasPassingOption()) {
+            lackingOnlyApplication().ifPresent(each -> options.put(narrowed(each), List.of()));
+        }
+        choice.options.forEach((option, merits) -> {
+            if (options.size() < (verdict ? MAX_OPTIONS : 1)) {
+                options.put(options.isEmpty() && !option.settled ? narrowed(option) : option, merits);
+            }
+        });
+        return new OptionChoice(options, choice.reason, choice.considered);
+    }
+
+    private OptionCandidate narrowed(OptionCandidate option) {
+        ChangeSet narrow = RemedyCombination.narrowed(screening, system, symptoms, option.set);
+        return narrow.equals(option.set) || (narrow.remaining().isEmpty() && passedByLuck(narrow.system()))
+                ? option
+                : new OptionCandidate(narrow, option.cost, option.harms, false);
+    }
+
+    /** Returns the confirmed changes, if only the missing key {@code application} keeps them from passing. */
+    private Optional<OptionCandidate> lackingOnlyApplication() {
+        Set<String> unknown = new LinkedHashSet<>();
+        system.judgedFailures().forEach(row -> unknown.add(row.name() + "/" + ObjectivePart.PLACEMENT));
+        return SystemChange.changed(system, confirmed)
+                .filter(each -> each.hasUnplacedClients() && !wasRefuted(each))
+                .filter(each -> new Retest(screening, each).firstSymptom(symptoms, unknown).isEmpty())
+                .filter(each -> !passedByLuck(each))
+                .map(each -> new OptionCandidate(new ChangeSet(confirmed, each, unknown), cost(each), Map.of(), false));
+    }
+
+    /** Returns true if each change confirmed a cause, or gives the application the place that a pass needs. */
+    private boolean followsFromFindings(OptionCandidate option) {
+        List<String> others = new ArrayList<>(
+                option.set.changes().stream().map(SystemChange::text).toList());
+        boolean places = system.hasUnplacedClients() && !option.set.system().hasUnplacedClients();
+        return others.removeAll(confirmed.stream().map(SystemChange::text).toList())
+                && others.size() <= (places ? 1 : 0);
+    }
+
+    /** Returns one option. Other regions and databases are searched only if the confirmed changes fail, or cost too much. */
+    private OptionChoice screened() {
+        search(0, ChangeEffort.SCHEMA);
+        boolean found = candidates.stream()
+                .anyMatch(each -> each.set.remaining().isEmpty()
+                        && followsFromFindings(each)
+                        && each.cost <= cost(system) + EXCESS_COST
+                        && sideEffects(each).broken() == null);
+        for (int distance = 0; distance <= OTHER_DATABASE && !found; distance++) {
+            search(distance, ChangeEffort.REWRITE);
             if (candidates.stream().anyMatch(each -> each.set.remaining().isEmpty())) {
                 break;
             }
@@ -179,8 +228,8 @@ final class OptionSearch {
     }
 
     /** Searches from every start within a distance that can still lead, the smallest change first. */
-    private void search(int distance) {
-        for (ChangeEffort effort : ChangeEffort.values()) {
+    private void search(int distance, ChangeEffort most) {
+        for (ChangeEffort effort : List.of(ChangeEffort.values()).subList(0, most.ordinal() + 1)) {
             List<List<SystemChange>> wanted = starts.stream()
                     .filter(each -> SystemChange.effort(each) == effort
                             && distance(each, SystemChange.apply(system, each).orElseThrow()) <= distance
@@ -208,7 +257,7 @@ final class OptionSearch {
     OptionChoice settled() {
         while (true) {
             screened();
-            search(OTHER_DATABASE);
+            search(OTHER_DATABASE, ChangeEffort.REWRITE);
             OptionChoice choice = choice(winners(MAX_OPTIONS));
             OptionCandidate leader =
                     choice.options.keySet().stream().findFirst().orElse(null);
@@ -221,10 +270,11 @@ final class OptionSearch {
 
     private void settle(OptionCandidate leader) {
         candidates.remove(leader);
-        ChangeSet tested =
-                new RemedyCombination(trials, system, symptoms, leader.set.changes()).search(missed::contains);
+        List<SystemChange> changes =
+                RemedyCombination.narrowed(trials, system, symptoms, leader.set).changes();
+        ChangeSet tested = new RemedyCombination(trials, system, symptoms, changes).search(missed::contains);
         tested.remaining().stream().filter(missed::contains).forEach(tolerated::add);
-        if (!tested.remaining().isEmpty() || !tested.changes().equals(leader.set.changes())) {
+        if (!tested.remaining().isEmpty() || !tested.changes().equals(changes)) {
             refuted.add(leader.set.system().text());
         }
         candidates.removeIf(
@@ -343,7 +393,7 @@ final class OptionSearch {
         return SideEffects.of(trials, symptoms, system, option.set.system());
     }
 
-    /** Returns the cheapest candidate that keeps the database and breaks nothing. The fewest side effects decide a tie. */
+    /** Returns a candidate that keeps the database and breaks nothing: one that follows from the findings, or else the cheapest. */
     private Optional<OptionCandidate> keeping(List<OptionCandidate> some) {
         List<OptionCandidate> own = lowest(
                 some.stream().filter(this::keepsDatabase).toList(),
@@ -351,6 +401,7 @@ final class OptionSearch {
         if (own.isEmpty()) {
             return Optional.empty();
         }
+        own = lowest(own, each -> followsFromFindings(each) ? 0 : 1);
         List<OptionCandidate> tied = least(
                 lowest(cheapest(own), each -> sideEffects(each).sentences().size()));
         return Optional.of(quickest(lowest(tied, each -> workarounds(each.set))).get(0));
@@ -431,6 +482,9 @@ final class OptionSearch {
         String reason = keepsDatabase(first)
                 ? "It keeps the database, and no other tested way to do so costs less."
                 : "No tested change of the present database meets every objective.";
+        if (followsFromFindings(first)) {
+            reason = "It keeps the database, and removes the confirmed causes.";
+        }
         return new OptionChoice(winners, first.set.remaining().isEmpty() ? reason : "", considered);
     }
 

@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -189,6 +190,36 @@ final class RemedyCombination {
     private Optional<ChangeProbe> probe(Symptom symptom, List<SystemChange> changes) {
         return Retest.after(trials, symptom, changes)
                 .map(trial -> new ChangeProbe(changes, trial.system(), trial.measured()));
+    }
+
+    /** Limits each change to the workloads that miss without it, unless a symptom then returns. */
+    static ChangeSet narrowed(Trials trials, SystemFile original, List<Symptom> symptoms, ChangeSet whole) {
+        ChangeSet best = whole;
+        List<WorkloadSpec> workloads = original.scenario().workloads();
+        for (int i = 0; i < whole.changes.size() && workloads.size() > 1; i++) {
+            List<SystemChange> changes = new ArrayList<>(best.changes);
+            SystemChange change = changes.remove(i);
+            // A schema and a topology belong to all workloads.
+            if (change.effort().compareTo(SystemChange.ChangeEffort.SCHEMA) >= 0) {
+                continue;
+            }
+            List<TargetTrial> without = trials.each(
+                    symptoms,
+                    each -> Retest.after(trials.screening(symptoms), each, changes)
+                            .orElse(each.trial()));
+            List<String> missing = workloads.stream()
+                    .map(WorkloadSpec::name)
+                    .filter(name -> without.stream().anyMatch(each -> each.isMissedBy(name)))
+                    .toList();
+            changes.add(i, change.onlyFor(missing));
+            SystemFile narrow = SystemChange.changed(original, changes).orElse(best.system);
+            if (!missing.isEmpty()
+                    && !narrow.text().equals(best.system.text())
+                    && new Retest(trials, narrow).firstSymptom(symptoms, whole.remaining).isEmpty()) {
+                best = new ChangeSet(changes, narrow, whole.remaining);
+            }
+        }
+        return best;
     }
 
     /** Removes or softens each added change if the fixed symptoms stay away without it. The most disruptive one is considered first. */

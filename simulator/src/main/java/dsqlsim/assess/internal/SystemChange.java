@@ -16,8 +16,18 @@ import java.util.function.Predicate;
  * @param text an imperative clause with the keys that it sets. Changes with equal texts are equal.
  * @param caveat a sentence on the consequences that the simulation does not show; null if there are none
  * @param edit returns the changed system, or nothing if the change does not fit it
+ * @param workloads the names of the only workloads that it changes; empty if it changes each one that it fits
  */
-record SystemChange(String text, ChangeEffort effort, String caveat, Function<SystemFile, Optional<SystemFile>> edit) {
+record SystemChange(
+        String text,
+        ChangeEffort effort,
+        String caveat,
+        Function<SystemFile, Optional<SystemFile>> edit,
+        List<String> workloads) {
+
+    SystemChange(String text, ChangeEffort effort, String caveat, Function<SystemFile, Optional<SystemFile>> edit) {
+        this(text, effort, caveat, edit, List.of());
+    }
 
     /** The kinds of change, from the least disruptive to the most. */
     enum ChangeEffort {
@@ -83,11 +93,26 @@ record SystemChange(String text, ChangeEffort effort, String caveat, Function<Sy
 
     /** Returns the text without the keys at its end. */
     String words() {
-        return text.replaceFirst(" \\([a-z][^()]*(\\([^()]*\\))?\\)$", "");
+        return text.replaceFirst(" \\([a-z][^()]*(\\([^()]*\\))?\\)$", "")
+                + (workloads.isEmpty() ? "" : ", only for '" + String.join("' and '", workloads) + "'");
+    }
+
+    /** Returns the same change for some workloads. The others stay as they are. */
+    SystemChange onlyFor(List<String> names) {
+        Function<SystemFile, Optional<SystemFile>> narrow = system -> edit.apply(system)
+                .flatMap(changed -> changed.edited(file -> {
+                    List<YamlMap> before = SystemFile.maps(system.file(), "workload");
+                    for (int i = 0; i < before.size(); i++) {
+                        if (!names.contains(system.scenario().workloads().get(i).name())) {
+                            file.list("workload").elements().set(i, before.get(i));
+                        }
+                    }
+                }));
+        return new SystemChange(text, effort, caveat, narrow, names);
     }
 
     SystemChange withCaveat(String sentence) {
-        return new SystemChange(text, effort, sentence, edit);
+        return new SystemChange(text, effort, sentence, edit, workloads);
     }
 
     static List<SystemChange> withCaveat(List<SystemChange> changes, String sentence) {

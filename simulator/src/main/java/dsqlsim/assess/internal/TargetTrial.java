@@ -123,6 +123,13 @@ record TargetTrial(
         return passes() || measured.isUnplaced();
     }
 
+    /** Returns true if a workload was not back within the RTO in some run. */
+    boolean isMissedBy(String workload) {
+        return details()
+                .map(each -> each.workloads() == null ? null : each.workloads().get(workload))
+                .anyMatch(each -> each != null && (!each.is(ExtentKind.MEASURED) || each.seconds() > row.rtoSeconds()));
+    }
+
     /** Returns the scenario of the worst run. */
     String scenarioText() {
         return shown.run.textOf(measured, "What happens in this failure? " + row.name() + ", " + target.label() + ".");

@@ -3,9 +3,10 @@ package dsqlsim.explore.internal;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SearchResult.SearchFinding;
 import dsqlsim.report.Verdict;
+import dsqlsim.scenario.Scenario;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /** A user's system with generated faults. */
 public interface GeneratedFailure {
@@ -17,14 +18,17 @@ public interface GeneratedFailure {
     /** Returns failures with fewer or milder faults, the smallest first. */
     List<GeneratedFailure> smaller();
 
+    /** Returns true if a pass proves nothing, because the system does not say whether its application is lost too. */
+    boolean needsApplication(Scenario system);
+
     /** Simulates the failure with {@code --set} overrides, until its outcome is known. */
     FailureTry simulate(List<String> overrides);
 
     /**
-     * Explains a try that did not pass, which takes further runs. {@code command} gives the command for a scenario's text, and
+     * Explains a try that did not pass, which takes further runs. {@code command} gives the command that repeats a try, and
      * {@code progress} receives a phrase before each run.
      */
-    SearchFinding explain(FailureTry tried, UnaryOperator<String> command, Consumer<String> progress);
+    SearchFinding explain(FailureTry tried, Function<FailureTry, String> command, Consumer<String> progress);
 
     /** The failures of one system. */
     interface SystemFailures {
@@ -38,10 +42,20 @@ public interface GeneratedFailure {
      * One simulation.
      *
      * @param input the scenario that the engine was given
-     * @param text the same, with the duration at which {@code run} gives the same verdict
+     * @param text the same, with the duration that the engine needed
      * @param verdict null if the try tested nothing: no fault had an effect, or the system carries no surge
      * @param cause a title that is equal for misses with one cause; null if the try did not fail
-     * @param exact true if {@code run} makes the same simulation
+     * @param command the subcommand, with its options, that repeats this simulation from {@link #file}
      */
-    record FailureTry(String input, String text, RunResult result, Verdict verdict, String cause, boolean exact) {}
+    record FailureTry(String input, String text, RunResult result, Verdict verdict, String cause, String command) {
+
+        /** Returns true if {@code run} makes the same simulation. */
+        public boolean exact() {
+            return command.equals("run");
+        }
+
+        public String file() {
+            return exact() ? text : input;
+        }
+    }
 }

@@ -46,6 +46,12 @@ public record FailureOutcome(
         return last.trial() != first.trial();
     }
 
+    /** Returns the result, or that of the first run if it violated a safety check. A longer run can omit the checks. */
+    public RunResult withViolation() {
+        RunResult checked = first.trial().result();
+        return checked.verdict() == RunVerdict.VIOLATED ? checked : result;
+    }
+
     /** Returns the verdict on all objectives; null if none applies. */
     public @Nullable Verdict verdict() {
         return Judge.objectives(result.faults(), result.workloads());

@@ -169,6 +169,7 @@ public final class LabAssessment implements AssessmentListener {
                 .with("title", AssessmentReport.title(files.result(), option))
                 .with("facts", facts)
                 .with("edits", new JsonArray(option.edits()))
+                .with("patch", new JsonArray(option.patch().stream().flatMap(each -> each.printed().stream()).toList()))
                 .with("file", path.substring(path.lastIndexOf('/') + 1));
     }
 
