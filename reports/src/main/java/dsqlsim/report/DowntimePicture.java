@@ -82,8 +82,8 @@ final class DowntimePicture {
                 .ifPresent(limit -> svg.path(
                         "objective", "M" + Math.round(x(limit)) + " " + Math.round(y - 5) + "l4 5l-4 5l-4 -5z"));
         String downtime = AssessmentWords.downtime(effect);
-        String loss = AssessmentWords.atRisk(effect)
-                .map(each -> "; " + each.replace("writes after the mistake at risk", "later writes lost"))
+        String loss = AssessmentWords.atRisk(effect, effect.detail().afterMistake())
+                .map(each -> "; " + each)
                 .orElse("");
         svg.text(
                 "axis",

@@ -1,6 +1,7 @@
 package dsqlsim.report;
 
 import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.ComposedReport.Phrase;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
@@ -43,7 +44,7 @@ final class MatrixSections {
         String rows = fixed.stream()
                 .filter(each -> AssessmentWords.isUnmet(each)
                         || CellChange.same(each, now).filter(AssessmentWords::isUnmet).isPresent())
-                .map(each -> " " + each.failure() + " " + figures(each).plain() + ".")
+                .map(each -> " " + each.failure() + " " + figures(each).phrases().stream().map(Phrase::text).collect(Collectors.joining(" ")) + ".")
                 .collect(Collectors.joining());
         return new Section("matrix", "", rows.isEmpty() ? List.of() : List.of(new ReportText(titleOf(fixed) + ":" + rows)));
     }

@@ -16,7 +16,7 @@ final class LineEdits {
     private final List<LineEdit> edits = new ArrayList<>();
 
     private LineEdits(String text) {
-        lines = text.lines().toList();
+        lines = split(text);
     }
 
     /**
@@ -33,7 +33,7 @@ final class LineEdits {
                 return search.edits;
             }
         }
-        return List.of(new LineEdit(0, (int) text.lines().count(), wanted.toString().lines().toList()));
+        return List.of(new LineEdit(0, split(text).size(), split(wanted.toString())));
     }
 
     /** Applies the difference between two values to a third. New keys come last. Null stands for an absent value. */
@@ -101,7 +101,7 @@ final class LineEdits {
         List<String> text = new ArrayList<>();
         if (value != null) {
             YamlNode alone = parent instanceof YamlList ? new YamlList().add(value) : new YamlMap().put(key, value);
-            for (String line : alone.toString().split("\n", 0)) {
+            for (String line : split(alone.toString())) {
                 if (!text.isEmpty() || !line.matches("(#.*)?")) {
                     text.add((text.isEmpty() ? lead : lead.replace('-', ' ')) + line);
                 }
@@ -131,6 +131,10 @@ final class LineEdits {
 
     private static YamlNode child(YamlNode node, String key) {
         return node instanceof YamlList list ? list.elements().get(Integer.parseInt(key)) : ((YamlMap) node).get(key);
+    }
+
+    private static List<String> split(String text) {
+        return List.of(text.split("\r?\n", 0));
     }
 
     private static boolean same(YamlNode one, YamlNode other) {

@@ -42,6 +42,10 @@ public final class AdviceChecks {
                     .as("an option hides no miss")
                     .noneMatch(
                             each -> unmet.contains(each.failure()) && each.effect() != null && each.verdict() == null);
+            SystemFile pasted = Assessments.system(PastedFixTest.pasted(text, option.patch()), Assessments.FEW_RUNS);
+            assertThat(FileEdits.between(Assessments.system(text, Assessments.FEW_RUNS).file(), pasted.file()))
+                    .as("the printed lines make the edits")
+                    .containsExactlyInAnyOrderElementsOf(option.edits());
             if (option.screened()) {
                 assertThat(AssessmentReport.status(option)).isNotEqualTo("PASS");
                 assertThat(option.changed().cells()).noneMatch(each -> each.verdict() == Verdict.MET);

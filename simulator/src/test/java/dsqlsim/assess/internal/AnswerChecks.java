@@ -24,11 +24,11 @@ final class AnswerChecks {
                         "assumed",
                         "system",
                         "findings",
-                        "margins",
                         "assumptions",
                         "again",
                         "not-tested"))
                 .allMatch(id -> html.contains("id=\"" + id + "\""));
+        assertThat(html.contains("id=\"margins\"") || result.stage() != AssessmentStage.END).isTrue();
         if (result.findings().size() <= 2) {
             assertThat(List.of(html.substring(html.indexOf("<body>")), markdown))
                     .allSatisfy(each ->

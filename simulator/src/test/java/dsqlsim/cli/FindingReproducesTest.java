@@ -1,0 +1,91 @@
+package dsqlsim.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dsqlsim.explore.Exploration;
+import dsqlsim.explore.internal.GeneratedFailure;
+import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
+import dsqlsim.kit.AnyScenario;
+import dsqlsim.kit.Dsqlsim;
+import dsqlsim.report.Judge;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Assume;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
+import net.jqwik.api.constraints.IntRange;
+
+/** The command of a finding fails as the search did. */
+@Tag("slow")
+class FindingReproducesTest {
+
+    private static final String SOUND = "src/test/resources/dsqlsim/kit/mine.yaml";
+    private static final String UNPLACED = "[{name: api, arrivals: 5/s, timeout: 2s, transactions: {writes: 1}}]";
+
+    private final StringWriter printed = new StringWriter();
+
+    @Provide
+    Arbitrary<Dsqlsim> systems() {
+        Dsqlsim sound = Dsqlsim.scenario(SOUND);
+        Dsqlsim strict = sound.set("objectives", "{rto: 5s, rpo: 0s}");
+        return Arbitraries.of(
+                strict,
+                strict.set("workload", UNPLACED),
+                strict.set("measure.estimate", "on"),
+                sound.set("workload.0.application", "{}").set("objectives", "{region: {rto: 20m}}"),
+                sound.set("workload", UNPLACED).set("workload.0.timeout", "15ms"),
+                sound.set("workload.0.transactions", "[{name: a, weight: 1000000, reads: 1}, {name: rare, writes: 1}]"));
+    }
+
+    @Property(tries = 120, seed = "1", shrinking = ShrinkingMode.OFF)
+    void theCommandOfAFailedTryHasItsStatus(
+            @ForAll("systems") Dsqlsim system, @ForAll @IntRange(max = 60) int number, @ForAll long seed)
+            throws IOException {
+        GeneratedFailure failure = Exploration.failures(system.read(), List.of()).generate(seed, number);
+        FailureTry tried = failure.simulate(List.of());
+        Assume.that(tried.cause() != null);
+
+        System.out.println("TRY " + tried.command() + " " + tried.verdict());
+        Path file = Files.writeString(Files.createTempFile("miss", ".yaml"), tried.file());
+        int status = execute(tried.command(), file.toString());
+        Files.delete(file);
+
+        assertThat(status).as("%s%s", tried.file(), printed).isPositive().isEqualTo(Judge.of(tried.result()).exitStatus());
+    }
+
+    @Example
+    void aMissingApplicationIsReportedOnceWithoutACommand() {
+        assertThat(execute("explore --objectives --runs 2 --kinds region --set", "workload=" + UNPLACED, SOUND)).isEqualTo(1);
+        assertThat(printed.toString().replaceAll("\\s+", " "))
+                .containsOnlyOnce("add 'application: external' to the workload 'api'")
+                .doesNotContain("again:", "other seeds", "FAIL");
+
+        Dsqlsim failure = AnyScenario.failuresOf(Dsqlsim.scenario(SOUND).set("workload", UNPLACED), "region")
+                .generator(1)
+                .next(new Random(1))
+                .value();
+        assertThatThrownBy(failure.run().hasNoViolation()::meetsObjectives)
+                .hasMessageContaining("application: external")
+                .hasMessageNotContaining("again:");
+    }
+
+    private int execute(String words, String... more) {
+        List<String> arguments = new ArrayList<>(List.of(words.split(" ", -1)));
+        arguments.addAll(List.of(more));
+        printed.getBuffer().setLength(0);
+        return Main.commandLine(new PrintWriter(printed), new PrintWriter(printed)).execute(arguments.toArray(String[]::new));
+    }
+}
