@@ -9,6 +9,7 @@ import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
 import dsqlsim.kit.AnyScenario;
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.report.Judge;
+import dsqlsim.scenario.InvalidScenario;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -38,23 +39,22 @@ class FindingReproducesTest {
     private final StringWriter printed = new StringWriter();
 
     @Provide
-    Arbitrary<Dsqlsim> systems() {
-        Dsqlsim sound = Dsqlsim.scenario(SOUND);
-        Dsqlsim strict = sound.set("objectives", "{rto: 5s, rpo: 0s}");
-        return Arbitraries.of(
-                strict,
-                strict.set("workload", UNPLACED),
-                strict.set("measure.estimate", "on"),
-                sound.set("workload.0.application", "{}").set("objectives", "{region: {rto: 20m}}"),
-                sound.set("workload", UNPLACED).set("workload.0.timeout", "15ms"),
-                sound.set("workload.0.transactions", "[{name: a, weight: 1000000, reads: 1}, {name: rare, writes: 1}]"));
+    Arbitrary<List<String>> flaws() {
+        String strict = "objectives={rto: 5s, rpo: 0s}";
+        return Arbitraries.of(List.of(
+                List.of(strict),
+                List.of(strict, "workload=" + UNPLACED),
+                List.of(strict, "measure.estimate=on"),
+                List.of("workload.0.application={}", "objectives={region: {rto: 20m}}"),
+                List.of("workload=" + UNPLACED, "workload.0.timeout=20ms"),
+                List.of("workload.0.transactions=[{name: a, weight: 1000000, reads: 1}, {name: rare, writes: 1}]")));
     }
 
     @Property(tries = 120, seed = "1", shrinking = ShrinkingMode.OFF)
     void theCommandOfAFailedTryHasItsStatus(
-            @ForAll("systems") Dsqlsim system, @ForAll @IntRange(max = 60) int number, @ForAll long seed)
-            throws IOException {
-        GeneratedFailure failure = Exploration.failures(system.read(), List.of()).generate(seed, number);
+            @ForAll("flaws") List<String> flaw, @ForAll @IntRange(max = 60) int number, @ForAll long seed)
+            throws IOException, InvalidScenario {
+        GeneratedFailure failure = Exploration.failures(InputFiles.scenario(SOUND, flaw), List.of()).generate(seed, number);
         FailureTry tried = failure.simulate(List.of());
         Assume.that(tried.cause() != null);
 
