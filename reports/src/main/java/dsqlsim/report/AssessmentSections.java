@@ -50,7 +50,7 @@ final class AssessmentSections {
                 first.titleBlock(),
                 first.changes(),
                 DrillSections.measured(result),
-                first.problems(rows -> FailureTitles.quoted(result, rows)),
+                first.problems(false),
                 first.picture(),
                 options.fix(ROOM),
                 MatrixSections.nowAndFixed(result, options.cells()),
@@ -88,7 +88,7 @@ final class AssessmentSections {
                 List.of(
                         first.changes(),
                         DrillSections.measured(result),
-                        first.problems(rows -> Story.listed(rows.stream().map(each -> "'" + each + "'").toList())),
+                        first.problems(true),
                         first.picture(),
                         options.fix(room),
                         MatrixSections.withFix(result, options.cells()),

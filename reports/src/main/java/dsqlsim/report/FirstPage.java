@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The first page of an assessment. It must be clear without the folded sections. */
@@ -76,11 +75,11 @@ final class FirstPage {
         return new Section("changes", "Changes since the baseline", "", blocks);
     }
 
-    /** {@code names} lists rows as the table beside this section names them. */
-    Section problems(Function<List<String>, String> names) {
+    /** A terminal needs the ids of the rows, because its table has no titles. */
+    Section problems(boolean withIds) {
         List<ReportText> findings = result.findingsOf(result.own().name()).stream()
                 .map(each -> new ReportText(Tone.STRONG, each.number() + ". " + each.title() + ".")
-                        .then(Tone.PLAIN, evidence(each, names) + unverifiedRemedy(each)))
+                        .then(Tone.PLAIN, evidence(each, withIds) + unverifiedRemedy(each)))
                 .toList();
         if (!findings.isEmpty()) {
             return new Section("problems", "What fails, and why", findings);
@@ -95,19 +94,22 @@ final class FirstPage {
                 risky.isEmpty()
                         ? List.of()
                         : List.of(new ReportText("No objective covers the long downtime or data loss in "
-                                + names.apply(risky) + ".")));
+                                + FailureTitles.quoted(result, risky) + ".")));
     }
 
     /** Returns the rows of a finding and the measurements that explain it. The table has the downtime and the limit. */
-    private String evidence(AssessmentFinding finding, Function<List<String>, String> names) {
-        String rows = "It affects " + names.apply(finding.failures());
+    private String evidence(AssessmentFinding finding, boolean withIds) {
+        String rows = "It affects " + FailureTitles.quoted(result, finding.failures());
+        if (withIds && !finding.failures().stream().allMatch(each -> each.equals(FailureTitles.of(each)))) {
+            rows += " (" + String.join(", ", finding.failures()) + ")";
+        }
         if (finding.mechanism() == null) {
             return rows + ". " + FindingSections.explanation(result, finding);
         }
         FailureEffect effect = finding.effect();
         String part = AssessmentWords.workloadsDown(effect, false)
                 .filter(each -> finding.objective().equals("rto"))
-                .map(each -> " (" + each + ")")
+                .map(each -> " in the " + each)
                 .orElse("");
         String some = AssessmentWords.isOpen(effect) && effect.back() != null ? ": " + effect.degradation() : "";
         // An older result has its measurements only at the start of its mechanism.

@@ -72,9 +72,9 @@ public final class ReplayCommand implements Callable<Integer> {
         Output output = new Output(spec);
         if (objectives) {
             FailureOutcome outcome = FailureCell.simulate(scenario, awaitsOperator);
-            Ruling ruling = Judge.of(outcome.withViolation());
+            Ruling ruling = Judge.of(outcome.judged());
             output.line(ruling.status().label() + "  " + scenario.name());
-            Summary.of(outcome.withViolation()).text().lines().forEach(output::line);
+            Summary.of(outcome.judged()).text().lines().forEach(output::line);
             if (outcome.shortfall() != null) {
                 output.line("The objective is not verified: " + outcome.shortfall() + ".");
             }

@@ -225,7 +225,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
 
     private FailureTry once(Draft varied, Scenario scenario) {
         FailureOutcome outcome = FailureCell.simulate(scenario, cell.awaitsOperator());
-        RunResult result = outcome.withViolation();
+        RunResult result = outcome.judged();
         boolean violated = result.verdict() == RunVerdict.VIOLATED;
         Verdict verdict = violated ? Verdict.MISSED : outcome.verdict();
         if (verdict != Verdict.MISSED && result.faults().stream().allMatch(each -> each.noEffect() != null)) {
@@ -296,7 +296,10 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
                 .findFirst();
         FailureTry shown = confirmed.orElse(tried);
         RunResult result = shown.result();
-        List<String> details = new ArrayList<>(Summary.of(result).text().lines().toList());
+        Summary summary = Summary.of(result);
+        List<String> details = new ArrayList<>(summary.reasons());
+        details.removeIf(summary.text()::contains);
+        summary.text().lines().forEach(details::add);
         Optional<FaultResult> missed = missed(result, shown.verdict());
         if (confirmed.isEmpty()) {
             details.add("No plain run has confirmed this result, so the command repeats the run of the search.");

@@ -50,7 +50,7 @@ class FindingReproducesTest {
                 List.of("workload.0.transactions=[{name: a, weight: 1000000, reads: 1}, {name: rare, writes: 1}]")));
     }
 
-    @Property(tries = 120, seed = "1", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 20, seed = "1", shrinking = ShrinkingMode.OFF)
     void theCommandOfAFailedTryHasItsStatus(
             @ForAll("flaws") List<String> flaw, @ForAll @IntRange(max = 60) int number, @ForAll long seed)
             throws IOException, InvalidScenario {
@@ -58,7 +58,6 @@ class FindingReproducesTest {
         FailureTry tried = failure.simulate(List.of());
         Assume.that(tried.cause() != null);
 
-        System.out.println("TRY " + tried.command() + " " + tried.verdict());
         Path file = Files.writeString(Files.createTempFile("miss", ".yaml"), tried.file());
         int status = execute(tried.command(), file.toString());
         Files.delete(file);

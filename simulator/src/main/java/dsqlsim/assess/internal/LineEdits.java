@@ -70,7 +70,7 @@ final class LineEdits {
         // The first key of a list's element follows its dash.
         String first = lines.get(content.get(0));
         int column = first.length() - first.replaceFirst(list ? "^ *" : "^ *(- +)?", "").length();
-        String head = "[ -]{" + column + "}" + (list ? "-( .*)?" : "[\\w'\"].*[^,]");
+        String head = "[ -]{" + column + "}" + (list ? "-( .*)?" : "[\\w'\"].*");
         List<Integer> starts =
                 content.stream().filter(i -> lines.get(i).matches(head)).toList();
         if (starts.size() != keys(was).size()) {

@@ -46,10 +46,14 @@ public record FailureOutcome(
         return last.trial() != first.trial();
     }
 
-    /** Returns the result, or that of the first run if it violated a safety check. A longer run can omit the checks. */
-    public RunResult withViolation() {
+    /** Returns the result with the verdict of this outcome, or that of the first run if it violated a safety check. A longer run can omit the checks. */
+    public RunResult judged() {
         RunResult checked = first.trial().result();
-        return checked.verdict() == RunVerdict.VIOLATED ? checked : result;
+        if (checked.verdict() == RunVerdict.VIOLATED) {
+            return checked;
+        }
+        boolean lowered = result.verdict() == RunVerdict.MET && verdict() != null && verdict() != Verdict.MET;
+        return lowered ? result.toBuilder().verdict(RunVerdict.MISSED).build() : result;
     }
 
     /** Returns the verdict on all objectives; null if none applies. */
