@@ -209,7 +209,9 @@ final class SettleDetector implements Experiment.EarlyEnd {
             boolean begins = length >= MIN_CYCLE_NANOS + 2 * rampNanos
                     && run.restores == null
                     && conditions.canSample(now - quietNanos)
-                    && (staysDown || (quiet && !carriesOver && (continues || isSteady(now, nextChangeNanos))));
+                    && (staysDown || (quiet && !carriesOver && (continues || isSteady(now, nextChangeNanos))))
+                    && run.pending.all(List.of()).stream()
+                            .noneMatch(each -> each.threatens() && each.earliestNanos() < nextChangeNanos);
             if (begins) {
                 cycleStartNanos = now;
                 cycleEndNanos = weights.beginCycle(now, (int) (length / SampleWeights.SAMPLE_NANOS));

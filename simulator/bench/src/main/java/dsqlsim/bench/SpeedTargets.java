@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 public final class SpeedTargets implements Callable<Integer> {
     private static final String DECIDE = "decide --regions us-east-1,us-east-2 --rto 60s --rpo 0s --load ";
     private static final List<String> SCENARIOS = List.of(
-            "plain", "speed", "plain-steps", "inserts", "corrected-shop", "distant-probe", "ledger", "slow-alarm");
+            "plain", "speed", "plain-steps", "inserts", "corrected-shop", "distant-probe", "ledger", "slow-alarm", "quickstart", "two-hours", "twenty-thousand");
 
     /** A large system took at least this many times as long as the shop in release 0.3.0. The baseline does not run it. */
     private static final double LARGE_SHOPS = 6.3;
@@ -45,7 +45,7 @@ public final class SpeedTargets implements Callable<Integer> {
             paramLabel = "ROW",
             description =
                     "Rows to measure: decide, first-table, decide-5000, compare, risk, risk-bounds, passing, plain, speed, "
-                            + "steps, inserts, assess, large, search, phold. Default: all of these. "
+                            + "steps, inserts, assess, large, search, phold, estimate. Default: all of these. "
                             + "The row light needs 0.4.0 as its baseline, and runs only if named.")
     private List<String> selected = new ArrayList<>();
 
@@ -111,6 +111,7 @@ public final class SpeedTargets implements Callable<Integer> {
         rows.put("large", this::assessLargeSystems);
         rows.put("search", this::search);
         rows.put("phold", this::phold);
+        rows.put("estimate", this::estimates);
         rows.put("light", this::lightRuns);
         return rows;
     }
@@ -292,6 +293,19 @@ public final class SpeedTargets implements Callable<Integer> {
                     .cpuSeconds();
         }
         printRatio("`" + line + "`", seconds[0], seconds[1], "s", target);
+    }
+
+    /** The unit is this build's run of the README's scenario. */
+    private void estimates() throws IOException, InterruptedException {
+        inQuickstarts(4, "run two-hours.yaml --estimate");
+        inQuickstarts(2, "run twenty-thousand.yaml --estimate");
+        inQuickstarts(15, "assess two-hours.yaml --only region-outage-1 --until matrix");
+    }
+
+    private void inQuickstarts(double target, String line) throws IOException, InterruptedException {
+        double[] seconds = sideBySide(
+                command(null, "run quickstart.yaml --html report.html", "-Xmx1g"), command(null, line, "-Xmx1g"));
+        printRatio("`" + line + "`, against the README's run", seconds[0], seconds[1], "s", target);
     }
 
     private void phold() throws IOException, InterruptedException {

@@ -127,16 +127,23 @@ class EstimateAgreementTest {
                 "dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2",
                 "dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2",
                 "dsql-single-region, regions: [us-east-1]",
-                "aurora-multi-az, regions: [us-east-1]");
+                "aurora-multi-az, regions: [us-east-1]",
+                "aurora-global, regions: [us-east-1, us-east-2]");
         boolean multi = topology.contains("witness");
+        boolean global = topology.contains("global");
         boolean dsql = topology.startsWith("dsql");
         String fault = multi
                 ? oneOf(random, "region-outage: us-east-1", "region-outage: us-east-2", "partition: {isolate: [us-east-2]}")
                 : oneOf(random, "zone-outage: us-east-1a", "crash: {role: " + (dsql ? "adjudicator-leader}" : "writer}"));
-        int rate = (int) (1_000 * Math.pow(isLong ? 1.2 : dsql ? 10 : 2, random.nextDouble()));
-        int seconds = isLong ? 330 : dsql ? 45 : 110;
-        int at = isLong ? 90 : 8;
-        String repair = random.nextBoolean() ? ", for: " + (isLong ? 130 : random.nextInt(8, 16)) + "s" : "";
+        if (global) {
+            fault = "region-outage: us-east-1";
+        } else if (random.nextInt(4) == 0) {
+            fault = "connection-failure: {target: us-east-1, share: 100%, mode: " + oneOf(random, "drop}", "refuse}");
+        }
+        int rate = (int) (1_000 * Math.pow(isLong ? 1.2 : dsql ? 10 : 1.5, random.nextDouble()));
+        int seconds = isLong ? 240 : dsql ? 36 : 100;
+        int at = isLong ? 75 : 8;
+        String repair = random.nextBoolean() ? ", for: " + (isLong ? 100 : random.nextInt(8, 16)) + "s" : "";
         double busy = rate * (multi ? 0.06 : 0.017);
         int pool = (int) (busy * (trait.equals("small-pool") ? random.nextDouble(0.8, 2) : random.nextDouble(4, 10)));
         int quota = (int) (busy * random.nextDouble(1, 4));
@@ -165,7 +172,9 @@ class EstimateAgreementTest {
                         + (trait.equals("expiry") ? ", max-age: " + random.nextInt(seconds / 8, 3 * seconds / 4) + "s}" : "}"),
                 multi ? "    routing: {failover: [us-east-2]}" : "",
                 "faults: [{at: " + at + "s" + repair + ", " + fault + "}]",
-                "objectives: {rto: " + (int) ((dsql ? 2 : 10) * Math.pow(12, random.nextDouble())) + "s, rpo: 0s}",
+                global ? "operations: [{at: " + (at + 2) + "s, failover: {to: us-east-2}}]" : "",
+                "objectives: {rto: " + (int) ((dsql ? 2 : 10) * Math.pow(12, random.nextDouble())) + "s, rpo: "
+                        + (global ? random.nextInt(4) : 0) + "s}",
                 "");
     }
 
