@@ -3,6 +3,7 @@ package dsqlsim.measure;
 import dsqlsim.measure.Tally.Scope;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.internal.AbortSample;
+import dsqlsim.report.internal.ConnectionLimit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -62,6 +63,11 @@ public final class Measures {
     /** Returns the transactions that a region or workload offered in a phase. */
     public long offered(List<String> arguments, String phase) {
         return new RunPart(this, recorder, arguments, recorder.phases.find(phase)).tally().offered;
+    }
+
+    /** Returns true if the limit on the number of connections refused one. */
+    public boolean reachedConnectionLimit() {
+        return recorder.refusedConnections(ConnectionLimit.NUMBER) > 0;
     }
 
     /** The verdict of a safety check as results write it. */

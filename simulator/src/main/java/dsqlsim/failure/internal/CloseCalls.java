@@ -1,6 +1,7 @@
 package dsqlsim.failure.internal;
 
 import dsqlsim.failure.internal.ShareTest.CauseKind;
+import dsqlsim.fault.ConnectionFailure;
 import dsqlsim.measure.Measures;
 import dsqlsim.measure.Metric.Unit;
 import dsqlsim.measure.MetricCatalog;
@@ -45,6 +46,11 @@ final class CloseCalls {
 
     private static final double DEVIATIONS = 3;
 
+    /** A lost packet can stall requests for this long. A sample has too few packets to show that. */
+    private static final long RARE_STALL_NANOS = 400_000_000L;
+
+    private static final String BY_CHANCE = "the outage depends on when a pool opens a connection";
+
     private final Scenario scenario;
     private final RunResult sample;
     private final Measures measures;
@@ -84,7 +90,7 @@ final class CloseCalls {
         if (objective.rto() != null && objective.rtoVerdict() != Verdict.UNKNOWN) {
             boolean close = Double.isFinite(FailureOutcome.downtimeSeconds(fault))
                     && Judge.limit(objective.rto(), downtime(fault.downtime().seconds())) == Verdict.UNKNOWN;
-            rto = close ? "the RTO is close to its limit" : doubt(fault, objective.rtoVerdict());
+            rto = close ? "the RTO is close to its limit" : doubt(fault, objective.rtoVerdict(), objective.rto());
         }
         boolean rpo = Judge.limit(objective.rpo(), loss(fault.dataLoss().seconds())) == Verdict.UNKNOWN
                 && fault.dataLoss().is(ExtentKind.MEASURED);
@@ -98,11 +104,20 @@ final class CloseCalls {
     }
 
     /** Returns the reason why a downtime can be quite different at the real load; null without one. */
-    private @Nullable String doubt(FaultResult fault, Verdict verdict) {
+    private @Nullable String doubt(FaultResult fault, Verdict verdict, double limit) {
         if (weight == 1) {
             return null;
         }
+        if (measures.reachedConnectionLimit()) {
+            return "the connection limit was reached";
+        }
         if (verdict == Verdict.MISSED) {
+            boolean ofRequests = fault.rto().stream()
+                    .filter(each -> !each.operation().equals("connect"))
+                    .anyMatch(each -> each.seconds() == null || each.seconds() > 0);
+            if (!ofRequests && !fault.rto().isEmpty()) {
+                return BY_CHANCE;
+            }
             LongestOutage outage = LongestOutage.of(sample, fault, false);
             boolean clear = outage.kind() == CauseKind.OTHER || outage.isPersistent(fault) || poolUse() > STEADY_ERROR;
             return clear ? null : "queues or conflicts caused the outage";
@@ -110,12 +125,28 @@ final class CloseCalls {
         if (poolUse() > 1 / STEADY_ERROR) {
             return "a pool is almost fully used";
         }
+        double lasted = Objects.requireNonNullElse(fault.healed(), sample.run().simulated()) - fault.at();
+        if (sparesOpenConnections(fault) && downtime(lasted).most() > limit) {
+            return BY_CHANCE;
+        }
+        if (LatencyMargin.strictestNanos(scenario) <= RARE_STALL_NANOS
+                || scenario.workloads().stream()
+                        .anyMatch(each -> Math.min(each.timeoutNanos(), each.deadlineNanos()) <= RARE_STALL_NANOS)) {
+            return "a rare stall can exceed a timeout or the latency margin";
+        }
         if (failsOften(fault)) {
             return "requests also fail outside the outages";
         }
         boolean uncovered = fault.objective() != null
                 && sample.faults().stream().anyMatch(each -> each.objective() == null && disturbs(each));
         return uncovered ? "a fault without an objective may cause an outage" : null;
+    }
+
+    private boolean sparesOpenConnections(FaultResult fault) {
+        return scenario.faults().stream()
+                .anyMatch(each -> each.id().equals(fault.id())
+                        && each.action() instanceof ConnectionFailure failure
+                        && failure.mode().equals("refuse"));
     }
 
     /** Returns the highest share of its pool that an open loop needs. */
@@ -170,7 +201,7 @@ final class CloseCalls {
         boolean close = Stream.of(range.least(), nearest, range.most())
                 .anyMatch(each -> stated.comparator().holds(each, stated.value()) != met);
         boolean doubtful = stated.metric().endsWith("rto")
-                && sample.faults().stream().anyMatch(each -> doubt(each, found.verdict()) != null);
+                && sample.faults().stream().anyMatch(each -> doubt(each, found.verdict(), stated.value()) != null);
         return close || doubtful ? Judge.closeCall(found) : found;
     }
 
@@ -181,8 +212,8 @@ final class CloseCalls {
                 downtime(value);
             case "violations" -> MeasuredRange.exactly(value);
             case "events", "election-terms", "shards", "partitions" -> around(value, ERROR, 0);
-            case "rpo" -> risksData() ? loss(Math.max(value, Double.MIN_NORMAL)) : MeasuredRange.exactly(value);
-            case "lost", "unavailable", "overwritten" -> risksData() ? count(value, weight) : around(value, ERROR, 0);
+            case "rpo" -> new MeasuredRange(value / ERROR, loss(Math.max(value, secondsAtRisk())).most());
+            case "lost", "unavailable", "overwritten" -> secondsAtRisk() > 0 ? count(value, weight) : around(value, ERROR, 0);
             case "cost" -> around(value, STEADY_ERROR, 0);
             case "throughput" -> around(value, STEADY_ERROR, value * (ERROR - 1) * (1 - value("availability", of)));
             case "abort-rate" -> {
@@ -218,14 +249,14 @@ final class CloseCalls {
         double heartbeat =
                 metric.startsWith("read-wait") ? scenario.settings().scale().heartbeatNanos() / 1e9 : 0;
         // A percentile jumps if the requests of an outage make up about as much as its tail.
-        double factor = metric.endsWith(".mean") ? ERROR * ERROR : STEADY_ERROR;
+        double factor = metric.endsWith(".p50") ? STEADY_ERROR : ERROR * ERROR;
         return new MeasuredRange(
                 measures.withTails(ERROR).value(metric, of.arguments(), of.phase()) / factor - heartbeat,
-                measures.withTails(1 / ERROR / ERROR).value(metric, of.arguments(), of.phase()) * factor + heartbeat);
+                measures.withTails(1 / ERROR / factor).value(metric, of.arguments(), of.phase()) * factor + heartbeat);
     }
 
-    private boolean risksData() {
-        return sample.faults().stream().anyMatch(each -> each.dataLoss().seconds() > 0);
+    private double secondsAtRisk() {
+        return sample.faults().stream().mapToDouble(each -> each.dataLoss().seconds()).reduce(0, Math::max);
     }
 
     private MeasuredRange share(double value, Expectation of) {

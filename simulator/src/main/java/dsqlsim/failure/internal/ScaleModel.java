@@ -12,6 +12,7 @@ import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.internal.AcuRange;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.internal.ConnectionLimit;
 import dsqlsim.run.ShortRun;
 import dsqlsim.run.internal.LatencyMargin;
 import dsqlsim.scenario.Scenario;
@@ -65,8 +66,10 @@ public record ScaleModel(
 
     private static final int LIGHT_POOL = 10;
 
-    /** The connections that an estimate keeps of a burst allowance. */
+    /** The connections that an estimate keeps of a burst allowance, and of a connection limit. */
     private static final int SCALED_BURST = 40;
+
+    private static final int SCALED_LIMIT = 60;
 
     /** A load from this rate on is slow enough to need an explanation if it is not scaled. */
     private static final double HEAVY_RATE = 1_000;
@@ -137,15 +140,16 @@ public record ScaleModel(
                 : unscaled(0, false, SETTING + " is off");
     }
 
-    /** Returns the rate of an estimate. If the pools can use up DSQL's burst allowance, enough of it must remain to average out. */
+    /** Returns the rate of an estimate. A limit that the pools can reach must stay so large that chance does not reach it much sooner. */
     private static double estimateRate(Scenario scenario, double rate) {
+        boolean dsql = scenario.topology().design().family() == Family.DSQL;
         double burst = scenario.settings().number("router.connect-burst");
+        double limit = scenario.settings().number(ConnectionLimit.NUMBER.setting(dsql));
         double pools = scenario.workloads().stream()
                 .mapToDouble(each -> each.connections().pool())
                 .sum();
-        return scenario.topology().design().family() == Family.DSQL && pools > burst
-                ? Math.max(SCALED_RATE, Math.min(HEAVY_RATE, rate * SCALED_BURST / burst))
-                : SCALED_RATE;
+        double share = Math.max(dsql && pools > burst ? SCALED_BURST / burst : 0, pools > limit ? SCALED_LIMIT / limit : 0);
+        return Math.max(SCALED_RATE, Math.min(HEAVY_RATE, rate * share));
     }
 
     private static ScaleModel of(Scenario scenario, boolean estimate) {
@@ -181,7 +185,7 @@ public record ScaleModel(
         if (scaled.scale().isReal() && rate >= heavy) {
             obstacle = light.scale().isReal()
                     ? "most of its transactions contend for rows that a smaller load would leave idle"
-                    : "its pools, token buckets or contended rows are too few to shrink";
+                    : (estimate ? "its pools, connection limits" : "its pools") + ", token buckets or contended rows are too few to shrink";
         }
         if (estimate || grows || light.factor() < scaled.factor()) {
             return new ScaleModel(scaled, scaled, scaled, heartbeatNanos, slowLeaders, obstacle);

@@ -41,7 +41,7 @@ class EstimateAgreementTest {
             "abort-rate < %.9f",
             "availability > %.9f",
             "availability-time > %.9f",
-            "throughput > %.3f/s",
+            "throughput > %.6f/s",
             "latency.commit.p50 < %.6fs",
             "latency.transaction.p99 < %.6fs");
 
@@ -187,7 +187,9 @@ class EstimateAgreementTest {
         for (String each : PROBED) {
             Double value = exact.metrics().get(each.substring(0, each.indexOf(' ')));
             if (value != null && Double.isFinite(value)) {
-                text.append("  - ").append(String.format(Locale.ROOT, each, value)).append('\n');
+                // The rounded limit must stay on the side that the exact run misses.
+                double limit = each.contains("<") ? Math.floor(value * 1e6) / 1e6 : Math.ceil(value * 1e6) / 1e6;
+                text.append("  - ").append(String.format(Locale.ROOT, each, limit)).append('\n');
             }
         }
         return text.toString();
