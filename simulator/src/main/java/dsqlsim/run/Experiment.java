@@ -218,9 +218,19 @@ public final class Experiment {
 
     /** Runs a scenario once, for its result and its scalars. Without a stated duration, the run follows a pending recovery. */
     public static Trial trial(Scenario scenario, Architecture architecture, long seed, Options options) {
-        EstimatedRun estimate = scenario.isEstimate() ? new EstimatedRun(scenario, architecture) : null;
-        Scenario simulated = estimate == null ? scenario : estimate.simulated();
-        return scenario.hasDefaultDuration()
+        if (!scenario.isEstimate()) {
+            return trial(scenario, architecture, seed, options, null);
+        }
+        EstimatedRun estimate = new EstimatedRun(scenario, architecture);
+        Trial first = trial(estimate.simulated(), architecture, seed, options, estimate);
+        return estimate.refined(first.result())
+                .map(finer -> trial(finer.simulated(), architecture, seed, options.unobserved(), finer))
+                .orElse(first);
+    }
+
+    private static Trial trial(
+            Scenario simulated, Architecture architecture, long seed, Options options, EstimatedRun estimate) {
+        return simulated.hasDefaultDuration()
                 ? new FollowedRun(simulated, architecture, seed, estimate).trial(options)
                 : new ResultOfRun(played(simulated, architecture, seed, options, estimate)).trial();
     }
@@ -231,6 +241,7 @@ public final class Experiment {
         if (estimate != null) {
             Experiment run = ShortRun.sampled(scenario, architecture, seed, options);
             run.estimate = estimate;
+            estimate.noteUsed(run.scenario.settings());
             return run;
         }
         Experiment run = new Experiment(scenario, architecture, seed, options);

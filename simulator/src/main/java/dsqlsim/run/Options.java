@@ -62,6 +62,11 @@ public record Options(
         return new Options(checks, measured, listener, all, tracers, progress, controlRuns);
     }
 
+    /** Returns the options of a second try. An observer must see exactly one run. */
+    Options unobserved() {
+        return new Options(checks, measured, null, null, List.of(), progress, controlRuns);
+    }
+
     public Options tracing(List<Tracer> by) {
         return new Options(checks, measured, listener, observer, by, progress, controlRuns);
     }

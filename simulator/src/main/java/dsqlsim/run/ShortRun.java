@@ -133,10 +133,7 @@ public record ShortRun(
         if (!run.listeners.recorder.changedBetweenSamples()) {
             return run;
         }
-        // An observer must see exactly one run.
-        Options unobserved =
-                new Options(options.checks(), true, null, null, List.of(), options.progress(), options.controlRuns());
-        Experiment whole = new Experiment(scenario, architecture, seed, unobserved);
+        Experiment whole = new Experiment(scenario, architecture, seed, options.unobserved());
         whole.listeners.recorder.weighAll();
         whole.play(Experiment.EarlyEnd.NEVER);
         return whole;

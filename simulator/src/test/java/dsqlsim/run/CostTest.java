@@ -37,7 +37,7 @@ class CostTest {
         Experiment experiment = new Experiment(scenario, scenario.topology().design(), 1, Options.STANDARD);
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
-        experiment.run();
+        experiment.play(Experiment.EarlyEnd.NEVER);
         long allocated = threads.getThreadAllocatedBytes(Thread.currentThread().getId()) - before;
         long transactions = (long) SECONDS * PER_SECOND;
         assertThat(experiment.simulation.fired() / transactions).as("events").isLessThanOrEqualTo(EVENTS);

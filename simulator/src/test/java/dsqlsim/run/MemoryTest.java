@@ -27,7 +27,7 @@ class MemoryTest {
                 SETTINGS);
         Experiment experiment = new Experiment(
                 scenario, Architectures.find("dsql-single-region").orElseThrow(), 1, Options.STANDARD);
-        experiment.run();
+        experiment.play(Experiment.EarlyEnd.NEVER);
         return Reachable.from(experiment);
     }
 

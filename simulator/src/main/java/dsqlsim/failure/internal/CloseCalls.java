@@ -46,6 +46,9 @@ final class CloseCalls {
 
     private static final double DEVIATIONS = 3;
 
+    /** The share of the requests of an outage that can fail in the exact run, although they only wait in the model. */
+    private static final double STALLED_ERROR = 0.05;
+
     /** A lost packet can stall requests for this long. A sample has too few packets to show that. */
     private static final long RARE_STALL_NANOS = 400_000_000L;
 
@@ -112,10 +115,7 @@ final class CloseCalls {
             return "the connection limit was reached";
         }
         if (verdict == Verdict.MISSED) {
-            boolean ofRequests = fault.rto().stream()
-                    .filter(each -> !each.operation().equals("connect"))
-                    .anyMatch(each -> each.seconds() == null || each.seconds() > 0);
-            if (!ofRequests && !fault.rto().isEmpty()) {
+            if (requestSeconds(fault) <= limit && FailureOutcome.downtimeSeconds(fault) > limit) {
                 return BY_CHANCE;
             }
             LongestOutage outage = LongestOutage.of(sample, fault, false);
@@ -140,6 +140,14 @@ final class CloseCalls {
         boolean uncovered = fault.objective() != null
                 && sample.faults().stream().anyMatch(each -> each.objective() == null && disturbs(each));
         return uncovered ? "a fault without an objective may cause an outage" : null;
+    }
+
+    /** Returns the downtime of reads and writes; infinite if it has no end. */
+    static double requestSeconds(FaultResult fault) {
+        return fault.rto().stream()
+                .filter(each -> !each.operation().equals("connect"))
+                .mapToDouble(each -> each.seconds() == null ? Double.POSITIVE_INFINITY : each.seconds())
+                .reduce(0, Math::max);
     }
 
     private boolean sparesOpenConnections(FaultResult fault) {
@@ -213,7 +221,7 @@ final class CloseCalls {
             case "violations" -> MeasuredRange.exactly(value);
             case "events", "election-terms", "shards", "partitions" -> around(value, ERROR, 0);
             case "rpo" -> new MeasuredRange(value / ERROR, loss(Math.max(value, secondsAtRisk())).most());
-            case "lost", "unavailable", "overwritten" -> secondsAtRisk() > 0 ? count(value, weight) : around(value, ERROR, 0);
+            case "lost", "unavailable", "overwritten" -> secondsAtRisk() > 0 ? count(value) : around(value, ERROR, 0);
             case "cost" -> around(value, STEADY_ERROR, 0);
             case "throughput" -> around(value, STEADY_ERROR, value * (ERROR - 1) * (1 - value("availability", of)));
             case "abort-rate" -> {
@@ -244,7 +252,7 @@ final class CloseCalls {
             return new MeasuredRange(value / ERROR, Double.POSITIVE_INFINITY);
         }
         if (unit != Unit.DURATION) {
-            return unit == Unit.COUNT ? count(value, weight) : share(value, of);
+            return unit == Unit.COUNT ? failures(value, of) : share(value, of);
         }
         double heartbeat =
                 metric.startsWith("read-wait") ? scenario.settings().scale().heartbeatNanos() / 1e9 : 0;
@@ -260,13 +268,22 @@ final class CloseCalls {
     }
 
     private MeasuredRange share(double value, Expectation of) {
-        return count(value, weight / Math.max(1, measures.offered(of.arguments(), of.phase())));
+        double offered = (double) Math.max(1, measures.offered(of.arguments(), of.phase()));
+        MeasuredRange range = failures(value * offered, of);
+        return new MeasuredRange(range.least() / offered, range.most() / offered);
     }
 
-    /** {@code step} is the amount that one simulated transaction adds. */
-    private static MeasuredRange count(double value, double step) {
-        double noise = DEVIATIONS * Math.sqrt(value * step);
-        return new MeasuredRange(Math.max(0, value / ERROR - noise), value * ERROR + noise + DEVIATIONS * step);
+    private MeasuredRange failures(double count, Expectation of) {
+        boolean steady = of.phase().equals("before") || of.phase().startsWith("settled ");
+        double seconds = sample.faults().stream().mapToDouble(each -> each.downtime().seconds()).sum();
+        double stalled = measures.offered(of.arguments(), Expectation.WHOLE) * seconds / sample.run().simulated();
+        MeasuredRange range = count(count);
+        return new MeasuredRange(range.least(), range.most() + (steady ? 0 : STALLED_ERROR * stalled));
+    }
+
+    private MeasuredRange count(double value) {
+        double noise = DEVIATIONS * Math.sqrt(value * weight);
+        return new MeasuredRange(Math.max(0, value / ERROR - noise), value * ERROR + noise + DEVIATIONS * weight);
     }
 
     private static MeasuredRange downtime(double seconds) {

@@ -2,6 +2,7 @@ package dsqlsim.failure.internal;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.kernel.internal.LoadScale;
+import dsqlsim.ledger.Settings;
 import dsqlsim.measure.Measures;
 import dsqlsim.measure.internal.SampleWeights;
 import dsqlsim.report.RunEstimate;
@@ -15,19 +16,53 @@ import java.util.Optional;
 
 /** The scale model of a run with {@link Scenario#ESTIMATE}, and the marks that its result gets. */
 public final class EstimatedRun {
+    /** A second try has this many times the load, unless it would then exceed the number of events. */
+    private static final int REFINEMENT = 6;
+
+    private static final long MAX_REFINED_EVENTS = 100_000_000;
+
+    /** New connections usually recover within this factor of the requests' downtime. */
+    private static final double CONNECT_LAG = 1.25;
+
+    private final Scenario given;
     private final Scenario stated;
     private final ScaleModel model;
     private final Scenario simulated;
 
     public EstimatedRun(Scenario scenario, Architecture architecture) {
+        this(scenario, ScaleModel.forEstimate(scenario, architecture, 1));
+    }
+
+    private EstimatedRun(Scenario scenario, ScaleModel model) {
+        this.model = model;
+        given = scenario;
         stated = scenario.forOneRun();
-        model = ScaleModel.forEstimate(scenario, architecture);
         simulated = model.apply(scenario.exact(), RunFidelity.SCALED);
     }
 
     /** Returns the real system, whose values a report names. */
     public Scenario stated() {
         return stated;
+    }
+
+    /** Marks the parameters of {@link #stated} that the simulated run has used. */
+    public void noteUsed(Settings ofRun) {
+        for (Settings.Setting each : ofRun.all()) {
+            if (ofRun.asked(each.assumption().id())) {
+                stated.settings().text(each.assumption().id());
+            }
+        }
+    }
+
+    /** Returns a larger model if new connections decide an RTO. A small pool varies more, so it asks for connections for too long. */
+    public Optional<EstimatedRun> refined(RunResult result) {
+        boolean byConnections = result.faults().stream()
+                .anyMatch(each -> FailureOutcome.downtimeSeconds(each) > CONNECT_LAG * CloseCalls.requestSeconds(each));
+        if (!byConnections || !model.scalesLoad() || REFINEMENT * result.run().events() > MAX_REFINED_EVENTS) {
+            return Optional.empty();
+        }
+        Architecture architecture = given.topology().design();
+        return Optional.of(new EstimatedRun(given, ScaleModel.forEstimate(given, architecture, REFINEMENT)));
     }
 
     /** Returns the system to simulate. */

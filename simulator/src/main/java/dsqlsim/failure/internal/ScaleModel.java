@@ -127,21 +127,21 @@ public record ScaleModel(
 
     /** Builds the model of a system. That samples its transactions, so keep the result. */
     public static ScaleModel of(Scenario scenario) {
-        return scenario.settings().on(SETTING) ? of(scenario, false) : NONE;
+        return scenario.settings().on(SETTING) ? of(scenario, false, SCALED_RATE) : NONE;
     }
 
     /** Builds the model of an estimate. No run at full size confirms it, so it keeps more of the contention and of the connections. */
-    static ScaleModel forEstimate(Scenario scenario, Architecture architecture) {
+    static ScaleModel forEstimate(Scenario scenario, Architecture architecture, int refinement) {
         if (!architecture.name().equals(scenario.topology().design().name())) {
             return unscaled(0, false, "the scenario describes another architecture");
         }
         return scenario.settings().on(SETTING)
-                ? of(scenario, true).forFaultsOf(scenario)
+                ? of(scenario, true, refinement * estimateRate(scenario)).forFaultsOf(scenario)
                 : unscaled(0, false, SETTING + " is off");
     }
 
     /** Returns the rate of an estimate. A limit that the pools can reach must stay so large that chance does not reach it much sooner. */
-    private static double estimateRate(Scenario scenario, double rate) {
+    private static double estimateRate(Scenario scenario) {
         boolean dsql = scenario.topology().design().family() == Family.DSQL;
         double burst = scenario.settings().number("router.connect-burst");
         double limit = scenario.settings().number(ConnectionLimit.NUMBER.setting(dsql));
@@ -149,10 +149,10 @@ public record ScaleModel(
                 .mapToDouble(each -> each.connections().pool())
                 .sum();
         double share = Math.max(dsql && pools > burst ? SCALED_BURST / burst : 0, pools > limit ? SCALED_LIMIT / limit : 0);
-        return Math.max(SCALED_RATE, Math.min(HEAVY_RATE, rate * share));
+        return Math.max(SCALED_RATE, Math.min(HEAVY_RATE, LoadEstimate.rate(scenario) * share));
     }
 
-    private static ScaleModel of(Scenario scenario, boolean estimate) {
+    private static ScaleModel of(Scenario scenario, boolean estimate, double scaledRate) {
         double rate = LoadEstimate.rate(scenario);
         double heavy = estimate ? 2 * SCALED_RATE : HEAVY_RATE;
         String obstacle = obstacle(scenario);
@@ -180,7 +180,7 @@ public record ScaleModel(
                     slowLeaders,
                     rate < heavy ? null : DEADLOCKS);
         }
-        SmallerLoad scaled = search.near(estimate ? estimateRate(scenario, rate) : SCALED_RATE, SCALED_POOL, true);
+        SmallerLoad scaled = search.near(scaledRate, SCALED_POOL, true);
         SmallerLoad light = estimate && !scaled.scale().isReal() ? scaled : search.near(LIGHT_RATE, LIGHT_POOL, false);
         if (scaled.scale().isReal() && rate >= heavy) {
             obstacle = light.scale().isReal()
