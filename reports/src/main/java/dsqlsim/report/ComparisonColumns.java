@@ -142,17 +142,17 @@ final class ComparisonColumns {
         row("gave-up")
                 .ifPresent(row -> columns.add(new SummaryColumn(
                         "Failed transactions" + (shares().isEmpty() ? "" : ", " + comparison.firstRuns()),
-                        each -> Figures.value(cell(row, each), "count") + unfinished(each))));
+                        each -> Figures.value(cell(row, each), "count") + unfinished(each, cell(row, each)))));
         return columns;
     }
 
     /** Transactions that still wait when a run ends have not failed, but were not served either. */
-    private String unfinished(WorstCase design) {
-        if (!design.ran() || !RunFigures.hasBacklog(comparison.hardest(design))) {
+    private String unfinished(WorstCase design, Double failed) {
+        if (failed == null || !design.ran() || !RunFigures.hasBacklog(comparison.hardest(design))) {
             return "";
         }
         long open = RunFigures.sum(comparison.hardest(design), each -> each.transactions().open());
-        return " (" + Figures.count(open) + " unfinished)";
+        return open > failed ? " (" + Figures.count(open) + " unfinished)" : "";
     }
 
     /** The abort rates before and after the fault, or else that of the whole run. */

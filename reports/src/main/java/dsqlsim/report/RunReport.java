@@ -85,8 +85,8 @@ public final class RunReport {
     /** Returns the summary alone. For one fault and one workload, it fits a screen of 36 lines and 100 columns. */
     public static ComposedReport brief(RunResult result, List<Requirement> requirements) {
         RunReport report = new RunReport(result, requirements);
-        List<ReportBlock> strip = result.faults().isEmpty() ? List.of() : report.availability().blocks();
-        return new SummaryScreen(result, report.summary).fitted(strip, report.again());
+        List<ReportBlock> strip = result.faults().isEmpty() || FigureOverRuns.isRepeated(result) ? List.of() : report.availability().blocks();
+        return new SummaryScreen(result, report.summary, report.replications()).fitted(strip, report.again());
     }
 
     private ReportHead head() {

@@ -27,6 +27,7 @@ final class SummaryScreen {
     private static final int LINES_PER_WORKLOAD = 8;
     private static final int LINES_PER_FAULT = 3;
     private static final int COLUMNS = 100;
+    private static final int REPLICATED_SHOWN = 3;
     /** Further statements under one label are always left out. */
     private static final int PER_LABEL = 6;
 
@@ -41,11 +42,15 @@ final class SummaryScreen {
     private final List<SummaryLine> inputs;
     private final List<SummaryLine> notes;
     private final List<String> reasons;
+    private final List<ReportBlock> spread;
     private int omitted;
 
-    SummaryScreen(RunResult result, Summary summary) {
+    SummaryScreen(RunResult result, Summary summary, Section replications) {
         this.result = result;
         this.summary = summary;
+        spread = replications.blocks().stream()
+                .map(each -> each instanceof ReportTable table ? table.atMost(REPLICATED_SHOWN) : each)
+                .toList();
         inputs = new ArrayList<>(summary.inputs());
         notes = summary.explanation();
         summary.warnings().forEach(each -> notes.add(new SummaryLine(WARNING, each)));
@@ -139,7 +144,7 @@ final class SummaryScreen {
                 blocks(inputs),
                 List.of(new KeyFigures(measures(), FigureOverRuns.statistic(result)).table()),
                 List.of(summary.stateTable()),
-                strip,
+                spread.isEmpty() ? strip : spread,
                 last,
                 footer.blocks());
         List<Section> sections = new ArrayList<>();

@@ -102,7 +102,7 @@ class HtmlReportTest {
         assertThat(result.verdict()).isEqualTo(RunVerdict.MET);
         assertThat(HtmlReport.render(result))
                 .contains(
-                        "<h1>Writes in us-east-2 were unavailable for 11.2 s. No data was lost.</h1>",
+                        "<h1>Writes in us-east-2 were unavailable for 11.2 s. The same holds for reads. No data was lost.</h1>",
                         "<header class=\"good\">",
                         "<span class=\"badge\">PASS</span>");
     }

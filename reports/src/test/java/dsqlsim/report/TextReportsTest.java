@@ -28,9 +28,9 @@ class TextReportsTest {
 
     @Test
     void terminalIsOneScreenOfPlainAscii() {
-        String screen = TerminalReport.render(report(Sample.regionIsolation()), false, 100);
-        assertThat(screen.lines().limit(24)).anyMatch(line -> line.startsWith("RTO breakdown"));
-        assertThat(screen.lines()).hasSizeLessThanOrEqualTo(50).allMatch(line -> line.length() <= 110);
+        String screen = TerminalReport.render(RunReport.brief(Sample.regionIsolation(), List.of()), false, 100);
+        assertThat(screen).contains("RTO breakdown");
+        assertThat(screen.lines()).hasSizeLessThanOrEqualTo(43).allMatch(line -> line.length() <= 100);
         assertThat(screen).matches("[\\x20-\\x7e\n]*");
     }
 

@@ -109,7 +109,7 @@ class DegradedPartsTest {
     void aFullPoolIsTheCauseOnlyIfALargerOneHelps(String length) throws InvalidScenario {
         assertThat(writes(behindSlowLink(length, "50ms", 100)).seconds()).isZero();
         assertThat(MarkdownReport.render(RunReport.of(behindSlowLink(length, "50ms", 1), List.of())))
-                .contains("the connection pool is saturated")
+                .contains("The connection pool is saturated")
                 .doesNotContain("inferred detector");
 
         assertThat(behindSlowLink(length, "200ms", 1).warnings()).contains(DetectorNotes.limit("us-east-1", false));

@@ -1,0 +1,162 @@
+package dsqlsim.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.report.JUnitReport;
+import dsqlsim.report.MarkdownReport;
+import dsqlsim.report.RunReport;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.SettledState.SettledStatus;
+import dsqlsim.report.TerminalReport;
+import dsqlsim.report.WorkloadPeriod;
+import dsqlsim.report.internal.Summary;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The summary of a run is true, and fits a screen. */
+@Tag("slow")
+class SummaryTest {
+    private static final String YAML = """
+            dsqlsim: 1
+            duration: 40s
+            topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
+            workload: [{name: api, arrivals: 20/s, transactions: {reads: 2, writes: 2}}]
+            faults: [{at: 10s, region-outage: us-east-2}]
+            """;
+
+    private static RunResult run(String... overrides) throws InvalidScenario {
+        Scenario scenario = ScenarioReader.read("s.yaml", YAML, List.of(overrides));
+        return Experiment.run(scenario, scenario.topology().design(), 1, Options.STANDARD);
+    }
+
+    private static String screen(RunResult result) {
+        return TerminalReport.render(RunReport.brief(result, List.of()), false, 100);
+    }
+
+    private static List<WorkloadPeriod> periods(RunResult result, int workload) {
+        return Summary.of(result).states().get(workload).periods();
+    }
+
+    private static String any(SplittableRandom random, String... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "region-outage: us-east-1",
+                "for: 8s, region-outage: us-east-2",
+                "zone-outage: us-east-1a",
+                "partition: {between: [[us-east-1], [us-east-2]]}",
+                "for: 15s, impair: {isolate: [us-east-2], loss: 20%}",
+                "clock: {region: us-east-1, lose-sync: true}"
+            })
+    void oneFaultAndOneWorkloadFitAScreen(String fault) throws InvalidScenario {
+        SplittableRandom random = new SplittableRandom(fault.hashCode());
+        for (int i = 0; i < 4; i++) {
+            RunResult plain = run(
+                    "faults=[{id: " + "f".repeat(random.nextInt(1, 40)) + ", at: 10s, " + fault + "}]",
+                    "question=" + "Does it work? ".repeat(random.nextInt(1, 20)),
+                    "workload.0.name=" + "w".repeat(random.nextInt(1, 40)),
+                    "workload.0.keys.space=" + any(random, "6", "1000"),
+                    "workload.0." + any(random, "connections.pool=1", "client=[hikaricp]", "timeout=1s"),
+                    "objectives=" + any(random, "{rto: 1s, rpo: 0s}", "{rto: 5m}", "{zone: {rto: 10s}}"),
+                    "expect=" + any(random, "[]", "[abort-rate > 99%, rto > 1h, lost > 1, rpo > 1h, gave-up > 9999]"));
+            List<String> warnings = new ArrayList<>(plain.warnings());
+            for (int added = 0; added < 10; added++) {
+                RunResult result = plain.toBuilder().warnings(warnings).build();
+                Summary summary = Summary.of(result);
+                String screen = screen(result);
+                // The command adds a line with its timing. The line to paste is never broken.
+                assertThat(screen.lines())
+                        .as(screen)
+                        .hasSizeLessThanOrEqualTo(35)
+                        .allMatch(each -> each.length() <= 100 || each.startsWith("again: "));
+                String words = screen.replaceAll("\\s+", " ");
+                assertThat(words)
+                        .startsWith(summary.status().label())
+                        .containsSubsequence(summary.headline(), "RTO (downtime)", "RPO (data loss)", "Abort rate", "again: ");
+                summary.cause().stream().limit(1).forEach(each -> assertThat(words).contains(each));
+                if (!summary.warnings().stream().allMatch(words::contains)) {
+                    assertThat(words).containsPattern("including \\d+ warnings?: use --verbose");
+                }
+                warnings.add("number " + added + " is long".repeat(random.nextInt(40)));
+            }
+        }
+    }
+
+    @Test
+    void statesItsInputsAndMarksDefaults() throws InvalidScenario {
+        RunResult result = run("faults=[]", "workload.0.timeout=2s", "workload.0.keys={space: 20, distribution: zipf, skew: 1.5}");
+        assertThat(screen(result))
+                .contains("witness us-west-2", "20/s", "20 keys (Zipf, skew 1.5)", "timeout 2 s; by default: a pool of 100")
+                .contains("Hot rows main/0 causes")
+                .containsPattern("Abort rate .* % \\([\\d.]+-[\\d.]+ %\\)")
+                .containsPattern("(?s)of (\\d+) transactions succeeded.* of \\1, after retries");
+        assertThat(result.scenario().inputs().yaml()).isEqualTo(YAML);
+        assertThat(result.scenario().inputs().overrides()).contains("workload.0.timeout=2s");
+    }
+
+    @Test
+    void eachWorkloadHasItsOwnStatus() throws InvalidScenario {
+        RunResult result = run(
+                "workload+={name: ohio, region: us-east-2, arrivals: 20/s, transactions: {writes: 1}}",
+                "faults=[{at: 5s, for: 20s, partition: {isolate: [us-east-2]}}]",
+                "objectives={region: {rto: 10s}}");
+        assertThat(periods(result, 0))
+                .extracting(WorkloadPeriod::status)
+                .containsExactly(SettledStatus.SETTLED, SettledStatus.NOT_RECOVERED, SettledStatus.NOT_RECOVERED);
+        assertThat(periods(result, 1)).hasSize(3).allMatch(each -> each.status() == SettledStatus.SETTLED);
+        Summary summary = Summary.of(result);
+        assertThat(summary.downtime().kind()).isEqualTo(ExtentKind.AT_LEAST);
+        assertThat(List.of(
+                        summary.text(),
+                        JUnitReport.render(result, List.of()),
+                        MarkdownReport.render(RunReport.of(result, List.of()))))
+                .allSatisfy(each -> assertThat(each).contains(summary.headline()).contains(summary.cause()));
+    }
+
+    @Test
+    void aClosedLoopNeedsAtMostItsClientsAndStalledCommitsDoNotCount() throws InvalidScenario {
+        List<WorkloadPeriod> periods = periods(run("workload=[{name: api, clients: 3, transactions: {writes: 1}}]"), 0);
+        assertThat(periods).hasSize(2).allSatisfy(each -> {
+            assertThat(each.figures().connections()).isBetween(2.5, 3.0);
+            assertThat(each.commitMean()).isLessThan(each.figures().commitP99());
+        });
+    }
+
+    @Test
+    void theHeadlineNamesReadsAndTheMissingObjective() throws InvalidScenario {
+        RunResult result = run("workload.0.transactions=[{name: a, reads: 3}, {name: b, writes: 1}]");
+        assertThat(Summary.of(result).headline())
+                .containsIgnoringCase("reads")
+                .containsIgnoringCase("writes")
+                .contains("objectives.region");
+        assertThat(screen(result)).containsOnlyOnce("membership.detect").containsOnlyOnce("Assumed");
+    }
+
+    @Test
+    void aQueueIsNotCalledUnavailable() throws InvalidScenario {
+        assertThat(Summary.of(run("workload.0.connections.pool=1")).headline())
+                .contains("requests queued")
+                .doesNotContain("unavailable");
+    }
+
+    @Test
+    void lostZonesAreNeitherDegradedNorAQueue() throws InvalidScenario {
+        RunResult result = run(
+                "duration=60s",
+                "topology={architecture: dsql-single-region, regions: [us-east-1]}",
+                "faults=[{at: 5s, zone-outage: us-east-1a}, {at: 25s, for: 15s, zone-outage: us-east-1b}]");
+        assertThat(screen(result)).containsOnlyOnce("there is no quorum").doesNotContain("egraded", "queue grows");
+    }
+}
