@@ -35,9 +35,7 @@ final class StateTable {
             Integer pool = each.pool() == null ? null : (Integer) each.pool().size();
             List<WorkloadPeriod> periods = new ArrayList<>(each.periods());
             for (FaultResult fault : result.faults()) {
-                if (fault.findings().questions().threat().isPresent()) {
-                    periods.replaceAll(period -> unsettled(period, fault));
-                }
+                periods.replaceAll(period -> qualified(period, each.name(), fault));
                 SettledState state = StateReport.pooled(result, fault);
                 SettledState.StateChange change =
                         state == null ? null : state.of(each.name()).orElse(null);
@@ -56,9 +54,16 @@ final class StateTable {
         return states;
     }
 
-    /** A state has not settled while a deadline of its fault can end it. */
-    private static WorkloadPeriod unsettled(WorkloadPeriod own, FaultResult fault) {
-        SettledStatus status = fault.id().equals(own.fault()) && own.status().isSteady() ? SettledStatus.TOO_SHORT : own.status();
+    /** A state has not settled while a deadline of its fault can end it, or if the queue grows even without faults. */
+    private static WorkloadPeriod qualified(WorkloadPeriod own, String workload, FaultResult fault) {
+        SettledStatus status = own.status();
+        FaultDetail.FailingLoad load = fault.findings().failingLoad();
+        if (load != null && load.queueGrows() && workload.equals(load.workload())
+                && (own.kind() == PeriodKind.BEFORE || status == SettledStatus.TOO_SHORT)) {
+            status = SettledStatus.QUEUE_GROWS;
+        } else if (fault.id().equals(own.fault()) && status.isSteady() && fault.findings().questions().threat().isPresent()) {
+            status = SettledStatus.TOO_SHORT;
+        }
         return new WorkloadPeriod(own.kind(), own.fault(), status, own.from(), own.to(), own.commitMean(), own.figures());
     }
 
@@ -152,7 +157,7 @@ final class StateTable {
         }
         if (periods.stream().map(each -> each.figures().served()).anyMatch(each -> each != null && each < 1)) {
             rows.add(row(
-                    "Served", states, each -> Figures.share(each.figures().served(), each.figures().attempts())));
+                    "Succeeded", states, each -> Figures.share(each.figures().served(), each.figures().attempts())));
         }
         if (periods.stream().anyMatch(each -> each.figures().connections() != null)) {
             rows.add(new FigureRow(

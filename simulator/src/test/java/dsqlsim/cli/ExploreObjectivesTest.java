@@ -53,7 +53,7 @@ class ExploreObjectivesTest {
         JsonNode findings =
                 new ObjectMapper().readTree(folder.resolve("a.json").toFile()).get("findings");
         assertThat(findings).as(printed).hasSize(1);
-        assertThat(execute(List.of("run", folder.resolve("a/miss-1.yaml").toString())))
+        assertThat(execute(List.of("run", folder.resolve("a/miss-1.yaml").toString(), "--verbose")))
                 .isEqualTo(1);
         assertThat(printed).contains("FAIL", "Objective missed: RTO");
         return findings.get(0);

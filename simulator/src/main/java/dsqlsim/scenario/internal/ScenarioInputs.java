@@ -24,9 +24,10 @@ public final class ScenarioInputs {
     /** {@code assumptions} are those warnings of the run that ask for no correction. */
     public static RunInputs of(Scenario scenario, List<String> assumptions) {
         Geography places = scenario.topology().places();
-        String system = String.join(" and ", places.fullRegionNames())
-                + (places.fullRegions() == 1 ? ", " + Figures.counted(places.zones(0), "zone") : "")
-                + (places.witness() < 0 ? "" : ", witness " + places.witnessName());
+        boolean spread = places.fullRegions() > 1 && scenario.topology().design().span().several();
+        String system = spread
+                ? String.join(" and ", places.fullRegionNames()) + (places.witness() < 0 ? "" : ", witness " + places.witnessName())
+                : places.regionName(0) + " (" + Figures.counted(places.zones(0), "zone") + ")";
         boolean scaled = scenario.settings().scale().workloads().stream()
                 .anyMatch(load -> load.types().stream().anyMatch(type -> type.weight() > 1));
         List<WorkloadInputs> workloads = scenario.workloads().stream()
