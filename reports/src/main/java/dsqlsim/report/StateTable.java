@@ -105,12 +105,9 @@ final class StateTable {
     /** Every workload has the same periods. */
     static ReportTable of(RunResult result, List<WorkloadStates> states) {
         List<FigureRow> rows = new ArrayList<>();
-        states.forEach(each -> rows.addAll(rows(each, states.size() > 1)));
+        states.forEach(each -> rows.addAll(rows(result, each)));
         String subject = states.size() == 1 ? states.get(0).workload() : "Workload";
-        String runs = result.replications().settled().isEmpty()
-                ? FigureOverRuns.firstRun(result)
-                : " (run 1; aborts pooled)";
-        TableOf<FigureRow> table = new TableOf<>(rows).column(CellKind.NAME, subject + runs, FigureRow::label);
+        TableOf<FigureRow> table = new TableOf<>(rows).column(CellKind.NAME, subject + FigureOverRuns.firstRun(result), FigureRow::label);
         List<WorkloadPeriod> periods = states.isEmpty() ? List.of() : states.get(0).periods();
         for (int i = 0; i < periods.size(); i++) {
             int index = i;
@@ -141,7 +138,8 @@ final class StateTable {
         };
     }
 
-    private static List<FigureRow> rows(WorkloadStates states, boolean named) {
+    private static List<FigureRow> rows(RunResult result, WorkloadStates states) {
+        boolean named = result.workloads().size() > 1;
         List<WorkloadPeriod> periods = states.periods();
         List<FigureRow> rows = new ArrayList<>();
         if (named || periods.stream().anyMatch(each -> !each.status().isSteady())) {
@@ -150,7 +148,7 @@ final class StateTable {
                     states,
                     each -> new ReportText(isFailing(each) ? Tone.BAD : Tone.PLAIN, status(each))));
         }
-        rows.add(row("Abort rate (95 % CI)", states, StateTable::abortRate));
+        rows.add(row("Abort rate (95 % CI)", states, each -> abortRate(each) + (isPooled(result, states, each) ? " pooled" : "")));
         boolean mean = periods.stream().anyMatch(each -> each.commitMean() != null);
         if (periods.stream().anyMatch(each -> each.figures().commitP99() != null)) {
             rows.add(row(mean ? "Commit mean, p99" : "Commit p50, p99", states, each -> commit(each, mean)));
@@ -166,6 +164,17 @@ final class StateTable {
                     each -> StateReport.connections(each.figures(), states.pool())));
         }
         return rows;
+    }
+
+    /** The runs pool only one state after each fault. */
+    private static boolean isPooled(RunResult result, WorkloadStates states, WorkloadPeriod period) {
+        List<Double> interval = period.figures().abortRateInterval();
+        return interval != null
+                && result.replications().settled().values().stream()
+                        .filter(each -> each.runs() != null)
+                        .flatMap(each -> each.of(states.workload()).stream())
+                        .anyMatch(each -> interval.equals(each.before().abortRateInterval())
+                                || interval.equals(each.after().abortRateInterval()));
     }
 
     private static FigureRow row(String label, WorkloadStates states, Function<WorkloadPeriod, String> cell) {
