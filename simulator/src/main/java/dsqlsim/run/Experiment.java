@@ -308,6 +308,11 @@ public final class Experiment {
         simulation.stop();
     }
 
+    Trial run() {
+        play(EarlyEnd.NEVER);
+        return new ResultOfRun(this).trial();
+    }
+
     void play(EarlyEnd end) {
         PeriodicChecks checks = new PeriodicChecks(this);
         playUntil(() -> false, () -> {
