@@ -221,10 +221,10 @@ final class Summarizer {
         lines.addAll(ContentionReport.findings(result));
         List<String> errors = ErrorTable.errors(result).stream()
                 .filter(each -> each.transactions() > 0)
-                .map(each -> Figures.count(each.transactions()) + " with " + ErrorTable.label(each)
+                .map(each -> Figures.count(each.transactions()) + " failed: " + ErrorTable.label(each)
                         + (each.sqlstate() == null ? "" : ", SQLSTATE " + ErrorTable.sqlState(each)))
                 .toList();
-        add(lines, "Failed", errors.isEmpty() ? "" : String.join("; ", errors) + end);
+        add(lines, "Errors", errors.isEmpty() ? "" : String.join("; ", errors) + end);
         ClockFigure.of(result).ifPresent(each -> add(lines, "Clock", "Error bound " + each.value() + ", " + each.note() + "."));
         if (result.run().measured() != null) {
             add(lines, "Drill", result.run().measured().sentences());
