@@ -41,7 +41,10 @@ class OldRowsTest {
         Experiment keeps = new Experiment(
                 scenario, scenario.topology().design(), 1, Options.STANDARD.observing(new Observer() {}));
 
-        assertThat(forgets.run().result()).isEqualTo(keeps.run().result());
+        forgets.play(Experiment.EarlyEnd.NEVER);
+        keeps.play(Experiment.EarlyEnd.NEVER);
+        assertThat(new ResultOfRun(forgets).trial().result())
+                .isEqualTo(new ResultOfRun(keeps).trial().result());
         assertThat(kept(forgets)).isBetween(1L, kept(keeps) / 2);
     }
 

@@ -133,6 +133,9 @@ final class CellScenario {
     private static YamlMap withoutExperiment(SystemFile system) {
         YamlMap file = system.file();
         EXPERIMENT_KEYS.forEach(file::remove);
+        if (system.scenario().isEstimate()) {
+            file.map("settings").remove(Scenario.ESTIMATE);
+        }
         ImportedFacts.omitRanOnce(file, system);
         return file.putBefore("duration", "name", system.scenario().name())
                 .putBefore("topology", "warmup", time(warmupNanos(system.scenario())))

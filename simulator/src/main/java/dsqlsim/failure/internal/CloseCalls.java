@@ -108,11 +108,11 @@ final class CloseCalls {
 
     /** Returns the reason why a downtime can be quite different at the real load; null without one. */
     private @Nullable String doubt(FaultResult fault, Verdict verdict, double limit) {
-        if (weight == 1) {
-            return null;
-        }
         if (measures.reachedConnectionLimit()) {
             return "the connection limit was reached";
+        }
+        if (weight == 1) {
+            return null;
         }
         if (verdict == Verdict.MISSED) {
             if (requestSeconds(fault) <= limit && FailureOutcome.downtimeSeconds(fault) > limit) {
