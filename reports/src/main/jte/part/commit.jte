@@ -12,7 +12,7 @@
 @if(trace != null)
 !{CommitQuorum quorum = CommitQuorum.of(trace).orElse(null);}
 <figure><figcaption>${trace.title()}</figcaption>
-<p>${trace.summary()}@if(quorum != null) <b>The adjudicator in ${trace.lanes().get(quorum.span().lane()).place()} waited ${Figures.duration(quorum.span().to() - quorum.span().from())} for the replicas in ${String.join(" and ", quorum.places(trace))}.</b>@endif</p>
+<p>${trace.summary()}@if(quorum != null) <b>The adjudicator in ${trace.lanes().get(quorum.span().lane()).place()} waited ${Figures.duration(quorum.span().to() - quorum.span().from())} for the replicas in ${String.join(quorum.places(trace).size() > 2 ? ", " : " and ", quorum.places(trace))}.</b>@endif</p>
 <div class="scroll picture" tabindex="0" role="region" aria-label="Commit path, sequence diagram">$unsafe{page.spaceTime(trace)}</div>
 <p class="hint">Time runs downwards, and long waits are compressed. Arrows are messages, and hatched bars are waits.@if(quorum != null) Thick arrows form the quorum.@endif@if(!trace.clocks().isEmpty()) A green bar is a clock's uncertainty interval.@endif</p>
 </figure>

@@ -88,7 +88,8 @@ final class FailoverPicture {
     /** Returns the end of a period, because clients can settle before storage is replaced or a region is readmitted. */
     private Scene scene(List<PeriodCell> cells) {
         double end = cells.stream().mapToDouble(each -> each.period.to()).max().orElse(0);
-        if (end <= fault.at()) {
+        boolean steady = cells.stream().anyMatch(each -> each.period.status().isSteady());
+        if ((!steady && end < Math.floor(result.run().simulated())) || cells.isEmpty()) {
             return new Scene("At the end of the run", List.of(), TopologyMoment.at(result.run().simulated(), result));
         }
         return new Scene(
@@ -96,7 +97,7 @@ final class FailoverPicture {
     }
 
     /** Returns a line for each of a few workloads, first for those without a steady state. */
-    private static List<String> notes(List<PeriodCell> cells) {
+    private List<String> notes(List<PeriodCell> cells) {
         return cells.stream()
                 .sorted(Comparator.comparing(each -> cells.size() > WORKLOADS_SHOWN && each.period.status().isSteady()))
                 .limit(WORKLOADS_SHOWN)
@@ -104,11 +105,11 @@ final class FailoverPicture {
                 .toList();
     }
 
-    private static String note(WorkloadPeriod period) {
+    private String note(WorkloadPeriod period) {
         if (!period.status().isSteady() || period.figures().abortRate() == null) {
             return StateTable.status(period);
         }
-        return "aborts " + StateReport.abortRate(period.figures())
+        return (StateCards.isPooled(result, period) ? "pooled aborts " : "aborts ") + StateReport.abortRate(period.figures())
                 + (period.commitMean() == null ? "" : ", commit " + Figures.duration(period.commitMean()));
     }
 

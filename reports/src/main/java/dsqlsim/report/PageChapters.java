@@ -13,6 +13,8 @@ import java.util.Map;
 final class PageChapters {
     /** The columns of figures that fit on a phone. */
     private static final int COLUMNS_MAX = 4;
+    /** A longer table scrolls on a phone, because a block for each row would take too many screens. */
+    private static final int RECORDS_MAX = 12;
 
     private final List<Section> unplaced;
     private final List<Section> chapters = new ArrayList<>();
@@ -67,7 +69,7 @@ final class PageChapters {
                 tables.add(table.titled(prefix + table.title()));
             } else if (block instanceof ReportTable table && section.id().equals("states")) {
                 kept.addAll(table.split(COLUMNS_MAX));
-            } else if (block instanceof ReportTable table && table.columns().size() > COLUMNS_MAX) {
+            } else if (block instanceof ReportTable table && table.columns().size() > COLUMNS_MAX && table.rows().size() <= RECORDS_MAX) {
                 kept.add(table.asRecords());
             } else {
                 kept.add(block instanceof Section inner ? withoutTables(inner, inner.title() + ": ") : block);

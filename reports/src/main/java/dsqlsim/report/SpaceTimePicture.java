@@ -20,6 +20,8 @@ final class SpaceTimePicture {
     private static final double TOP = HEAD + 22;
     /** Labels of the time axis are no nearer to each other. */
     private static final double LABEL = 13;
+    /** The mean width of a letter in the head of a lane. */
+    private static final double LETTER = 5.7;
 
     private final Exemplar exemplar;
     private final Optional<CommitQuorum> quorum;
@@ -94,7 +96,8 @@ final class SpaceTimePicture {
             Exemplar.NodeLane each = exemplar.lanes().get(i);
             svg.open("class=\"lane\"").title(each.node());
             svg.text("name", "middle", x(i), 16, each.role());
-            svg.text("place", "middle", x(i), 31, number(each) + each.place());
+            String place = number(each) + each.place();
+            svg.text("place", "middle", x(i), 31, place.length() * LETTER > lane ? each.place() : place);
             svg.line("life", x(i), HEAD, x(i), bottom).close();
         }
     }
@@ -132,7 +135,7 @@ final class SpaceTimePicture {
             svg.open("class=\"conflict\"")
                     .title("Conflict window: another commit to the same rows in this interval aborts the transaction");
             svg.rect("window", LEFT - 10, from, exemplar.lanes().size() * lane + 4, Math.max(2, to - from));
-            svg.text("label", "end", LEFT + exemplar.lanes().size() * lane - 10, from + 12, "conflict window");
+            svg.text("label", "end", LEFT + exemplar.lanes().size() * lane - 10, from - 3, "conflict window");
             svg.close();
         }
     }

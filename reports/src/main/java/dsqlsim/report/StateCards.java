@@ -47,10 +47,18 @@ record StateCards(RunResult result, WorkloadStates states, WorkloadPeriod before
         boolean changed = change().abortTrend() != 0;
         String first = changed ? StateReport.abortRate(before.figures()).replace(" %", " -> ") : "";
         boolean unchanged = !changed && followsFault() && before.figures().abortRate() != null && after.figures().abortRate() > 0;
-        String runs = result.replications().settled().isEmpty() ? FigureOverRuns.firstRun(result) : " (runs pooled)";
+        String runs = isPooled(result, after) ? " (runs pooled)" : FigureOverRuns.firstRun(result);
         String note = periods(changed) + runs + (unchanged ? "; no measurable change" : "");
         return new Headline(
                 "Abort rate", "abort-rate", first + StateReport.abortRate(after.figures()), note + wholeRun(), Tone.PLAIN);
+    }
+
+    /** True if the table replaced the abort rate of the first run by that of all runs. */
+    static boolean isPooled(RunResult result, WorkloadPeriod cell) {
+        return !result.replications().settled().isEmpty()
+                && result.workloads().stream()
+                        .flatMap(each -> each.periods().stream())
+                        .noneMatch(each -> each.figures().equals(cell.figures()));
     }
 
     /** Names the rate of the whole run where it matters: an expectation judges it, or another run may be worse. */
