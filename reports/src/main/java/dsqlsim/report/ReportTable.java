@@ -124,8 +124,9 @@ public record ReportTable(
     List<ReportTable> split(int width) {
         List<ReportTable> parts = new ArrayList<>();
         for (int from = 1; from < columns.size(); from += width) {
-            IntStream others = IntStream.range(from, Math.min(columns.size(), from + width));
-            parts.add(withColumns(IntStream.concat(IntStream.of(0), others).toArray()));
+            int[] kept = IntStream.range(from - 1, Math.min(columns.size(), from + width)).toArray();
+            kept[0] = 0;
+            parts.add(withColumns(kept));
         }
         return parts;
     }
