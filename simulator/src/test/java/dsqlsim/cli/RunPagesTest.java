@@ -75,7 +75,7 @@ class RunPagesTest {
                 .doesNotHaveDuplicates()
                 .contains(ANCHORS.split("\\s+", -1))
                 .containsAll(found("href=\"#([^\"]+)\"", page));
-        String card = found("data-metric=\"abort-rate\"(.*)", page).get(0);
+        String card = found("<li data-metric=\"abort-rate\"(.*)", page).get(0);
         assertThat(card).contains("hot: ");
         assertThat(page.substring(page.indexOf("id=\"states\""), page.indexOf("id=\"failover\"")))
                 .contains(">" + found("([0-9.]+ %)<", card).get(0) + " (");

@@ -97,7 +97,7 @@ class FailoverPageTest {
     @Test
     void aHotRowIsNamed() {
         assertThat(page(6, DSQL, "arrivals: 50/s, keys: {space: 2}", "region-outage: us-west-2"))
-                .containsPattern("main.[01]. causes [5-9][0-9] % of aborts");
+                .containsPattern("main/[01] causes [5-9][0-9] % of aborts");
     }
 
     @Test
