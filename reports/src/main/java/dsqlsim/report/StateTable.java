@@ -148,7 +148,7 @@ final class StateTable {
                     states,
                     each -> new ReportText(isFailing(each) ? Tone.BAD : Tone.PLAIN, status(each))));
         }
-        rows.add(row("Abort rate (95 % CI)", states, each -> abortRate(each) + (isPooled(result, states, each) ? " pooled" : "")));
+        rows.add(row("Abort rate (95 % CI)", states, each -> abortRate(each) + (StateCards.isPooled(result, each) ? " pooled" : "")));
         boolean mean = periods.stream().anyMatch(each -> each.commitMean() != null);
         if (periods.stream().anyMatch(each -> each.figures().commitP99() != null)) {
             rows.add(row(mean ? "Commit mean, p99" : "Commit p50, p99", states, each -> commit(each, mean)));
@@ -164,17 +164,6 @@ final class StateTable {
                     each -> StateReport.connections(each.figures(), states.pool())));
         }
         return rows;
-    }
-
-    /** The runs pool only one state after each fault. */
-    private static boolean isPooled(RunResult result, WorkloadStates states, WorkloadPeriod period) {
-        List<Double> interval = period.figures().abortRateInterval();
-        return interval != null
-                && result.replications().settled().values().stream()
-                        .filter(each -> each.runs() != null)
-                        .flatMap(each -> each.of(states.workload()).stream())
-                        .anyMatch(each -> interval.equals(each.before().abortRateInterval())
-                                || interval.equals(each.after().abortRateInterval()));
     }
 
     private static FigureRow row(String label, WorkloadStates states, Function<WorkloadPeriod, String> cell) {

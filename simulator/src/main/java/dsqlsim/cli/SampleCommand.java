@@ -77,7 +77,7 @@ public final class SampleCommand implements Callable<Integer> {
     private boolean quiet;
 
     /** The file that {@code --json} writes. Durations in seconds. */
-    private record Summary(
+    private record DrawStatistics(
             int n,
             double mean,
             double var,
@@ -95,7 +95,7 @@ public final class SampleCommand implements Callable<Integer> {
         }
         try {
             Distribution law = DistributionParser.parseUnitless(distribution);
-            Summary summary = summary(new Draws(law, n, seed));
+            DrawStatistics summary = summary(new Draws(law, n, seed));
             if (json != null) {
                 FileOutput.write(json, write(summary).getBytes(StandardCharsets.UTF_8));
             }
@@ -111,13 +111,13 @@ public final class SampleCommand implements Callable<Integer> {
         }
     }
 
-    private Summary summary(Draws draws) {
+    private DrawStatistics summary(Draws draws) {
         Map<String, Double> quantiles = new LinkedHashMap<>();
         for (String percent : QUANTILES) {
             quantiles.put("p" + percent, draws.quantile(Double.parseDouble(percent) / 100) / NANOS);
         }
         double variance = draws.variance() / (NANOS * NANOS);
-        return new Summary(
+        return new DrawStatistics(
                 n,
                 draws.mean() / NANOS,
                 variance,
@@ -129,7 +129,7 @@ public final class SampleCommand implements Callable<Integer> {
                 Double.isNaN(draws.lag1()) ? null : draws.lag1());
     }
 
-    private static String write(Summary summary) {
+    private static String write(DrawStatistics summary) {
         ObjectWriter writer = JsonMapper.builder()
                 .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER) // Double.toString changed with JDK 19.
                 .build()
@@ -141,7 +141,7 @@ public final class SampleCommand implements Callable<Integer> {
         }
     }
 
-    private void print(Distribution law, Summary summary) {
+    private void print(Distribution law, DrawStatistics summary) {
         boolean plain = isPlain();
         line("samples", n + " of " + (plain ? Terminal.safe(distribution.strip()) : law) + ", seed " + seed);
         line("mean", value(summary.mean, plain) + expected(law, plain));
