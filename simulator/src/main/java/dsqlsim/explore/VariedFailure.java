@@ -242,6 +242,9 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
                 && (violated || Judge.objectives(plain.faults(), plain.workloads()) == outcome.verdict())
                 && scenario.settings().scale().heartbeatNanos() == 0;
         Draft whole = varied.copy().put("duration", (long) Math.ceil(outcome.seconds()) + "s");
+        if (scenario.isEstimate()) {
+            whole.set(Scenario.ESTIMATE + "=off"); // The search ignores this setting, and 'run' does not.
+        }
         String command = exact ? "run" : "replay --objectives" + (cell.awaitsOperator() ? " --await-operator" : "");
         return new FailureTry(varied.text(), whole.text(), exact ? plain : result, verdict, cause, command);
     }
