@@ -124,7 +124,7 @@ class PastedFixTest {
                 objectives: {zone: {rto: 40s}}
                 """;
 
-        AssessmentResult result = AdviceChecks.check(text, List.of("f"), AssessmentStage.END);
+        AssessmentResult result = AdviceChecks.check(text, List.of("f"), AssessmentStage.ADVICE);
 
         assertThat(result.advice().options().get(0).edits()).containsExactly("workload.jobs.timeout: 2s");
         assertThat(terminal(result)).contains("only for 'jobs'", "\n" + text.lines().toList().get(5).replace("}}", "}, timeout: 2s}\n"));
