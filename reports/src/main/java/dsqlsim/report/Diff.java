@@ -3,6 +3,7 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dsqlsim.report.internal.DiffOutcome;
 import java.util.List;
 
 /**
@@ -10,8 +11,9 @@ import java.util.List;
  *
  * @param firstEvent where the two part; null when all their events agree
  * @param transactions which transactions fared differently; null (and left out) unless both were run here and asked the same
+ * @param outcome both summaries, and the judgement of b against a; null (and left out) in older files
  */
-@JsonPropertyOrder({"dsqlsim-diff", "a", "b", "first-event", "metrics", "transactions", "warnings"})
+@JsonPropertyOrder({"dsqlsim-diff", "a", "b", "outcome", "first-event", "metrics", "transactions", "warnings"})
 public record Diff(
         @JsonProperty(value = "dsqlsim-diff", required = true)
         int format,
@@ -24,13 +26,26 @@ public record Diff(
 
         @JsonProperty(required = true) List<MetricDifference> metrics,
         @JsonInclude(JsonInclude.Include.NON_NULL) TransactionChanges transactions,
-        @JsonProperty(required = true) List<String> warnings) {
+        @JsonProperty(required = true) List<String> warnings,
+        @JsonInclude(JsonInclude.Include.NON_NULL) DiffOutcome outcome) {
     /** The version of the file that this program writes. */
     public static final int FORMAT = 1;
 
     public Diff {
         metrics = Frozen.list(metrics);
         warnings = Frozen.list(warnings);
+    }
+
+    /** Creates one without a judgement. */
+    public Diff(
+            int format,
+            Side a,
+            Side b,
+            FirstEvent firstEvent,
+            List<MetricDifference> metrics,
+            TransactionChanges transactions,
+            List<String> warnings) {
+        this(format, a, b, firstEvent, metrics, transactions, warnings, null);
     }
 
     /**

@@ -1,40 +1,114 @@
 package dsqlsim.report;
 
+import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportHead;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.Diff.TransactionChanges;
+import dsqlsim.report.ReportTable.CellKind;
 import dsqlsim.report.ReportTable.TableOf;
+import dsqlsim.report.internal.DiffOutcome;
+import dsqlsim.report.internal.DiffOutcome.ChangeKind;
+import dsqlsim.report.internal.DiffOutcome.JudgedChange;
+import dsqlsim.report.internal.StudySummary;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The composition of a report on the differences between two runs, which it calls a and b. */
 public final class DiffReport {
-    private static final int METRICS_SHOWN = 30;
+    private static final int METRICS_SHOWN = 12;
+    private static final int METRICS_NAMED = 3;
     private static final int TRANSACTIONS_SHOWN = 8;
 
     private final Diff diff;
+    private final DiffOutcome outcome;
 
     private DiffReport(Diff diff) {
         this.diff = diff;
+        this.outcome = diff.outcome();
     }
 
     /** The report of a difference. */
     public static ComposedReport of(Diff diff) {
         DiffReport report = new DiffReport(diff);
-        String subject =
-                "Differences between " + diff.a().label() + " and " + diff.b().label();
-        return new ComposedReport(
-                new ReportHead("", Tone.PLAIN, "", subject, "", ""),
-                List.of(
-                        report.sides(),
-                        report.firstEvent(),
-                        report.metrics(),
-                        report.transactions(),
-                        report.warnings()));
+        List<Section> sections = new ArrayList<>(diff.outcome() == null ? List.of() : report.summaries());
+        sections.addAll(List.of(report.metrics(), report.transactions(), report.firstEvent(), report.sides(), report.warnings()));
+        return new ComposedReport(report.head(), sections);
+    }
+
+    private ReportHead head() {
+        String subject = diff.a().label() + " (a) and " + diff.b().label() + " (b)";
+        if (outcome == null) {
+            return new ReportHead("", Tone.PLAIN, "", subject, "", "");
+        }
+        List<String> clauses = new ArrayList<>();
+        for (ChangeKind kind : List.of(ChangeKind.WORSE, ChangeKind.BETTER)) {
+            List<String> names = distinct(outcome.decisive(kind)).stream().map(JudgedChange::name).toList();
+            String more = names.size() > METRICS_NAMED ? " and " + (names.size() - METRICS_NAMED) + " more" : "";
+            if (!names.isEmpty()) {
+                String named = String.join(", ", names.subList(0, Math.min(METRICS_NAMED, names.size())));
+                clauses.add(kind == outcome.change() ? 0 : clauses.size(), kind.label() + " in " + named + more);
+            }
+        }
+        String answer = clauses.isEmpty()
+                ? "No measurable change exceeds " + Figures.share(outcome.tolerance()) + "."
+                : "Run b is " + String.join(". It is ", clauses) + ".";
+        return new ReportHead(answer, outcome.change().tone(), verdict(outcome.a()) + " -> " + verdict(outcome.b()), subject, "", "");
+    }
+
+    private static String verdict(StudySummary side) {
+        return side.badge().label() + (side.details().estimate() == null ? "" : " (estimate)");
+    }
+
+    /** Leaves out a change that only repeats an earlier one for a region, a workload, a fault or a percentile. */
+    private static List<JudgedChange> distinct(List<JudgedChange> changes) {
+        Map<String, JudgedChange> first = new LinkedHashMap<>();
+        for (JudgedChange each : changes) {
+            String metric = each.name().replaceAll("^endpoint-|(\\(| during |\\.p\\d|\\.mean).*", "");
+            first.putIfAbsent(metric.replaceFirst("^objective of .*", "verdict") + each.change(), each);
+        }
+        return List.copyOf(first.values());
+    }
+
+    private List<Section> summaries() {
+        Map<String, Function<StudySummary, String>> rows = new LinkedHashMap<>();
+        rows.put("verdict", StudySummary::verdict);
+        rows.put("rto", each -> PeriodTable.text(each.downtime()));
+        rows.put(StudySummary.DATA_AT_RISK, each -> PeriodTable.text(each.dataAtRisk()));
+        rows.put("cost", each -> Figures.value(each.cost(), "USD"));
+        Map<String, String> titles = Map.of("verdict", "Verdict", "rto", "RTO (downtime)", "cost", "Monthly cost");
+        List<ReportBlock> blocks = new ArrayList<>();
+        blocks.add(new TableOf<>(List.copyOf(rows.keySet()))
+                .name(outcome.a().runs() + outcome.b().runs() > 2 ? "Worst run" : "Result", each -> titles.getOrDefault(each, "RPO (data at risk)"))
+                .figure("a", each -> rows.get(each).apply(outcome.a()))
+                .figure("b", each -> rows.get(each).apply(outcome.b()))
+                .column(CellKind.NAME, "", this::judgement)
+                .table("Summary")
+                .asRecords());
+        Map<String, StudySummary> sides = new TreeMap<>(Map.of("a", outcome.a(), "b", outcome.b()));
+        sides.forEach((letter, side) -> {
+            if (side.reason() != null) {
+                blocks.add(new ReportText(side.badge().label() + " in " + letter + ": " + side.reason() + "."));
+            }
+        });
+        return List.of(new Section("answer", "Summary", blocks), PeriodTable.of("run", sides));
+    }
+
+    private ReportText judgement(String name) {
+        return changes().stream()
+                .filter(each -> each.name().equals(name) && each.change() != null)
+                .findFirst()
+                .map(each -> each.decisive() || each.change() == ChangeKind.NOT_MEASURABLE
+                        ? new ReportText(each.change().tone(), each.change().label())
+                        : new ReportText(each.change().label() + ", tolerated"))
+                .orElse(new ReportText(""));
     }
 
     private Section sides() {
@@ -62,11 +136,14 @@ public final class DiffReport {
     private String parting() {
         Diff.FirstEvent first = diff.firstEvent();
         if (first == null) {
-            return "Both runs have identical events.";
+            return diff.a().replications() > 1 || !diff.a().fingerprint().equals(diff.b().fingerprint())
+                    ? "The event logs of the first runs agree."
+                    : "Both runs have identical events.";
         }
+        boolean internal = (first.a() + " " + first.b()).matches(".*kind \\d+ .*");
         String number = first.number() == null ? "" : " (event " + Figures.count(first.number()) + ")";
-        return "The runs first diverge at " + Figures.moment(first.at()) + number + ". Run a: " + said(first.a())
-                + ". Run b: " + said(first.b()) + ".";
+        return "The runs first diverge at " + Figures.moment(first.at()) + number
+                + (internal ? "." : ". Run a: " + said(first.a()) + ". Run b: " + said(first.b()) + ".");
     }
 
     private static String said(String event) {
@@ -75,33 +152,46 @@ public final class DiffReport {
 
     // ---- metrics
 
-    private Section metrics() {
-        List<MetricDifference> real = diff.metrics().stream()
-                .filter(MetricDifference::real)
-                .sorted(Comparator.comparing((MetricDifference each) -> each.difference() == null)) // Stable.
-                .toList();
-        boolean paired = real.stream().anyMatch(each -> each.interval().low() != null);
-        List<ReportBlock> blocks = new ArrayList<>();
-        blocks.add(new TableOf<>(real)
-                .name("metric", MetricDifference::name)
-                .figure("a", each -> Figures.value(each.a(), each.unit()))
-                .figure("b", each -> Figures.value(each.b(), each.unit()))
-                .figure("b - a", DiffReport::difference)
-                .figure(paired ? "95 % confidence" : "", each -> each.interval().text(each.unit()))
-                .table("Metrics that differ")
-                .atMost(METRICS_SHOWN));
-        blocks.add(new ReportText(
-                real.isEmpty()
-                        ? "No metric differs."
-                        : diff.metrics().size() - real.size() + " metrics are identical"
-                                + (paired ? " or do not differ significantly." : ".")));
-        return new Section("metrics", "Metrics", blocks);
+    private List<JudgedChange> changes() {
+        return outcome != null
+                ? outcome.changes()
+                : diff.metrics().stream()
+                        .filter(MetricDifference::real)
+                        .map(each -> new JudgedChange(each.name(), Figures.value(each.a(), each.unit()), Figures.value(each.b(), each.unit()), null, true, false))
+                        .toList();
     }
 
-    private static String difference(MetricDifference each) {
-        return each.difference() == null
-                ? Figures.NONE
-                : (each.difference() > 0 ? "+" : "") + Figures.value(each.difference(), each.unit());
+    private Section metrics() {
+        List<JudgedChange> measurable = new ArrayList<>(changes());
+        measurable.removeIf(each -> !each.decisive() && (each.change() == null || each.change() == ChangeKind.NOT_MEASURABLE));
+        measurable.sort(Comparator.comparing(each -> !each.decisive()));
+        long chance = changes().stream().filter(each -> each.change() == ChangeKind.NOT_MEASURABLE).count();
+        String rest = "The change of " + Figures.counted(chance, "metric") + " is not measurable. More runs (--repeat) can show smaller changes.";
+        ReportTable brief = table(distinct(measurable), "Measurable changes").asRecords().atMost(METRICS_SHOWN);
+        ReportTable all = table(changes(), "Metrics that differ").only(Importance.FULL);
+        ReportText note = new ReportText(changes().isEmpty() ? "No metric differs." : rest);
+        return new Section("metrics", "Metrics", chance > 0 || changes().isEmpty() ? List.of(brief, note, all) : List.of(brief, all));
+    }
+
+    private ReportTable table(List<JudgedChange> rows, String title) {
+        boolean repeated = diff.a().replications() + diff.b().replications() > 2;
+        return new TableOf<>(rows.stream().filter(each -> !each.name().equals("verdict")).toList())
+                .name(repeated ? "mean of the runs" : "whole run", JudgedChange::name)
+                .figure("a", JudgedChange::a)
+                .figure("b", JudgedChange::b)
+                .figure(repeated ? "b - a (95 %)" : "b - a", this::difference)
+                .column(CellKind.NAME, "", each -> judgement(each.name()))
+                .table(title);
+    }
+
+    private String difference(JudgedChange change) {
+        for (MetricDifference each : diff.metrics()) {
+            if (each.name().equals(change.name()) && each.difference() != null && !change.open()) {
+                return (each.difference() > 0 ? "+" : "") + Figures.value(each.difference(), each.unit())
+                        + SweepReport.margin(each.interval(), each.unit());
+            }
+        }
+        return "";
     }
 
     // ---- transactions
@@ -157,11 +247,18 @@ public final class DiffReport {
     }
 
     private Section warnings() {
+        List<String> all = new ArrayList<>(diff.warnings());
+        if (outcome != null) {
+            List<String> a = outcome.a().details().warnings();
+            List<String> b = outcome.b().details().warnings();
+            a.forEach(each -> all.add(b.contains(each) ? each : "in a: " + each));
+            b.stream().filter(each -> !a.contains(each)).forEach(each -> all.add("in b: " + each));
+        }
         return new Section(
                 "warnings",
                 "Warnings",
-                diff.warnings().stream()
-                        .map(each -> new ReportText("Warning: " + each + "."))
+                all.stream()
+                        .map(each -> new ReportText("Warning: " + each + (each.endsWith(".") ? "" : ".")))
                         .toList());
     }
 }

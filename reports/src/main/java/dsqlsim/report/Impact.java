@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.RunResult.ScenarioSource;
+import dsqlsim.report.internal.ParameterEffect;
+import dsqlsim.report.internal.StudySummary;
 import java.util.List;
 import java.util.Map;
 
@@ -16,6 +18,7 @@ import java.util.Map;
  * @param metrics each with its entries, the widest swing first
  * @param refused entries that cannot be set to an end of their range alone
  * @param model identifier of the simulation model; null (and omitted) in files from before identifiers existed
+ * @param summary that of the unchanged scenario; null (and left out) in older files
  */
 @JsonPropertyOrder({
     "dsqlsim-impact",
@@ -45,7 +48,8 @@ public record Impact(
         @JsonProperty(required = true) Map<String, Double> base,
         @JsonProperty(required = true) List<Tornado> metrics,
         @JsonProperty(required = true) List<Refused> refused,
-        @JsonProperty(required = true) String reproduce) {
+        @JsonProperty(required = true) String reproduce,
+        @JsonInclude(JsonInclude.Include.NON_NULL) StudySummary summary) {
     /** The version of the file that this program writes. */
     public static final int FORMAT = 1;
 
@@ -53,6 +57,23 @@ public record Impact(
         base = Frozen.map(base);
         metrics = Frozen.list(metrics);
         refused = Frozen.list(refused);
+    }
+
+    /** Creates one without a summary. */
+    public Impact(
+            int format,
+            ScenarioSource scenario,
+            String architecture,
+            long seed,
+            String version,
+            String model,
+            int repeat,
+            int runs,
+            Map<String, Double> base,
+            List<Tornado> metrics,
+            List<Refused> refused,
+            String reproduce) {
+        this(format, scenario, architecture, seed, version, model, repeat, runs, base, metrics, refused, reproduce, null);
     }
 
     /** Creates one without a model identifier. */
@@ -98,7 +119,13 @@ public record Impact(
     /** The metric at one end of the range: null without a sample or without recovery. */
     public record End(
             @JsonProperty(required = true) String setting,
-            @JsonProperty(required = true) Double value) {}
+            @JsonProperty(required = true) Double value,
+            @JsonInclude(JsonInclude.Include.NON_NULL) ParameterEffect effect) {
+        /** Creates one whose effect was not tested against chance. */
+        public End(String setting, Double value) {
+            this(setting, value, null);
+        }
+    }
 
     /** An end of a range that the scenario cannot be set to, and why. */
     public record Refused(

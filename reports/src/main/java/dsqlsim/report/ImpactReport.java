@@ -8,17 +8,20 @@ import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.Impact.Bar;
-import dsqlsim.report.ReportTable.CellKind;
 import dsqlsim.report.ReportTable.TableOf;
+import dsqlsim.report.internal.StudySummary;
 import java.util.ArrayList;
-import java.util.DoubleSummaryStatistics;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Set;
 
 /** The composition of a report on the assumptions that an answer hinges on: a tornado for each metric, its widest bar on top. */
 public final class ImpactReport {
     private static final int SHOWN = 12;
+    private static final int HALF_BAR = 5;
 
     private final Impact impact;
 
@@ -29,6 +32,8 @@ public final class ImpactReport {
     /** The report of an impact. */
     public static ComposedReport of(Impact impact) {
         ImpactReport report = new ImpactReport(impact);
+        StudySummary summary = impact.summary();
+        boolean estimate = summary != null && summary.details().estimate() != null;
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(new ReportText("Legend: | baseline, - change at the low value, = change at the high value.")
                 .only(Importance.BRIEF));
@@ -42,92 +47,95 @@ public final class ImpactReport {
         again.add(new CommandToRepeat(impact.reproduce()));
         return new ComposedReport(
                 new ReportHead(
-                        "",
-                        Tone.PLAIN,
-                        "",
-                        "Sensitivity of " + impact.scenario().name() + " on " + impact.architecture() + ", "
+                        summary == null ? "" : report.answer(summary),
+                        summary == null ? Tone.PLAIN : summary.badge().tone(),
+                        summary == null ? "" : summary.badge().label(),
+                        "Sensitivity of " + impact.scenario().name() + " on " + impact.architecture() + (estimate ? " (estimate), " : ", ")
                                 + impact.runs() + " runs with common random numbers",
-                        "Each model parameter is set to both ends of its plausible range, one parameter at a time.",
+                        "Each model parameter is set to both ends of its plausible range. Coupled timers move together.",
                         ""),
                 List.of(
+                        PeriodTable.of("run", summary == null ? Map.of() : Map.of("baseline", summary)),
                         new Section("metrics", "", blocks),
                         new Section("skipped", "Skipped values", skipped),
                         new Section("again", "Reproduce", again)));
     }
 
-    private Section tornado(Impact.Tornado tornado) {
-        List<Bar> moving = tornado.entries().stream()
-                .filter(each -> each.swing() == null || each.swing() > 0)
+    private String answer(StudySummary summary) {
+        Set<String> deciding = new LinkedHashSet<>();
+        impact.metrics().forEach(tornado -> moving(tornado).stream()
+                .filter(each -> each.low().effect().status() != null || each.high().effect().status() != null)
+                .forEach(each -> deciding.add(each.id())));
+        return (deciding.isEmpty() ? "" : "The verdict depends on " + Story.listed(List.copyOf(deciding)) + ". ")
+                + "Baseline: RTO " + PeriodTable.text(summary.downtime()) + ", data at risk " + PeriodTable.text(summary.dataAtRisk()) + ", " + Figures.value(summary.cost(), "USD") + " a month"
+                + (summary.reason() == null ? "." : "; " + summary.reason() + ".");
+    }
+
+    /** Returns the measurable change at one end. An older file has only the plain difference. */
+    private double change(Impact.Tornado tornado, Impact.End end) {
+        double base = impact.base().getOrDefault(tornado.metric(), 0.0);
+        return end.effect() != null ? end.effect().change() : end.value() == null ? base : end.value() - base;
+    }
+
+    private double reach(Impact.Tornado tornado, Bar bar) {
+        return Math.max(Math.abs(change(tornado, bar.low())), Math.abs(change(tornado, bar.high())));
+    }
+
+    private List<Bar> moving(Impact.Tornado tornado) {
+        return tornado.entries().stream()
+                .filter(each -> reach(tornado, each) > 0)
+                .sorted(Comparator.comparingDouble(each -> -reach(tornado, each)))
                 .toList();
+    }
+
+    private Section tornado(Impact.Tornado tornado) {
+        List<Bar> moving = moving(tornado);
         String unit = tornado.unit();
+        boolean atRisk = tornado.metric().equals("rpo") && impact.summary() != null;
         Double base = impact.base().get(tornado.metric());
-        BarScale scale = BarScale.of(moving.stream().limit(SHOWN).toList(), base);
         ReportTable table = new TableOf<>(moving)
                 .name("", Bar::id)
                 .figure("at the low value", each -> figure(each.low(), unit))
-                .prose("", scale::text, each -> Tone.UNSURE)
+                .prose("", each -> bar(tornado, each, reach(tornado, moving.get(0))), each -> Tone.UNSURE)
                 .only(Importance.BRIEF)
-                .column(CellKind.NAME, "at the high value", each -> new ReportText(figure(each.high(), unit)))
+                .name("at the high value", each -> figure(each.high(), unit))
                 .prose(
                         "range and confidence",
                         each -> each.low().setting() + " .. " + each.high().setting() + ", " + each.confidence(),
                         each -> Tone.SOFT)
-                .figure("baseline", Bar::value)
-                .only(Importance.DETAIL)
-                .figure("swing", each -> each.swing() == null ? "unbounded" : Figures.value(each.swing(), unit))
+                .prose("baseline", Bar::value)
                 .only(Importance.DETAIL)
                 .table("Parameters that affect " + tornado.metric())
+                .asRecords()
                 .atMost(SHOWN);
+        String value = base == null ? "not measured" : Figures.value(base, unit);
+        String effect = moving.isEmpty()
+                ? "no parameter has a measurable effect"
+                : "sensitive to " + moving.size() + " of " + tornado.entries().size() + " parameters";
+        boolean missing = base == null && tornado.entries().stream().allMatch(each -> figure(each.high(), unit).startsWith("no value"));
         return new Section(
                 tornado.metric(),
-                tornado.metric() + ", baseline " + (base == null ? "not measured" : Figures.value(base, unit)),
-                moving.isEmpty()
-                        ? "not sensitive to any parameter"
-                        : "sensitive to " + moving.size() + " of "
-                                + tornado.entries().size() + " parameters",
+                atRisk ? "rpo (data at risk), baseline " + PeriodTable.text(impact.summary().dataAtRisk()) : tornado.metric() + ", baseline " + value,
+                missing ? "warning: no run has this metric" : effect,
                 List.of(table));
     }
 
     private static String figure(Impact.End end, String unit) {
-        return end.value() == null ? "no value" : Figures.value(end.value(), unit);
+        if (end.effect() == null) {
+            return end.value() == null ? "no value" : Figures.value(end.value(), unit);
+        }
+        return end.effect().mean().replace("at least", ">=") + (end.effect().status() == null ? "" : " " + end.effect().status());
     }
 
-    /** The scale on which the bars of a tornado are drawn in letters; {@code base} is null where the metric has no value. */
-    private record BarScale(Double base, double least, double most) {
-        private static final int WIDTH = 32;
-
-        static BarScale of(List<Bar> bars, Double base) {
-            DoubleSummaryStatistics all = bars.stream()
-                    .flatMap(each -> Stream.of(each.low().value(), each.high().value(), base))
-                    .filter(Objects::nonNull)
-                    .mapToDouble(Double::doubleValue)
-                    .summaryStatistics();
-            return all.getCount() == 0 ? new BarScale(base, 0, 1) : new BarScale(base, all.getMin(), all.getMax());
+    /** Draws the changes at both ends in letters, to either side of the baseline. */
+    private String bar(Impact.Tornado tornado, Bar bar, double widest) {
+        char[] cells = " ".repeat(2 * HALF_BAR + 1).toCharArray();
+        for (Impact.End end : List.of(bar.low(), bar.high())) {
+            double length = HALF_BAR * (change(tornado, end) / widest);
+            int to = HALF_BAR + (int) (length < 0 ? Math.floor(length) : Math.ceil(length));
+            Arrays.fill(cells, Math.min(HALF_BAR, to), Math.max(HALF_BAR, to) + 1, end.equals(bar.low()) ? '-' : '=');
         }
-
-        /** From the low end's value to the base and on to the high end's. */
-        String text(Bar bar) {
-            char[] cells = " ".repeat(WIDTH).toCharArray();
-            int middle = cell(base);
-            fill(cells, middle, cell(bar.low().value()), '-');
-            fill(cells, middle, cell(bar.high().value()), '=');
-            cells[middle] = '|';
-            return new String(cells);
-        }
-
-        private static void fill(char[] cells, int from, int to, char with) {
-            for (int i = Math.min(from, to); i <= Math.max(from, to); i++) {
-                cells[i] = with;
-            }
-        }
-
-        /** The edge, for an end without a value. */
-        private int cell(Double value) {
-            if (value == null) {
-                return WIDTH - 1;
-            }
-            double share = most <= least ? 0 : (value - least) / (most - least);
-            return (int) Math.round(Math.max(0, Math.min(1, share)) * (WIDTH - 1));
-        }
+        cells[HALF_BAR] = '|';
+        return new String(cells);
     }
 }

@@ -2,7 +2,9 @@ package dsqlsim.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dsqlsim.report.internal.StudySummary;
 import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +16,14 @@ import java.util.RandomAccess;
  * @param count how many there were
  * @param worst for each fault that caused an outage, the longest one of all replications; left out if empty
  * @param settled by the id of a fault, the first run's states with the pooled abort rates of the first 10,000 runs; left out if empty
+ * @param summary the status and the worst measures of all runs; null (and left out) for one run, and in older files
  */
 public record Replications(
         @JsonProperty(required = true) int count,
         @JsonProperty(required = true) List<Scalar> scalars,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<WorstRun> worst,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, SettledState> settled) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, SettledState> settled,
+        @JsonInclude(JsonInclude.Include.NON_NULL) StudySummary summary) {
     /** So many values of each number are listed, so that a result of a million replications can still be opened. */
     public static final int SAMPLES_MAX = 10_000;
 
@@ -30,6 +34,11 @@ public record Replications(
         scalars = Frozen.list(scalars);
         worst = Frozen.list(worst);
         settled = Frozen.map(settled);
+    }
+
+    /** Replications without a summary. */
+    public Replications(int count, List<Scalar> scalars, List<WorstRun> worst, Map<String, SettledState> settled) {
+        this(count, scalars, worst, settled, null);
     }
 
     /** Replications without pooled states. */
@@ -53,10 +62,24 @@ public record Replications(
             @JsonProperty(required = true) long seed,
             @JsonProperty(required = true) FaultResult.RecoveryTime rto) {}
 
+    /** Returns these replications with a summary, unless there is only one. */
+    public Replications with(StudySummary all) {
+        return count == 1 ? this : new Replications(count, scalars, worst, settled, all);
+    }
+
+    /** Adds the worst outages, the pooled states and the error of the abort rate. {@code estimate} is null for exact runs. */
+    public Replications completed(List<WorstRun> outages, Map<String, SettledState> states, RunEstimate estimate) {
+        List<Scalar> all = new ArrayList<>(scalars);
+        if (summary != null) {
+            all.replaceAll(summary.with(new StudySummary.FirstRun(List.of(), List.of(), estimate))::widened);
+        }
+        return new Replications(count, all, outages, states, summary);
+    }
+
     /** The figures in which the runs differ. */
     public List<Scalar> varied() {
         return scalars.stream()
-                .filter(each -> each.count() > 0 && !each.min().equals(each.max()))
+                .filter(each -> each.count() > 0 && (each.never() > 0 || !each.min().equals(each.max())))
                 .toList();
     }
 
@@ -105,6 +128,11 @@ public record Replications(
 
         public Scalar {
             values = Frozen.samples(values);
+        }
+
+        /** Returns this distribution with another interval of its mean. */
+        public Scalar within(Interval other) {
+            return new Scalar(name, unit, count, never, mean, sd, min, max, p50, p90, p95, p99, other, values);
         }
     }
 

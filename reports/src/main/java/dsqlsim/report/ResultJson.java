@@ -63,6 +63,16 @@ public final class ResultJson {
         }
     }
 
+    /** Returns a record as one line, for a cell of a study's table. */
+    public static String line(Object content) {
+        return text(content).replaceAll("\n *", "");
+    }
+
+    /** Reads what {@link #line} wrote. */
+    public static <T> T readLine(String line, Class<T> type) throws IOException {
+        return MAPPER.readValue(line, type);
+    }
+
     /** The bytes of the file. */
     public static byte[] bytes(RunResult result) {
         return write(result).getBytes(StandardCharsets.UTF_8);

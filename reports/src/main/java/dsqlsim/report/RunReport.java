@@ -23,6 +23,8 @@ import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.StateLane.Windows;
 import dsqlsim.report.Timeline.Series;
+import dsqlsim.report.internal.SampledRuns;
+import dsqlsim.report.internal.StudySummary;
 import dsqlsim.report.internal.Summary;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -311,21 +313,26 @@ public final class RunReport {
         if (all.scalars().isEmpty()) {
             return new Section("replications", "", List.of());
         }
-        ReportTable table = new TableOf<>(all.varied())
-                .name(all.count() + " replications", Scalar::name)
-                .drawn("distribution, min to max", each -> "", ReplicationStrip::draw)
+        SampledRuns runs = new SampledRuns(all.scalars(), all.summary(), Map.of());
+        List<Scalar> rows = new ArrayList<>(all.varied());
+        rows.removeIf(each -> each.name().equals(StudySummary.DOWNTIME));
+        List<String> lastFirst = List.of("availability", "abort-rate", "rpo", StudySummary.DATA_AT_RISK, "rto");
+        rows.sort(Comparator.comparing(each -> -lastFirst.indexOf(each.name())));
+        ReportTable table = new TableOf<>(rows.stream().map(Scalar::name).toList())
+                .name(all.count() + " replications", each -> each)
+                .drawn("distribution, min to max", each -> "", each -> runs.isOpen(each) ? "" : ReplicationStrip.draw(runs.shown(each)))
                 .only(FULL)
-                .figure("mean", each -> Figures.value(each.mean(), each.unit()))
-                .figure("95 % confidence", each -> each.interval().text(each.unit()))
-                .figure("sd", each -> Figures.value(each.sd(), each.unit()))
+                .figure("mean", runs::text)
+                .figure("95 % confidence", each -> runs.interval(each).text(runs.shown(each).unit()))
+                .figure("sd", each -> runs.isOpen(each) ? "" : runs.text(each, Scalar::sd))
                 .only(FULL)
-                .figure("min", each -> Figures.value(each.min(), each.unit()))
+                .figure("min", each -> runs.text(each, Scalar::min))
                 .only(FULL)
-                .figure("p50", each -> Figures.value(each.p50(), each.unit()))
-                .figure("p90", each -> Figures.value(each.p90(), each.unit()))
+                .figure("p50", each -> runs.text(each, Scalar::p50))
+                .figure("p90", each -> runs.text(each, Scalar::p90))
                 .only(FULL)
-                .figure("p99", each -> Figures.value(each.p99(), each.unit()))
-                .figure("max", each -> each.never() > 0 ? "unbounded" : Figures.value(each.max(), each.unit()))
+                .figure("p99", each -> runs.text(each, Scalar::p99))
+                .figure("max", each -> runs.text(each, Scalar::max))
                 .table("Replications")
                 .atMost(REPLICATED_SHOWN);
         String hint = "The summary shows the worst value of each figure. Charts, workload tables and traces show run 1."

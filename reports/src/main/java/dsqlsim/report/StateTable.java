@@ -9,7 +9,6 @@ import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.WorkloadPeriod.PeriodKind;
 import dsqlsim.report.WorkloadResult.LatencyStats;
-import dsqlsim.report.internal.AbortSample;
 import dsqlsim.report.internal.Summary.WorkloadStates;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,7 +43,7 @@ final class StateTable {
                     if (each.periods().isEmpty()) {
                         addOlder(periods, fault, state, change);
                     } else if (state.runs() != null) {
-                        periods.replaceAll(period -> pooled(period, state, change));
+                        periods.replaceAll(period -> period.pooled(state, change));
                     }
                 }
             }
@@ -65,17 +64,6 @@ final class StateTable {
             status = SettledStatus.TOO_SHORT;
         }
         return new WorkloadPeriod(own.kind(), own.fault(), status, own.from(), own.to(), own.commitMean(), own.figures());
-    }
-
-    /** Returns a period with the abort rate of all runs, if the pooled state covers that period. */
-    private static WorkloadPeriod pooled(WorkloadPeriod own, SettledState state, SettledState.StateChange change) {
-        boolean before = own.kind() == PeriodKind.BEFORE;
-        StateFigures all = before ? change.before() : change.after();
-        if (all.abortRate() == null || !(before || (own.from() == state.from() && own.to() == state.to()))) {
-            return own;
-        }
-        StateFigures figures = AbortSample.of(all).in(own.figures());
-        return new WorkloadPeriod(own.kind(), own.fault(), own.status(), own.from(), own.to(), own.commitMean(), figures);
     }
 
     /** A result before 0.7.0 has one state after each fault, with one status for all workloads. */

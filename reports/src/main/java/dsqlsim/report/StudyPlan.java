@@ -26,6 +26,7 @@ import java.util.Map;
  * @param checks whether the safety checks listen
  * @param batch how many runs are kept in one file; 0 with a precision, where each look at it ends a batch
  * @param model identifier of the simulation model; null (and omitted) in files from before identifiers existed
+ * @param metrics those that each run records beside the usual ones, such as those of a phase; left out if there are none
  */
 @JsonPropertyOrder({
     "dsqlsim-study",
@@ -41,7 +42,8 @@ import java.util.Map;
     "precision",
     "least",
     "checks",
-    "batch"
+    "batch",
+    "metrics"
 })
 public record StudyPlan(
         @JsonProperty(value = "dsqlsim-study", required = true)
@@ -59,7 +61,8 @@ public record StudyPlan(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Double> precision,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) int least,
         @JsonProperty(required = true) boolean checks,
-        @JsonProperty(required = true) int batch)
+        @JsonProperty(required = true) int batch,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> metrics)
         implements Serializable {
     /** The version of the folder that this program writes. */
     public static final int FORMAT = 1;
@@ -70,6 +73,35 @@ public record StudyPlan(
         set = Frozen.list(set);
         vary = Frozen.map(vary);
         precision = Frozen.map(precision);
+        metrics = Frozen.list(metrics);
+    }
+
+    /** Creates one that records only the usual metrics. */
+    public StudyPlan(
+            int format,
+            String version,
+            String model,
+            String path,
+            String scenario,
+            List<String> set,
+            long seed,
+            Map<String, List<String>> vary,
+            StudyDesign design,
+            int repeat,
+            Map<String, Double> precision,
+            int least,
+            boolean checks,
+            int batch) {
+        this(
+                format, version, model, path, scenario, set, seed, vary, design, repeat, precision, least, checks,
+                batch, null);
+    }
+
+    /** Returns this plan with further metrics to record. */
+    public StudyPlan recording(List<String> further) {
+        return new StudyPlan(
+                format, version, model, path, scenario, set, seed, vary, design, repeat, precision, least, checks,
+                batch, further);
     }
 
     /** Creates one without a model identifier. */

@@ -6,12 +6,13 @@ import dsqlsim.report.RunInputs.WorkloadInputs;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.internal.DetectorNotes;
 import dsqlsim.report.internal.OutageCause;
+import dsqlsim.report.internal.StudySummary;
 import dsqlsim.report.internal.Summary;
 import dsqlsim.report.internal.Summary.SummaryLine;
 import dsqlsim.report.internal.Summary.WorkloadStates;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Computes the {@link Summary} of a result. A fact belongs in it only if it can change the reader's decision. */
@@ -29,14 +30,15 @@ final class Summarizer {
         Ruling ruling = Judge.of(result, requirements);
         List<WorkloadStates> states = StateTable.states(result);
         boolean tested = !result.faults().isEmpty() && !WorstOutage.hadNoEffect(result, result.faults());
+        StudySummary runs = result.replications().summary();
         return new Summary(
                 ruling.status(),
                 ruling.reasons(),
                 subject(),
                 Gist.of(result) + (ruling.status() == PassStatus.NO_OBJECTIVES ? missingObjective() : ""),
                 inputs(),
-                tested ? downtime() : null,
-                tested ? dataAtRisk() : null,
+                runs != null ? runs.downtime() : tested ? downtime() : null,
+                runs != null ? runs.dataAtRisk() : tested ? dataAtRisk() : null,
                 cost(),
                 measures(requirements),
                 states,

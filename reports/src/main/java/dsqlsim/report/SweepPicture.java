@@ -6,8 +6,11 @@ import dsqlsim.report.SweepResult.Point;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -61,6 +64,24 @@ final class SweepPicture {
         return legend;
     }
 
+    /** Returns the distribution to draw; null if its mean would leave out an open outage. */
+    static Scalar drawn(Point point, String metric) {
+        Scalar of = point.series().shown(metric);
+        if (of == null || of.mean() == null || of.never() > 0) {
+            return null;
+        }
+        return of.within(point.series().interval(metric));
+    }
+
+    /** Returns the objective for a metric; null unless all points share one. */
+    Double objective(String metric) {
+        Set<Double> limits = new LinkedHashSet<>();
+        for (Point each : sweep.points()) {
+            limits.add(metric.matches("rto.*|downtime") ? each.summary().rto() : each.summary().rpo());
+        }
+        return limits.size() == 1 && metric.matches("r[tp]o.*|downtime|data-at-risk") ? limits.iterator().next() : null;
+    }
+
     private static String colour(int line) {
         return "w" + line % COLOURS;
     }
@@ -72,13 +93,14 @@ final class SweepPicture {
 
     private String draw(String metric, String unit, double width) {
         double right = width - 20;
+        Double objective = objective(metric);
         List<Double> all = sweep.points().stream()
-                .map(each -> each.scalar(metric))
-                .filter(each -> each != null && each.mean() != null)
+                .map(each -> drawn(each, metric))
+                .filter(Objects::nonNull)
                 .flatMap(each -> List.of(each.mean(), high(each), low(each)).stream())
                 .toList();
         double least = Math.min(0, Collections.min(all));
-        double most = Collections.max(all);
+        double most = Math.max(Collections.max(all), objective == null ? least : objective);
         List<Double> ticks = least < 0
                 ? List.of(least, 0.0, most)
                 : Scale.linear(most == 0 ? 1 : most).ticks();
@@ -87,6 +109,11 @@ final class SweepPicture {
         for (double value : ticks) {
             svg.line("grid", LEFT, y(value, least, span), right, y(value, least, span));
             svg.text("axis", "end", LEFT - 8, y(value, least, span) + 4, Figures.value(value, unit));
+        }
+        if (objective != null) {
+            double y = y(objective, least, span);
+            svg.line("line dashed miss", LEFT, y, right, y);
+            svg.text("name", "end", right, y - 5, "objective " + Figures.duration(objective));
         }
         double labelled = 0;
         for (int i = 0; i < values.size(); i++) {
@@ -108,8 +135,8 @@ final class SweepPicture {
             Svg svg, String metric, List<Point> points, String colour, double least, double span, double right) {
         StringBuilder line = new StringBuilder();
         for (int i = 0; i < points.size(); i++) {
-            Scalar scalar = points.get(i).scalar(metric);
-            if (scalar == null || scalar.mean() == null) {
+            Scalar scalar = drawn(points.get(i), metric);
+            if (scalar == null) {
                 continue;
             }
             double x = x(i, right);

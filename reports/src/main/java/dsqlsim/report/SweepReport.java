@@ -14,18 +14,28 @@ import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.SweepResult.PairedDifference;
 import dsqlsim.report.SweepResult.PathEffect;
 import dsqlsim.report.SweepResult.Point;
+import dsqlsim.report.internal.AbortSample;
+import dsqlsim.report.internal.SampledRuns;
+import dsqlsim.report.internal.Significance;
+import dsqlsim.report.internal.StudySummary;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.IntSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The composition of a parameter study's report, and its figures as CSV. */
 public final class SweepReport {
     /** The metrics that are shown unless others are asked for. */
     public static final List<String> USUAL = List.of(
             "rto",
+            "data-at-risk",
             "lost",
             "availability-time",
             "availability",
@@ -38,6 +48,12 @@ public final class SweepReport {
     /** A smaller change of a mean is not worth a picture. */
     private static final double FLAT = 0.02;
 
+    /** A smaller change of a metric that nobody asked for is not worth the headline. */
+    private static final double NOTABLE = 0.1;
+
+    /** The points or lines that a sentence names. */
+    private static final int NAMED = 3;
+
     /** Points that a page shows, so that it can be sent by mail; files have all. */
     private static final int POINTS_SHOWN = 500;
     /** Drawn points that a first screen shows. */
@@ -46,13 +62,27 @@ public final class SweepReport {
     private final SweepResult sweep;
     private final Map<String, String> units;
     private final List<String> metrics;
+    private final List<String> asked;
     private final SweepPicture pictures;
+    private final boolean hasFaults;
+
+    /** The metrics that a terminal has room for. */
+    private final List<String> brief;
 
     private SweepReport(SweepResult sweep, Map<String, String> units, List<String> metrics) {
         this.sweep = sweep;
         this.units = units;
-        this.metrics = metrics.isEmpty() ? usual(sweep) : metrics;
+        this.metrics = metrics.isEmpty() ? usual(sweep) : new ArrayList<>(metrics);
         this.pictures = new SweepPicture(sweep);
+        this.hasFaults = sweep.points().stream().anyMatch(each -> each.summary().downtime() != null);
+        this.brief = new ArrayList<>(this.metrics);
+        if (metrics.isEmpty()) {
+            brief.retainAll(hasFaults ? List.of("rto", "availability") : List.of("rto", "abort-rate", "latency.commit.p99"));
+        }
+        this.asked = metrics;
+        if (metrics.contains("rpo") && !metrics.contains(StudySummary.DATA_AT_RISK)) {
+            this.metrics.add(metrics.indexOf("rpo"), StudySummary.DATA_AT_RISK); // The RPO objective judges it.
+        }
     }
 
     /**
@@ -68,21 +98,22 @@ public final class SweepReport {
             IntSummaryStatistics each =
                     sweep.points().stream().mapToInt(Point::runs).summaryStatistics();
             runs = each.getMin() + (each.getMin() == each.getMax() ? "" : " to " + each.getMax())
-                    + " replications each, until the requested precision";
+                    + " replications each, " + (report.imprecise().isEmpty() ? "until" : "short of") + " the requested precision";
         }
         return new ComposedReport(
                 new ReportHead(
                         report.answer(),
                         Tone.PLAIN,
                         "",
-                        sweep.scenario().name() + " on " + sweep.architecture() + ", "
+                        sweep.scenario().name() + " on " + sweep.architecture() + (sweep.isEstimate() ? " (estimate), " : ", ")
                                 + sweep.points().size() + " points, " + runs,
                         sweep.scenario().question(),
                         ""),
                 List.of(
                         report.effects(),
-                        report.pictures(),
                         report.table(),
+                        report.states(),
+                        report.pictures(),
                         report.differences(),
                         report.warnings(),
                         report.again()));
@@ -92,12 +123,11 @@ public final class SweepReport {
     private static List<String> usual(SweepResult sweep) {
         return USUAL.stream()
                 .filter(name -> sweep.points().stream()
-                        .map(point -> point.scalar(name))
-                        .anyMatch(scalar -> scalar != null && scalar.count() > 0))
+                        .map(point -> point.series().shown(name))
+                        .anyMatch(scalar -> scalar != null && scalar.count() + scalar.never() > 0))
                 .toList();
     }
 
-    /** The change of the first metric that moves from the first value to the last, the rest at its first value. */
     private String answer() {
         if (sweep.points().isEmpty()) {
             return "The study has too many points to list. See the files in the study folder.";
@@ -111,22 +141,64 @@ public final class SweepReport {
                             + sweep.vary().size() + " parameters.");
         }
         String path = sweep.vary().keySet().iterator().next();
-        List<String> values = sweep.vary().get(path);
         List<Point> line = pictures.lines().values().iterator().next();
-        String ends = path + " goes from " + values.get(0) + " to " + values.get(values.size() - 1);
-        return metrics.stream()
-                .filter(each -> !isFlat(each) && mean(line.get(0), each) != null)
-                .findFirst()
-                .map(each -> "As " + ends + ", " + each + " goes from " + mean(line.get(0), each) + " to "
-                        + shown(line.get(line.size() - 1), each) + ".")
-                .orElse("No metric changes as " + ends + ".");
+        String others = pictures.lines().keySet().iterator().next();
+        Point last = line.get(line.size() - 1);
+        String ends = path + " goes from " + line.get(0).values().get(path) + " to " + last.values().get(path)
+                + (others.isEmpty() ? "" : " with " + others);
+        List<String> moves = new ArrayList<>();
+        for (String metric : metrics) {
+            if (metric.equals("availability-time") && asked.isEmpty() && hasFaults) {
+                PeriodTable.commitChange(line.get(0).summary(), last.summary()).ifPresent(moves::add);
+            }
+            // A metric that returns to its first value is described by a point in between.
+            line.stream()
+                    .filter(each -> differs(line.get(0), each, metric))
+                    .reduce((earlier, later) -> later)
+                    .ifPresent(each -> moves.add((sweep.repeat() > 1 && hasFaults ? "the mean " : "") + metric + " goes from "
+                            + shown(line.get(0), metric) + " to " + shown(each, metric)
+                            + (each.equals(last) ? "" : " (at " + each.values().get(path) + ")")));
+        }
+        String none = metrics.stream().allMatch(this::isMissing) ? "No run has the requested metrics." : "No metric changes measurably as " + ends + "." + (sweep.repeat() == 1 ? " To find small changes, use --repeat." : "");
+        return verdicts(path, line) + (moves.isEmpty() ? none : "As " + ends + ", " + moves.get(0) + ".");
     }
 
-    private String mean(Point point, String metric) {
-        Scalar scalar = point.scalar(metric);
-        return scalar == null || scalar.mean() == null
-                ? null
-                : (point.isLowerBound(metric) ? "at least " : "") + Figures.value(scalar.mean(), unit(metric));
+    /** Says where the verdict changes. Neighbours with the same verdict form one range. */
+    private String verdicts(String path, List<Point> line) {
+        String first = status(line.get(0));
+        if (sweep.points().stream().allMatch(each -> status(each).equals(first))) {
+            return first.equals(PassStatus.NO_OBJECTIVES.label()) ? "" : first + " at every point. ";
+        }
+        List<String> sentences = new ArrayList<>();
+        pictures.lines().forEach((others, points) -> {
+            List<String> ranges = new ArrayList<>();
+            for (int from = 0, to = 0; to < points.size(); to++) {
+                if (to + 1 == points.size() || !status(points.get(to + 1)).equals(status(points.get(to)))) {
+                    String start = from == to ? "" : points.get(from).values().get(path) + (to - from > 1 ? " to " : " or ");
+                    ranges.add(status(points.get(to)) + " with " + (from == 0 ? path + " " : "") + start + points.get(to).values().get(path));
+                    from = to + 1;
+                }
+            }
+            sentences.add(String.join("; ", ranges) + (others.isEmpty() ? ". " : " (" + others + "). "));
+        });
+        long passed = sweep.points().stream().filter(each -> status(each).equals("PASS")).count();
+        return sentences.size() > NAMED ? "PASS at " + passed + " of " + sweep.points().size() + " points. " : String.join("", sentences);
+    }
+
+    private static String status(Point point) {
+        return point.failed() > 0 ? "ERROR" : point.summary().badge().label();
+    }
+
+    /** An older folder has no sample sizes, so only the size of a change counts there. */
+    private boolean differs(Point a, Point b, String metric) {
+        double before = a.series().mean(metric);
+        boolean large = Math.abs(b.series().mean(metric) - before) > (asked.isEmpty() ? NOTABLE : FLAT) * before;
+        return (large || a.isLowerBound(metric) != b.isLowerBound(metric))
+                && (a.summary().attempts() == 0 || new Significance(a.series(), b.series()).trend(metric) != 0);
+    }
+
+    private boolean isMissing(String metric) {
+        return sweep.points().stream().allMatch(each -> each.series().shown(metric) == null);
     }
 
     /** True if a run ended before the downtime or data loss that a metric measures was final. */
@@ -136,9 +208,10 @@ public final class SweepReport {
 
     /** The mean, or the reason why there is none. */
     private String shown(Point point, String metric) {
-        String mean = mean(point, metric);
-        Scalar scalar = point.scalar(metric);
-        return mean != null ? mean : scalar != null && scalar.never() > 0 ? "not recovered" : "no value";
+        SampledRuns runs = point.series();
+        return runs.shown(metric) == null || runs.isOpen(metric)
+                ? runs.text(metric)
+                : (point.isLowerBound(metric) ? "at least " : "") + Figures.value(runs.mean(metric), unit(metric));
     }
 
     private String unit(String metric) {
@@ -148,7 +221,7 @@ public final class SweepReport {
     /** True if all points have about the same mean. */
     private boolean isFlat(String metric) {
         DoubleSummaryStatistics means = sweep.points().stream()
-                .map(each -> each.scalar(metric))
+                .map(each -> each.series().shown(metric))
                 .filter(each -> each != null && each.mean() != null)
                 .mapToDouble(Scalar::mean)
                 .summaryStatistics();
@@ -189,8 +262,8 @@ public final class SweepReport {
         }
         List<ReportBlock> blocks = new ArrayList<>();
         for (String metric : metrics) {
-            boolean known = sweep.points().stream().anyMatch(each -> mean(each, metric) != null);
-            if (known && !isFlat(metric)) {
+            boolean known = sweep.points().stream().anyMatch(each -> SweepPicture.drawn(each, metric) != null);
+            if (known && (!isFlat(metric) || (metric.equals("rto") && pictures.objective(metric) != null))) {
                 blocks.add(new Picture(
                         metric.equals("availability")
                                 ? "availability (success after retries)"
@@ -204,26 +277,56 @@ public final class SweepReport {
             blocks.add(new ReportText("Unchanged: " + String.join(", ", flat) + ".").only(Importance.FULL));
         }
         String bars = sweep.repeat() == 1 ? "" : " (mean with 95 % confidence interval)";
-        return new Section("metrics", "Metrics" + bars, blocks);
+        return new Section("metrics", "Metrics of the whole run" + bars, blocks);
+    }
+
+    /** Begins a table with a column for each path. Long paths are shortened to their last parts, if those differ. */
+    private TableOf<Point> byPoint(List<Point> points) {
+        TableOf<Point> table = new TableOf<>(first(points));
+        sweep.vary().keySet().forEach(path -> table.name(title(path), point -> point.values().get(path)));
+        return table;
+    }
+
+    private String title(String path) {
+        String end = path.substring(path.lastIndexOf('.') + 1);
+        boolean unique = sweep.vary().keySet().stream().filter(each -> each.endsWith(end)).count() == 1;
+        return unique && String.join("", sweep.vary().keySet()).length() > 20 ? end : path;
+    }
+
+    private static String label(Point point) {
+        return String.join(", ", point.values().values());
     }
 
     private Section table() {
-        TableOf<Point> table = new TableOf<>(first(sweep.points()));
-        sweep.vary()
-                .keySet()
-                .forEach(path -> table.name(path, point -> point.values().get(path)));
-        metrics.forEach(metric -> table.figure(metric, point -> cell(point, metric)));
-        table.name("result", SweepReport::verdict);
-        ReportTable all = table.table("Results");
-        List<ReportBlock> blocks = new ArrayList<>(List.of(sweep.design() == null ? all : all.atMost(DRAWN_SHOWN)));
-        if (metrics.contains("availability")) {
-            blocks.add(new ReportText(
-                    Tone.SOFT, "availability is success after retries; availability-time is availability by time."));
+        TableOf<Point> table = byPoint(sweep.points());
+        table.name("verdict", SweepReport::verdict, point -> point.summary().badge().tone());
+        boolean repeated = sweep.repeat() > 1;
+        if (hasFaults) {
+            table.figure(repeated ? "worst RTO" : "RTO", point -> PeriodTable.text(point.summary().downtime()));
+            table.figure("data at risk", point -> PeriodTable.text(point.summary().dataAtRisk()));
         }
-        if (metrics.stream().anyMatch(this::isCutShort)) {
-            blocks.add(
-                    new ReportText(
-                            "Some runs ended before the recovery, so their figures are lower bounds. A mean leaves out runs without a value. Raise 'duration' to measure them."));
+        if (sweep.points().stream().anyMatch(each -> each.summary().cost() != null)) {
+            table.figure("monthly cost", point -> Figures.value(point.summary().cost(), "USD"));
+        }
+        // With faults, the means of several runs have no room beside their worst values.
+        TableOf<Point> means = hasFaults && repeated ? byPoint(sweep.points()) : table;
+        brief.stream()
+                .filter(metric -> repeated || !hasFaults || !metric.equals("rto"))
+                .forEach(metric -> means.figure((repeated ? "mean " : "") + metric, point -> cell(point, metric)));
+        int most = sweep.design() == null ? POINTS_SHOWN : DRAWN_SHOWN;
+        List<ReportBlock> blocks = new ArrayList<>(List.of(table.table("Results").asRecords().atMost(most)));
+        grouped(point -> Stream.ofNullable(point.summary().reason()).map(each -> status(point) + ", because " + each))
+                .forEach(each -> blocks.add(new ReportText(each + ".")));
+        if (hasFaults && repeated) {
+            blocks.add(means.table("Means").asRecords().atMost(most));
+        }
+        if (asked.isEmpty()) {
+            TableOf<Point> all = byPoint(sweep.points());
+            metrics.forEach(metric -> all.figure(metric, point -> cell(point, metric)));
+            blocks.add(all.table("Metrics of the whole run").only(Importance.FULL));
+        }
+        if (brief.stream().anyMatch(this::isCutShort)) {
+            blocks.add(new ReportText(Tone.SOFT, "Some runs ended before the recovery, so their figures are lower bounds."));
         }
         int left = sweep.points().size() - POINTS_SHOWN;
         if (left > 0) {
@@ -237,77 +340,100 @@ public final class SweepReport {
     }
 
     private Section differences() {
-        List<Point> others = sweep.points().stream()
-                .filter(each -> !each.differences().isEmpty())
-                .toList();
-        if (others.isEmpty() || sweep.repeat() == 1) {
+        List<Point> others = sweep.points().stream().skip(1).toList();
+        if (others.isEmpty() || sweep.repeat() == 1 || sweep.design() != null) {
             return new Section("differences", "", List.of());
         }
-        TableOf<Point> table = new TableOf<>(first(others));
-        sweep.vary()
-                .keySet()
-                .forEach(path -> table.name(path, point -> point.values().get(path)));
-        metrics.forEach(metric -> table.figure(metric, point -> difference(point, metric)));
+        TableOf<Point> table = byPoint(others);
+        brief.forEach(metric -> table.figure(metric, point -> difference(point, metric)));
         String base = sweep.points().get(0).values().entrySet().stream()
                 .map(each -> each.getKey() + " " + each.getValue())
                 .collect(Collectors.joining(", "));
         String title = "Paired differences from " + base;
-        return new Section("differences", title, List.of(new ReportText(title + ":"), table.table(title)));
+        return new Section("differences", title, "", List.of(table.table(title).asRecords()));
     }
 
     private String difference(Point point, String metric) {
-        if (point.isLowerBound(metric) || sweep.points().get(0).isLowerBound(metric)) {
-            return "unknown";
+        Point first = sweep.points().get(0);
+        int trend = new Significance(first.series(), point.series()).trend(metric);
+        if (point.isLowerBound(metric) || first.isLowerBound(metric)) {
+            return trend == 0 ? "unknown" : trend > 0 ? "higher" : "lower";
         }
-        return point.differences().stream()
-                .filter(each -> each.name().equals(metric))
-                .findFirst()
-                .map(SweepReport::text)
-                .orElse(Figures.NONE);
+        for (PairedDifference each : point.differences()) {
+            if (each.name().equals(metric)) {
+                String mean = (each.mean() > 0 ? "+" : "") + Figures.value(each.mean(), each.unit());
+                return trend == 0 ? "not measurable" : mean + margin(each.interval(), each.unit());
+            }
+        }
+        return Figures.NONE;
     }
 
-    private static String text(PairedDifference each) {
-        Interval interval = each.interval();
-        if (each.mean() == 0 && (interval.low() == null || interval.low().equals(interval.high()))) {
-            return "no change";
-        }
-        String mean = (each.mean() > 0 ? "+" : "") + Figures.value(each.mean(), each.unit());
-        return interval.low() == null
-                ? mean
-                : mean + " +- " + Figures.value((interval.high() - interval.low()) / 2, each.unit());
+    static String margin(Interval of, String unit) {
+        return of.low() == null || of.low().equals(of.high()) ? "" : " +- " + Figures.value((of.high() - of.low()) / 2, unit);
     }
 
     private String cell(Point point, String metric) {
-        String mean = mean(point, metric);
-        if (mean == null) {
+        Scalar scalar = point.series().shown(metric);
+        if (scalar == null || point.isLowerBound(metric)) {
             return shown(point, metric);
         }
-        Scalar scalar = point.scalar(metric);
-        int runs = point.runs();
-        String of = scalar.count() < runs ? " (" + scalar.count() + " of " + runs + ")" : "";
-        Interval interval = scalar.interval();
-        return interval.low() == null || point.isLowerBound(metric)
-                ? mean + of
-                : mean + " +- " + Figures.value((interval.high() - interval.low()) / 2, unit(metric)) + of;
+        Interval ends = scalar.interval();
+        boolean aborts = metric.startsWith("abort-rate") && ends.low() != null;
+        return shown(point, metric)
+                + (aborts ? " (" + AbortSample.text(List.of(ends.low(), ends.high())) + ")" : margin(ends, unit(metric)))
+                + (scalar.count() < point.runs() ? " (" + scalar.count() + " of " + point.runs() + ")" : "");
     }
 
     private static String verdict(Point point) {
-        if (point.failed() > 0) {
-            return "ERROR (" + point.failed() + " of " + point.runs() + ")";
+        return point.failed() > 0 ? "ERROR (" + point.failed() + " of " + point.runs() + ")" : point.summary().verdict();
+    }
+
+    private Section states() {
+        Map<String, StudySummary> rows = new LinkedHashMap<>();
+        if (sweep.design() == null && (hasFaults || sweep.repeat() == 1)) {
+            first(sweep.points()).forEach(each -> rows.put(label(each), each.summary()));
         }
-        if (point.violated() > 0) {
-            return "FAIL (safety violated in " + point.violated() + " of " + point.runs() + ")";
+        return PeriodTable.of(sweep.vary().keySet().stream().map(this::title).collect(Collectors.joining(", ")), rows);
+    }
+
+    /** Returns each statement of the points once, with the points that make it. Of those that differ only in figures, a few suffice. */
+    private List<String> grouped(Function<Point, Stream<String>> statements) {
+        Map<String, List<String>> places = new LinkedHashMap<>();
+        for (Point point : sweep.points()) {
+            statements.apply(point).forEach(each -> places.computeIfAbsent(each, none -> new ArrayList<>()).add(label(point)));
         }
-        return point.missed() > 0 ? "FAIL (" + point.missed() + " of " + point.runs() + ")" : "ok";
+        Map<String, Integer> alike = new LinkedHashMap<>();
+        List<String> lines = new ArrayList<>();
+        places.forEach((text, at) -> {
+            String named = String.join(sweep.vary().size() > 1 ? "; " : ", ", at.subList(0, Math.min(NAMED, at.size()))) + (at.size() > NAMED ? " and " + (at.size() - NAMED) + " more" : "");
+            if (alike.merge(text.replaceAll("[\\d.,]+", ""), 1, Integer::sum) <= NAMED) {
+                lines.add((at.size() == sweep.points().size() ? "" : "At " + named + ": ") + text.replaceFirst("\\.$", ""));
+            }
+        });
+        return lines;
+    }
+
+    private List<String> imprecise() {
+        return grouped(point -> sweep.precision().keySet().stream()
+                .filter(metric -> {
+                    Interval ends = point.series().interval(metric);
+                    double allowed = 2 * sweep.precision().get(metric) * Math.abs(point.series().mean(metric));
+                    return ends.low() == null || ends.high() - ends.low() > allowed;
+                })
+                .map(metric -> metric + " did not reach the precision of " + Figures.share(sweep.precision().get(metric))));
     }
 
     private Section warnings() {
-        return new Section(
-                "warnings",
-                "Warnings",
-                sweep.warnings().stream()
-                        .map(each -> new ReportText("Warning: " + each + "."))
-                        .toList());
+        Set<String> all = new LinkedHashSet<>();
+        for (String metric : asked) {
+            if (isMissing(metric) && !sweep.points().isEmpty()) {
+                all.add("no run has the metric '" + metric + "'. Check its argument and phase. A folder has only the phases that its first command asked for");
+            }
+        }
+        all.addAll(imprecise());
+        sweep.warnings().forEach(each -> all.add(each.replaceFirst("\\.$", "")));
+        all.addAll(grouped(point -> point.summary().details().warnings().stream()));
+        return new Section("warnings", "Warnings", all.stream().map(each -> new ReportText("Warning: " + each + ".")).toList());
     }
 
     private Section again() {

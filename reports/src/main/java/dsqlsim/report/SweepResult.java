@@ -6,6 +6,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.Replications.Interval;
 import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.RunResult.ScenarioSource;
+import dsqlsim.report.internal.SampledRuns;
+import dsqlsim.report.internal.StudySummary;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +68,13 @@ public record SweepResult(
         warnings = Frozen.list(warnings);
     }
 
+    /** Returns true if the runs are estimates. The summary of each point has the details. */
+    @JsonProperty(value = "estimate", access = JsonProperty.Access.READ_ONLY)
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+    public boolean isEstimate() {
+        return points.stream().anyMatch(each -> each.summary.details().estimate() != null);
+    }
+
     /** Creates one without a model identifier. */
     public SweepResult(
             int format,
@@ -120,8 +129,23 @@ public record SweepResult(
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PairedDifference> differences,
 
             @JsonProperty("open-losses") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-            int openLosses) {
+            int openLosses,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) StudySummary summary) {
         private static final Pattern LOSS_METRIC = Pattern.compile("(rpo|overwritten)( during .*)?");
+
+        /** A point whose summary has only a status. */
+        public Point(
+                Map<String, String> values,
+                int met,
+                int missed,
+                int violated,
+                int failed,
+                List<Scalar> scalars,
+                List<PairedDifference> differences,
+                int openLosses) {
+            this(values, met, missed, violated, failed, scalars, differences, openLosses, null);
+        }
 
         /** A point at which every data loss is final. */
         public Point(
@@ -139,6 +163,13 @@ public record SweepResult(
             values = Frozen.map(values);
             scalars = Frozen.list(scalars);
             differences = Frozen.list(differences);
+            if (summary == null) {
+                summary = StudySummary.of(missed + violated > 0 ? RunStatus.FAIL : RunStatus.NOTHING_EXPECTED, 0);
+            }
+        }
+
+        SampledRuns series() {
+            return new SampledRuns(scalars, summary, Map.of());
         }
 
         /** How many replications there are. */
@@ -148,18 +179,13 @@ public record SweepResult(
 
         /** Returns true if a run ended before the downtime or data loss that a metric measures was final. */
         boolean isLowerBound(String metric) {
-            Scalar scalar = scalar(metric);
-            return scalar != null
-                    && (scalar.never() > 0
-                            || (openLosses > 0 && LOSS_METRIC.matcher(metric).matches()));
+            return series().isOpen(metric)
+                    || (openLosses > 0 && LOSS_METRIC.matcher(metric).matches());
         }
 
         /** The scalar of a name, or null. */
         public Scalar scalar(String name) {
-            return scalars.stream()
-                    .filter(each -> each.name().equals(name))
-                    .findFirst()
-                    .orElse(null);
+            return series().scalar(name);
         }
     }
 

@@ -1,6 +1,7 @@
 package dsqlsim.report;
 
 import dsqlsim.report.RunResult.RunVerdict;
+import dsqlsim.report.internal.StudySummary;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +19,10 @@ final class VerdictReasons {
         reasons.addAll(new RunFigures(result).failedObjectives());
         reasons.addAll(uncovered(result));
         reasons.addAll(expectations(result));
+        StudySummary runs = result.replications().summary();
+        if (runs != null && runs.reason() != null && runs.seed() != result.run().seed()) {
+            reasons.add(runs.verdict() + ", as with --seed " + runs.seed() + ": " + runs.reason() + ".");
+        }
         if (reasons.isEmpty() && result.verdict() != RunVerdict.MET) {
             // Only a warning reports that another replication failed.
             List<String> ofRuns = result.warnings().stream()

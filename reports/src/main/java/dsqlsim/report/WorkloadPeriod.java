@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.SettledState.StateFigures;
+import dsqlsim.report.internal.AbortSample;
 
 /**
  * The state of one workload in one period of a run. A settled state excludes the outage and its backlog.
@@ -33,5 +34,16 @@ public record WorkloadPeriod(
         WITH_FAULT,
         @JsonProperty("after-repair")
         AFTER_REPAIR
+    }
+
+    /** Returns this period with the abort rate of all runs, if the pooled state covers it. */
+    public WorkloadPeriod pooled(SettledState state, SettledState.StateChange change) {
+        boolean before = kind == PeriodKind.BEFORE;
+        StateFigures all = before ? change.before() : change.after();
+        if (all.abortRate() == null || !(before || (from == state.from() && to == state.to()))) {
+            return this;
+        }
+        StateFigures pooled = AbortSample.of(all).in(figures);
+        return new WorkloadPeriod(kind, fault, status, from, to, commitMean, pooled);
     }
 }

@@ -60,6 +60,9 @@ final class BaselineOptions {
             throw problem("expected a result of " + scenario.name() + " on " + architecture + ", found one of "
                     + baseline.scenario().name() + " on " + baseline.run().architecture());
         }
+        if ((baseline.run().estimate() != null) != (scenario.isEstimate() && spec.name().equals("run"))) {
+            throw problem("an estimate cannot be compared with an exact run; use --estimate for both or for neither");
+        }
     }
 
     /** The requirement that the run is no worse than the baseline, if there is one. */
@@ -72,7 +75,7 @@ final class BaselineOptions {
                 baseline.run().fingerprint().equals(result.run().fingerprint()) && runs(baseline) == runs(result);
         String name = "no regression of more than " + Figures.share(share()) + " against " + file + " ("
                 + regressions.compared() + " metrics and verdicts compared"
-                + (same ? "; the runs are identical)" : ")");
+                + (same && regressions.found().isEmpty() ? "; the runs are identical)" : ")");
         Optional<String> warning = RunDiff.modelWarning(file.toString(), baseline, "this run", result);
         warning.ifPresent(each -> Output.error(spec.commandLine().getErr(), "warning: " + each));
         return Optional.of(

@@ -28,8 +28,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "diff",
         mixinStandardHelpOptions = true,
-        description = "Compare two runs, given as result files or scenarios. Reports the first event that"
-                + " differs and every changed metric. For scenarios with the same workload, also reports"
+        description = "Compare two runs, given as result files or scenarios. Reports both verdicts, and which"
+                + " metrics are better or worse. For scenarios with the same workload, also reports"
                 + " the transactions whose outcome changed.",
         footer = {
             "",
@@ -100,6 +100,7 @@ public final class DiffCommand implements Callable<Integer> {
     private RunDiff difference() throws InvalidScenario, InterruptedException {
         if (!without.isEmpty()) {
             RunDiff.SeededScenario whole = entry(arguments.get(0));
+            options.require(!whole.scenario().isEstimate(), "--without needs every transaction, not an estimate");
             GoverningOptions.requireFaults(whole.scenario(), without);
             return run(
                     whole.label(),

@@ -316,8 +316,9 @@ public final class RunCommand implements Callable<Integer> {
         Options options = noChecks ? standard.withoutChecks() : standard;
         Progress progress =
                 new Progress(spec.commandLine().getErr(), scenario.name(), System::nanoTime, Terminal.isWatched());
-        Scenario described =
-                without.isEmpty() ? scenario : scenario.without(without).withFixedDuration();
+        Scenario described = without.isEmpty()
+                ? scenario
+                : new RunDiff.SeededScenario("", scenario, seed).control(without, 0).scenario();
         Options watched = quiet || !without.isEmpty() ? options : options.reporting(progress);
         List<Tracer> tracers = traces.tracers(described, files.wantsPage());
         Options recorded = transactions.recording(history.recording(watched.tracing(tracers), described), described);
@@ -353,10 +354,14 @@ public final class RunCommand implements Callable<Integer> {
         String command = Reproduction.line(Terminal.command(), scenario, seed, !noChecks)
                 + (ranges ? " --ranges" : "")
                 + (without.isEmpty() ? "" : " --without " + String.join(",", without));
-        Verdicts said = new Verdicts(new Output(spec), result, command);
+        List<Requirement> requirements = requirements(runner, result);
+        Verdicts said = new Verdicts(new Output(spec), result, requirements, command);
         double seconds = (System.nanoTime() - started) / 1e9;
         Output out = new Output(spec);
         if (difference != null && !quiet) {
+            if (!requirements.stream().allMatch(Requirement::isMet)) {
+                out.line("FAIL  The control run is worse than its baseline.");
+            }
             out.report(DiffReport.of(difference.diff()));
             out.line("");
         }
@@ -367,7 +372,6 @@ public final class RunCommand implements Callable<Integer> {
         } else {
             out.line("again: " + command);
         }
-        List<Requirement> requirements = requirements(runner, result);
         write(scenario, several, result, requirements, said);
         return status(runner, result, requirements);
     }

@@ -94,7 +94,7 @@ public final class SweepCommand implements Callable<Integer> {
             description = "Run N points of a Latin hypercube between the two values of each path.")
     private Integer latinHypercube;
 
-    @Option(names = "--metric", paramLabel = "M", description = "Metric to show in the table. Repeatable.")
+    @Option(names = "--metric", paramLabel = "M", description = "Metric to show, also 'M during PHASE'. Repeatable.")
     private List<String> metrics = List.of();
 
     @Option(
@@ -111,6 +111,9 @@ public final class SweepCommand implements Callable<Integer> {
     private Path state;
 
     @Mixin
+    private EstimateOption estimate;
+
+    @Mixin
     private StudyOptions studies;
 
     @Option(names = "--csv", paramLabel = "F", description = "Write one CSV row per point and metric.")
@@ -124,6 +127,7 @@ public final class SweepCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InvalidScenario, UnwritableOutputException, InterruptedException {
+        estimate.applyTo(options);
         Scenario scenario = options.load(argument);
         options.require(state == null || out == null, "--state and --out cannot be combined; use --out DIR");
         Study study = study(scenario);
@@ -187,6 +191,7 @@ public final class SweepCommand implements Callable<Integer> {
             throw new InvalidScenario(problems);
         }
         Map<String, List<String>> values = own ? scenario.sweep().vary() : varied(problems);
+        options.require(!values.containsKey(Scenario.ESTIMATE), "a study cannot mix estimates with exact runs");
         boolean precise = scenario.precision() != null && repeat == null;
         int usual = own ? scenario.sweep().repeat() : scenario.repeat();
         int replications = precise ? scenario.precision().most() : repeat == null ? usual : repeat;
@@ -200,6 +205,7 @@ public final class SweepCommand implements Callable<Integer> {
                     precise
                             ? Study.precisePlan(scenario, values, design, seed, true)
                             : Study.plan(scenario, values, design, replications, seed, true));
+            study = new Study(study.plan().recording(recorded()));
             if (out != null) {
                 study = StudyFolder.finishedByAnotherModel(out, study.plan()).orElse(study);
             }
@@ -209,6 +215,17 @@ public final class SweepCommand implements Callable<Integer> {
             }
         }
         throw new InvalidScenario(problems);
+    }
+
+    /** Returns the metrics that runs record on request. A folder keeps those with which it was begun. */
+    private List<String> recorded() {
+        try {
+            return out != null && StudyFolder.isBegun(out)
+                    ? StudyFolder.read(out).metrics()
+                    : metrics.stream().filter(each -> each.matches(".*[( ].*")).toList();
+        } catch (IOException e) {
+            return List.of(); // The check of the folder reports this.
+        }
     }
 
     /** The design that the options ask for, else the scenario's; null for every combination. */

@@ -1,6 +1,8 @@
 package dsqlsim.cli;
 
 import dsqlsim.report.ComposedReport;
+import dsqlsim.report.Judge;
+import dsqlsim.report.Requirement;
 import dsqlsim.report.RunReport;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.AssumptionUse;
@@ -19,10 +21,12 @@ final class Verdicts {
 
     private final Output out;
     private final RunResult result;
+    private final List<Requirement> requirements;
     private final String reproduce;
 
     /** {@code reproduce} is the command as it works where the user is. */
-    Verdicts(Output out, RunResult result, String reproduce) {
+    Verdicts(Output out, RunResult result, List<Requirement> requirements, String reproduce) {
+        this.requirements = requirements;
         this.out = out;
         this.result = result;
         this.reproduce = reproduce;
@@ -30,7 +34,7 @@ final class Verdicts {
 
     /** One line. */
     void line() {
-        out.line(result.verdict().name().toLowerCase(Locale.ROOT) + "  "
+        out.line(Judge.of(result, requirements).runVerdict().name().toLowerCase(Locale.ROOT) + "  "
                 + result.scenario().name() + "  seed " + result.run().seed() + "  fingerprint "
                 + result.run().fingerprint() + "  again: " + reproduce);
     }
@@ -38,7 +42,7 @@ final class Verdicts {
     /** One screen; {@code seconds} is how long it took. */
     void screen(double seconds, boolean verbose) {
         RunResult here = Reproduction.withCommand(result, reproduce);
-        ComposedReport report = verbose ? RunReport.of(here, List.of()) : RunReport.brief(here, List.of());
+        ComposedReport report = verbose ? RunReport.of(here, requirements) : RunReport.brief(here, requirements);
         out.report(report);
         RunSummary run = result.run();
         int count = result.replications().count();

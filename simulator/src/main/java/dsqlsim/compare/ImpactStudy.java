@@ -1,43 +1,51 @@
 package dsqlsim.compare;
 
-import dsqlsim.architecture.Architecture;
+import dsqlsim.failure.internal.RunRequest;
+import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.ledger.Assumption;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.measure.MetricCatalog;
+import dsqlsim.measure.ReplicationScalars;
 import dsqlsim.report.Impact;
 import dsqlsim.report.Impact.Bar;
 import dsqlsim.report.Impact.End;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.AssumptionUse;
+import dsqlsim.report.internal.ParameterEffect;
+import dsqlsim.report.internal.SampledRuns;
+import dsqlsim.report.internal.Significance;
+import dsqlsim.report.internal.StudySummary;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.ModelId;
 import dsqlsim.run.Options;
 import dsqlsim.run.Parallel;
 import dsqlsim.run.ProgramVersion;
-import dsqlsim.run.Repetition;
 import dsqlsim.run.Reproduction;
 import dsqlsim.run.Trial;
 import dsqlsim.run.internal.Variation;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.DoubleConsumer;
+import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 
 /**
- * A study of the assumptions that an answer hinges on. Every entry of the ledger that a run asks for is set to the ends of its
- * plausible range, one at a time; all runs have the same draws, so what changes is due to the entry alone.
+ * Sets each parameter that a run uses to the ends of its plausible range, with the same seeds. Coupled timers move together, and a long
+ * recovery is followed to its end, as in {@link RecoveryRanges}.
  */
 public final class ImpactStudy {
     private static final String RTO = "rto";
 
     /** The metrics that are ranked unless others are asked for. */
     public static final List<String> USUAL = List.of(RTO, "rpo", "abort-rate");
+
+    /** An effect on the RTO is confirmed with the first number of seeds. If it is large but still uncertain, the second applies. */
+    private static final List<Integer> SEEDS = List.of(4, 20);
 
     private final Scenario base;
     private final long seed;
@@ -53,26 +61,23 @@ public final class ImpactStudy {
         this.options = options;
     }
 
-    /** An entry at one end of its range. */
-    private record RangeEnd(AssumptionUse use, String text, boolean high, Scenario scenario) {}
-
-    /** Runs the base and both ends of all entries whose id begins so, on so many threads. */
+    /** Runs the base and both ends of all parameters whose id has a prefix. */
     public Impact run(String prefix, int threads, DoubleConsumer progress) throws InterruptedException {
-        List<Repetition.Kept> first = Parallel.map(repeat, threads, r -> Repetition.Kept.of(r, trial(base, r)), null);
-        RunResult result = first.get(0).first().result();
+        RunResult result = Experiment.run(base, base.topology().design(), seed, options);
+        Variant standard = new Variant("", base, null);
         List<Impact.Refused> refused = new ArrayList<>();
-        List<RangeEnd> settings = settings(result, prefix, refused);
-        List<Map<String, Double>> values = Parallel.map(
-                settings.size() * repeat,
-                threads,
-                i -> trial(settings.get(i / repeat).scenario(), i % repeat).scalars(),
-                progress);
-        List<Map<String, Double>> ends = new ArrayList<>();
-        for (int i = 0; i < settings.size(); i++) {
-            ends.add(means(values.subList(i * repeat, (i + 1) * repeat)));
+        List<AssumptionUse> uses = new ArrayList<>();
+        List<Variant> ends = new ArrayList<>();
+        for (AssumptionUse use : result.assumptions()) {
+            boolean chosen = use.id().startsWith(prefix) && !use.id().startsWith("cost.") && base.follows(use.id());
+            if (chosen && !Ledger.find(use.id()).orElseThrow().low().isEmpty()) {
+                uses.add(use);
+                ends.addAll(List.of(end(use, false, standard, refused), end(use, true, standard, refused)));
+            }
         }
-        Map<String, Double> standard =
-                means(first.stream().map(Repetition.Kept::scalars).toList());
+        List<Significance> runs = Parallel.map(ends.size(), threads, i -> ends.get(i).confirmed(uses.get(i / 2)), progress);
+        Map<String, Double> known = new LinkedHashMap<>();
+        metrics.forEach(each -> known.compute(each, (name, none) -> standard.series(repeat).complete(name)));
         return new Impact(
                 Impact.FORMAT,
                 result.scenario(),
@@ -81,13 +86,12 @@ public final class ImpactStudy {
                 ProgramVersion.NUMBER,
                 ModelId.current(),
                 repeat,
-                (1 + settings.size()) * repeat,
-                known(standard),
-                metrics.stream()
-                        .map(each -> tornado(each, standard.get(each), settings, ends))
-                        .toList(),
+                standard.runs.size() + ends.stream().mapToInt(each -> each.runs.size()).sum(),
+                known,
+                metrics.stream().map(each -> tornado(each, known.get(each), uses, ends, runs)).toList(),
                 refused,
-                reproduce(prefix));
+                reproduce(prefix),
+                standard.series(repeat).summary().with(StudySummary.of(result).first()));
     }
 
     private String reproduce(String prefix) {
@@ -97,111 +101,84 @@ public final class ImpactStudy {
                 + (repeat == 1 ? "" : " --repeat " + repeat);
     }
 
-    // ---- what is run
-
-    private List<RangeEnd> settings(RunResult result, String prefix, List<Impact.Refused> refused) {
-        List<RangeEnd> settings = new ArrayList<>();
-        for (AssumptionUse use : result.assumptions()) {
-            Assumption entry = Ledger.find(use.id()).orElseThrow();
-            boolean changesRuns = !entry.id().startsWith("cost.") && base.follows(entry.id());
-            if (changesRuns && entry.id().startsWith(prefix) && !entry.low().isEmpty()) {
-                add(settings, use, entry.low(), false, refused);
-                add(settings, use, entry.high(), true, refused);
+    private Variant end(AssumptionUse use, boolean high, Variant standard, List<Impact.Refused> refused) {
+        Map<String, String> values = new LinkedHashMap<>();
+        List<String> coupled = Variation.coupled(use.id());
+        for (String id : coupled) {
+            Assumption entry = Ledger.find(id).orElseThrow();
+            if (id.equals(use.id()) || (coupled.get(0).equals(use.id()) && !Variation.isStated(id, base))) {
+                values.put(id, high ? Variation.high(entry, base) : entry.low());
             }
         }
-        return settings;
-    }
-
-    private void add(
-            List<RangeEnd> settings, AssumptionUse use, String text, boolean high, List<Impact.Refused> refused) {
         try {
-            settings.add(new RangeEnd(
-                    use, text, high, Variation.of(base, Map.of(use.id(), text)).reread(base)));
+            return new Variant(values.get(use.id()), Variation.of(base, values).reread(base), standard);
         } catch (InvalidScenario e) {
-            refused.add(new Impact.Refused(use.id(), text, e.problems().get(0).message()));
+            refused.add(new Impact.Refused(use.id(), values.get(use.id()), e.problems().get(0).message()));
+            return new Variant(use.value(), base, standard);
         }
     }
 
-    private Trial trial(Scenario scenario, int replication) {
-        Architecture architecture = scenario.topology().design();
-        return Experiment.trial(
-                scenario.withFixedDuration(), architecture, Experiment.seedOf(seed, replication), options);
-    }
+    /** The runs of the scenario with one setting. They are simulated when they are first needed. */
+    private final class Variant {
+        private final String setting;
+        private final Scenario scenario;
+        private final Variant standard;
+        private final List<Map<String, Double>> runs = new ArrayList<>();
+        private final List<StudySummary> merged = new ArrayList<>();
 
-    // ---- what is told
-
-    /** Of the metrics that are ranked; null where a replication has no value, such as no recovery. */
-    private Map<String, Double> means(List<Map<String, Double>> runs) {
-        Map<String, Double> means = new LinkedHashMap<>();
-        for (String metric : metrics) {
-            List<Double> values = new ArrayList<>();
-            runs.forEach(each -> values.add(metric.equals(RTO) ? recovery(each) : each.get(metric)));
-            boolean all = values.stream().allMatch(Objects::nonNull);
-            means.put(
-                    metric,
-                    all
-                            ? (Double) values.stream()
-                                    .mapToDouble(Double::doubleValue)
-                                    .average()
-                                    .orElseThrow()
-                            : null);
+        Variant(String setting, Scenario scenario, Variant standard) {
+            this.setting = setting;
+            this.scenario = scenario;
+            this.standard = standard;
         }
-        return means;
-    }
 
-    /** The worst over reads and writes; new connections are too rare in some designs to tell. */
-    private static Double recovery(Map<String, Double> scalars) {
-        List<Double> all = new ArrayList<>();
-        scalars.forEach((name, value) -> {
-            if (name.startsWith(RTO + "(") && !name.endsWith(" connect)")) {
-                all.add(value);
+        synchronized SampledRuns series(int count) {
+            for (int r = runs.size(); r < count; r++) {
+                long its = Experiment.seedOf(seed, r);
+                Trial trial = Experiment.trial(scenario.withFixedDuration(), scenario.topology().design(), its, options);
+                runs.add(trial.figures(metrics));
+                if (trial.summary().leavesOpen(StudySummary.DOWNTIME)) {
+                    trial = RecoveryRanges.followed(scenario, its, RunRequest.recovery(ScaleModel.NONE));
+                    Map<String, Double> followed = trial.figures(List.of());
+                    followed.keySet().removeIf(each -> !each.matches("(r[tp]o|downtime|data-at-risk|lost)([( ].*)?"));
+                    runs.get(r).putAll(followed);
+                }
+                merged.add(r == 0 ? trial.summary() : merged.get(r - 1).and(trial.summary()));
             }
-        });
-        boolean known = !all.isEmpty() && all.stream().allMatch(Objects::nonNull);
-        return known ? Collections.max(all) : null;
-    }
+            return new SampledRuns(ReplicationScalars.of(runs.subList(0, count)), merged.get(count - 1), Map.of());
+        }
 
-    private static Map<String, Double> known(Map<String, Double> values) {
-        Map<String, Double> known = new LinkedHashMap<>(values);
-        known.values().removeIf(Objects::isNull);
-        return known;
+        /** One seed can show an effect on the RTO by chance, or hide one behind a cached DNS answer. */
+        Significance confirmed(AssumptionUse use) {
+            Significance test = new Significance(standard.series(repeat), series(repeat), true, true, 0);
+            for (int count : SEEDS) {
+                double usual = test.a().mean(RTO);
+                boolean cached = use.id().endsWith("ttl") && usual > 0;
+                boolean moved = cached || Math.abs(test.b().mean(RTO) - usual) > 0.1 * usual;
+                if (count > repeat && moved && metrics.contains(RTO) && (runs.size() == 1 || test.trend(RTO) == 0)) {
+                    test = new Significance(standard.series(count), series(count));
+                }
+            }
+            return test;
+        }
+
+        End end(String metric, Significance test) {
+            return new End(setting, series(repeat).complete(metric), ParameterEffect.of(metric, test));
+        }
     }
 
     private static Impact.Tornado tornado(
-            String metric, Double standard, List<RangeEnd> settings, List<Map<String, Double>> ends) {
-        Map<String, List<Integer>> byId = new LinkedHashMap<>();
-        for (int i = 0; i < settings.size(); i++) {
-            byId.computeIfAbsent(settings.get(i).use().id(), none -> new ArrayList<>())
-                    .add(i);
-        }
+            String metric, Double standard, List<AssumptionUse> uses, List<Variant> ends, List<Significance> tests) {
         List<Bar> bars = new ArrayList<>();
-        for (List<Integer> both : byId.values()) {
-            AssumptionUse use = settings.get(both.get(0)).use();
-            End low = new End(use.value(), standard); // Of an end that was refused: where the scenario is.
-            End high = low;
-            for (int i : both) {
-                End end = new End(settings.get(i).text(), ends.get(i).get(metric));
-                low = settings.get(i).high() ? low : end;
-                high = settings.get(i).high() ? end : high;
-            }
-            bars.add(new Bar(use.id(), use.value(), use.confidence(), low, high, swing(standard, low, high)));
+        for (AssumptionUse use : uses) {
+            int at = 2 * bars.size();
+            End low = ends.get(at).end(metric, tests.get(at));
+            End high = ends.get(at + 1).end(metric, tests.get(at + 1));
+            SummaryStatistics all = Significance.statistics(Arrays.asList(standard, low.value(), high.value()));
+            double swing = all.getN() == 0 ? 0 : all.getMax() - all.getMin();
+            bars.add(new Bar(use.id(), use.value(), use.confidence(), low, high, all.getN() % 3 == 0 ? swing : null));
         }
-        bars.sort(Comparator.comparing(
-                (Bar each) -> each.swing() == null ? Double.POSITIVE_INFINITY : each.swing(),
-                Comparator.reverseOrder())); // Stable: the ledger's order among equals.
+        bars.sort(Comparator.comparing(Bar::swing, Comparator.nullsFirst(Comparator.reverseOrder())));
         return new Impact.Tornado(metric, MetricCatalog.unit(metric), bars);
-    }
-
-    /** How far apart they lie; null when one has no value, 0 when none has. */
-    private static Double swing(Double standard, End low, End high) {
-        if (standard == null && low.value() == null && high.value() == null) {
-            return 0.0;
-        }
-        if (standard == null || low.value() == null || high.value() == null) {
-            return null;
-        }
-        double least = Math.min(standard, Math.min(low.value(), high.value()));
-        double most = Math.max(standard, Math.max(low.value(), high.value()));
-        return most - least;
     }
 }

@@ -3,11 +3,11 @@ package dsqlsim.compare;
 import dsqlsim.measure.MetricCatalog;
 import dsqlsim.measure.ReplicationScalars;
 import dsqlsim.report.MetricDifference;
-import java.util.ArrayList;
+import dsqlsim.report.Replications.Interval;
+import dsqlsim.report.internal.Significance;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 
@@ -36,31 +36,16 @@ final class PairedDifferences {
     }
 
     private MetricDifference difference(String name, String architecture, String against) {
-        List<Double> deltas = new ArrayList<>();
-        for (int r = 0; r < Math.min(first.size(), second.size()); r++) {
-            Double a = first.get(r).get(name);
-            Double b = second.get(r).get(name);
-            if (a != null && b != null) {
-                deltas.add(b - a);
-            }
-        }
-        SummaryStatistics statistics = new SummaryStatistics();
-        deltas.forEach(statistics::addValue);
-        Double mean = deltas.isEmpty() ? null : (Double) statistics.getMean();
-        return new MetricDifference(
-                architecture,
-                against,
-                name,
-                MetricCatalog.unit(name),
-                mean(first, name),
-                mean(second, name),
-                mean,
-                ReplicationScalars.interval(statistics));
+        List<Double> a = first.stream().map(each -> each.get(name)).toList();
+        List<Double> b = second.stream().map(each -> each.get(name)).toList();
+        List<Double> deltas = Significance.differences(a, b);
+        Interval interval = ReplicationScalars.interval(Significance.statistics(deltas));
+        String unit = MetricCatalog.unit(name);
+        return new MetricDifference(architecture, against, name, unit, mean(a), mean(b), mean(deltas), interval);
     }
 
-    private static Double mean(List<Map<String, Double>> runs, String name) {
-        SummaryStatistics statistics = new SummaryStatistics();
-        runs.stream().map(each -> each.get(name)).filter(Objects::nonNull).forEach(statistics::addValue);
+    private static Double mean(List<Double> values) {
+        SummaryStatistics statistics = Significance.statistics(values);
         return statistics.getN() == 0 ? null : (Double) statistics.getMean();
     }
 }

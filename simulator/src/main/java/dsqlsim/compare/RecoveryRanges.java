@@ -12,6 +12,7 @@ import dsqlsim.report.Verdict;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.run.Tasks;
+import dsqlsim.run.Trial;
 import dsqlsim.run.internal.MeasuredOutage;
 import dsqlsim.run.internal.RangeStudy;
 import dsqlsim.run.internal.Variation;
@@ -149,8 +150,12 @@ public final class RecoveryRanges {
 
     /** Runs a scenario for its recovery times. A recovery that outlasts the scenario is followed to its end. */
     static List<FaultResult> follow(Scenario scenario, long seed, RunRequest request) {
+        return followed(scenario, seed, request).result().faults();
+    }
+
+    static Trial followed(Scenario scenario, long seed, RunRequest request) {
         FailureRun run = new FailureRun(scenario, seed, Options.STANDARD.withoutChecks(), request);
-        return run.simulate().last().trial().result().faults();
+        return run.simulate().last().trial();
     }
 
     /** Returns the longest outage after some faults. */

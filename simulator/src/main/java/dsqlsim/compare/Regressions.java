@@ -4,177 +4,165 @@ import dsqlsim.measure.Metric;
 import dsqlsim.measure.Metric.Better;
 import dsqlsim.measure.Metric.Topic;
 import dsqlsim.measure.MetricCatalog;
-import dsqlsim.report.ExpectationResult;
+import dsqlsim.measure.ReplicationScalars;
 import dsqlsim.report.FaultResult;
-import dsqlsim.report.Figures;
+import dsqlsim.report.PassStatus;
+import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
-import dsqlsim.report.Verdict;
+import dsqlsim.report.internal.DiffOutcome;
+import dsqlsim.report.internal.DiffOutcome.ChangeKind;
+import dsqlsim.report.internal.DiffOutcome.JudgedChange;
+import dsqlsim.report.internal.OutageDrift;
+import dsqlsim.report.internal.SampledRuns;
+import dsqlsim.report.internal.Significance;
+import dsqlsim.report.internal.StudySummary;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import org.apache.commons.math3.stat.inference.MannWhitneyUTest;
+import java.util.Objects;
+import java.util.stream.Stream;
 
-/** The figures that are worse in a run than in one that was stored, beyond a tolerance. */
+/** Judges every verdict and metric of a run against an earlier one. A regression exceeds both chance and a tolerance. */
 public final class Regressions {
-    /** Draws on each side from which on their distributions are compared. */
-    private static final int ENOUGH = 5;
-
-    private static final double BY_CHANCE = 0.05;
+    static final double USUAL_TOLERANCE = 0.1;
 
     private final RunResult before;
     private final RunResult now;
     private final double tolerance;
-    private final List<String> found = new ArrayList<>();
+    private final Significance test;
+    private final List<JudgedChange> changes = new ArrayList<>();
     private int compared;
 
     private Regressions(RunResult before, RunResult now, double tolerance) {
         this.before = before;
         this.now = now;
         this.tolerance = tolerance;
+        RunSummary a = before.run();
+        RunSummary b = now.run();
+        boolean paired = a.seed() == b.seed() && a.model() != null && a.model().equals(b.model());
+        boolean sameRequests = paired && Objects.equals(a.workloadFingerprint(), b.workloadFingerprint());
+        double drift = new OutageDrift(before, now).share(paired);
+        test = new Significance(series(before), series(now), paired, !sameRequests, drift);
+        verdicts();
+        test.a().scalars().forEach(each -> figure(each.name()));
     }
 
-    /** Compares them; {@code tolerance} is a share of what was. */
+    /** Compares two results. {@code tolerance} is a share of the earlier value. */
     public static Regressions between(RunResult before, RunResult now, double tolerance) {
-        Regressions all = new Regressions(before, now, tolerance);
-        all.compare();
-        return all;
+        return new Regressions(before, now, tolerance);
     }
 
-    /** A line for each; empty when nothing became worse. */
+    /** Returns a line for each regression. */
     public List<String> found() {
-        return List.copyOf(found);
+        return outcome().decisive(ChangeKind.WORSE).stream()
+                .map(each -> each.name() + ": " + each.a() + " before, " + each.b() + " now")
+                .toList();
     }
 
-    /** How many figures and verdicts were compared. */
+    /** Returns the number of metrics and verdicts that were compared. */
     public int compared() {
         return compared;
     }
 
-    private void compare() {
-        verdicts();
-        Map<String, List<Double>> old = samples(before);
-        Map<String, List<Double>> recent = samples(now);
-        old.forEach((name, values) -> {
-            Optional<Metric> metric = MetricCatalog.ofValue(name);
-            if (recent.containsKey(name) && metric.isPresent() && metric.get().better() != Better.NEITHER) {
-                figure(metric.get(), name, values, recent.get(name));
+    DiffOutcome outcome() {
+        Stream<ChangeKind> decisive = changes.stream().filter(JudgedChange::decisive).map(JudgedChange::change);
+        boolean byVerdict = changes.stream().anyMatch(each -> each.decisive() && each.name().equals("verdict"));
+        ChangeKind all = (byVerdict ? decisive : decisive.sorted()).findFirst().orElse(ChangeKind.NOT_MEASURABLE);
+        return new DiffOutcome(all, tolerance, test.a().summary(), test.b().summary(), List.copyOf(changes));
+    }
+
+    /** Reads the runs of a result. Figures that an older file lacks are derived from its first run, or left out. */
+    private SampledRuns series(RunResult result) {
+        StudySummary summary = StudySummary.of(result);
+        List<Map<String, Double>> runs = new ArrayList<>();
+        for (Map<String, Double> stored : result.metricsByReplication()) {
+            Map<String, Double> run = new LinkedHashMap<>(summary.runs() == 1 ? summary.addedTo(stored) : stored);
+            run.entrySet().removeIf(each -> each.getValue() == null && !each.getKey().matches("(endpoint-)?rto.*|catch-up"));
+            result.replications().scalars().stream()
+                    .filter(each -> each.unit() != null && each.never() == 0 && stored.get(each.name()) == null)
+                    .forEach(each -> run.remove(each.name()));
+            for (FaultResult fault : result.faults()) {
+                run.putIfAbsent(StudySummary.DATA_AT_RISK, summary.dataAtRisk() == null ? 0 : summary.dataAtRisk().seconds());
+                Double lost = run.get("rpo during " + fault.id());
+                if (lost != null) {
+                    RpoExposure exposure = fault.findings().exposure();
+                    run.put("data-at-risk during " + fault.id(), Math.max(lost, exposure == null ? 0 : exposure.seconds()));
+                }
+            }
+            if (result.faults().stream().allMatch(each -> each.detail() == null) && !Objects.equals(result.run().model(), now.run().model())) {
+                run.keySet().removeIf(each -> each.startsWith(StudySummary.DATA_AT_RISK));
+            }
+            Map<String, Double> named = new LinkedHashMap<>();
+            run.forEach((name, value) -> named.put(renamed(result, name), value));
+            runs.add(named);
+        }
+        return new SampledRuns(ReplicationScalars.of(runs), summary, result.waits());
+    }
+
+    /** Returns the later name of a metric. Workloads whose names only one result has are matched in order. */
+    private String renamed(RunResult result, String metric) {
+        List<String> gone = new ArrayList<>(RunDiff.names(result));
+        List<String> added = new ArrayList<>(RunDiff.names(now));
+        added.removeAll(gone);
+        gone.removeAll(RunDiff.names(now));
+        String name = metric;
+        for (int i = 0; i < gone.size() && gone.size() == added.size(); i++) {
+            name = name.replace("(" + gone.get(i) + ")", "(" + added.get(i) + ")");
+        }
+        return name;
+    }
+
+    private void figure(String name) {
+        Metric metric = MetricCatalog.ofValue(name).orElse(null);
+        SampledRuns a = test.a();
+        SampledRuns b = test.b();
+        if (metric == null || b.shown(name) == null || (name.equals(StudySummary.DOWNTIME) && a.scalar("rto") != null)) {
+            return;
+        }
+        boolean directed = metric.better() != Better.NEITHER;
+        if (directed) {
+            compared++;
+        }
+        int trend = test.trend(name);
+        boolean open = a.isOpen(name) || b.isOpen(name);
+        double slack = List.of("s", "share").contains(metric.unit().symbol()) ? 0.001 : 1;
+        double tolerated = metric.topic() == Topic.LOSS ? 0 : Math.max(slack, tolerance * Math.abs(a.mean(name)));
+        // An endpoint that stays down does no harm if its clients have left.
+        boolean unrecovered = a.isOpen(name) != b.isOpen(name) && !metric.name().equals("endpoint-rto");
+        boolean large = (unrecovered && trend != 0) || trend * (b.mean(name) - a.mean(name)) > tolerated;
+        ChangeKind change = directed ? ChangeKind.ofHarm(metric.better() == Better.HIGHER ? -trend : trend) : null;
+        if (a.mean(name) != b.mean(name) || !a.text(name).equals(b.text(name))) {
+            changes.add(new JudgedChange(name, a.text(name), b.text(name), change, directed && large, open));
+        }
+    }
+
+    private void verdicts() {
+        Map<String, PassStatus> earlier = verdicts(before);
+        verdicts(now).forEach((name, is) -> {
+            PassStatus was = earlier.getOrDefault(name, name.startsWith("safety ") ? PassStatus.PASS : is);
+            List<PassStatus> failing = List.of(PassStatus.UNKNOWN, PassStatus.FAIL);
+            int harm = failing.indexOf(is) - failing.indexOf(was);
+            boolean known = harm > 0 || (harm < 0 && is == PassStatus.PASS);
+            compared++;
+            if (was != is) {
+                changes.add(new JudgedChange(name, was.label(), is.label(), ChangeKind.ofHarm(known ? harm : 0), known, false));
             }
         });
     }
 
-    // ---- figures
-
-    /** By metric, of the replications that have a value. */
-    private static Map<String, List<Double>> samples(RunResult result) {
-        Map<String, List<Double>> samples = new LinkedHashMap<>();
-        for (Map<String, Double> replication : result.metricsByReplication()) {
-            replication.forEach((name, value) -> {
-                List<Double> its = samples.computeIfAbsent(name, any -> new ArrayList<>());
-                if (value != null) {
-                    its.add(value);
-                }
-            });
+    private static Map<String, PassStatus> verdicts(RunResult result) {
+        Map<String, PassStatus> all = new LinkedHashMap<>(Map.of("verdict", PassStatus.of(result)));
+        for (SafetyResult each : result.safety()) {
+            all.put("safety " + each.check(), each.verdict() == SafetyVerdict.VIOLATED ? PassStatus.FAIL : PassStatus.PASS);
         }
-        return samples;
-    }
-
-    private static Double mean(List<Double> samples) {
-        return samples.isEmpty()
-                ? null
-                : (Double) samples.stream()
-                        .mapToDouble(Double::doubleValue)
-                        .average()
-                        .orElseThrow();
-    }
-
-    private void figure(Metric metric, String name, List<Double> old, List<Double> recent) {
-        Double was = mean(old);
-        Double is = mean(recent);
-        compared++;
-        String unit = metric.unit().symbol();
-        if (was == null || is == null) {
-            if (was != null && metric.topic() == Topic.RECOVERY) {
-                found.add(name + ": recovered after " + Figures.value(was, unit) + ", does not recover now");
-            }
-            return;
-        }
-        double worse = metric.better() == Better.HIGHER ? was - is : is - was;
-        // What must not happen at all has no tolerance.
-        double tolerated = metric.topic() == Topic.LOSS ? 0 : Math.max(slack(unit), tolerance * Math.abs(was));
-        if (worse > tolerated && !isChance(metric, old, recent)) {
-            String change = was == 0 ? "" : " (" + Figures.share((is - was) / Math.abs(was)) + ")";
-            found.add(name + ": " + Figures.value(was, unit) + " before, " + Figures.value(is, unit) + " now" + change);
-        }
-    }
-
-    /**
-     * True if the draws alone may have made the difference: with several on both sides a rank test says so. One draw decides by
-     * seconds when a client's timeout ends, so that of a single one a recovery time must be twice as long to be worse.
-     */
-    private static boolean isChance(Metric metric, List<Double> old, List<Double> recent) {
-        if (metric.topic() == Topic.LOSS) {
-            return false;
-        }
-        if (old.size() >= ENOUGH && recent.size() >= ENOUGH) {
-            return new MannWhitneyUTest().mannWhitneyUTest(array(old), array(recent)) > BY_CHANCE;
-        }
-        return metric.topic() == Topic.RECOVERY && mean(old) > 0 && mean(recent) <= 2 * mean(old);
-    }
-
-    private static double[] array(List<Double> values) {
-        return values.stream().mapToDouble(Double::doubleValue).toArray();
-    }
-
-    /** So little is never a regression, however small what it was. */
-    private static double slack(String unit) {
-        return switch (unit) {
-            case "s" -> 0.001;
-            case "share" -> 0.001;
-            default -> 1;
-        };
-    }
-
-    // ---- verdicts
-
-    private void verdicts() {
-        for (SafetyResult check : now.safety()) {
-            compared++;
-            boolean violatedBefore = before.safety().stream()
-                    .anyMatch(each -> each.check().equals(check.check()) && each.verdict() == SafetyVerdict.VIOLATED);
-            if (check.verdict() == SafetyVerdict.VIOLATED && !violatedBefore) {
-                found.add("safety " + check.check() + ": violated now");
-            }
-        }
-        for (ExpectationResult expectation : now.expectations()) {
-            compared++;
-            boolean metBefore = before.expectations().stream()
-                    .anyMatch(each -> each.text().equals(expectation.text()) && each.verdict() == Verdict.MET);
-            if (expectation.verdict() != Verdict.MET && metBefore) {
-                found.add("expectation " + expectation.text() + ": met before, "
-                        + expectation.verdict().name().toLowerCase(Locale.ROOT) + " now");
-            }
-        }
-        for (FaultResult fault : now.faults()) {
-            objective(fault);
-        }
-    }
-
-    private void objective(FaultResult fault) {
-        if (fault.objective() == null) {
-            return;
-        }
-        compared++;
-        boolean metBefore = before.faults().stream()
-                .anyMatch(each -> each.id().equals(fault.id())
-                        && each.objective() != null
-                        && each.objective().verdict() == Verdict.MET);
-        if (fault.objective().verdict() != Verdict.MET && metBefore) {
-            found.add("objective of " + fault.id() + ": met before, missed now");
-        }
+        result.expectations().forEach(each -> all.put("expectation " + each.text(), PassStatus.of(each.verdict())));
+        result.faults().stream()
+                .filter(each -> each.objective() != null)
+                .forEach(each -> all.put("objective of " + each.id(), PassStatus.of(each.objective().verdict())));
+        return all;
     }
 }

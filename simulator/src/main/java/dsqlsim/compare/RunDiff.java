@@ -7,9 +7,11 @@ import dsqlsim.report.Diff.TransactionChanges;
 import dsqlsim.report.Diff.TransactionChanges.Changed;
 import dsqlsim.report.MetricDifference;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.Story;
 import dsqlsim.report.WorkloadResult;
+import dsqlsim.report.internal.DiffOutcome;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.ModelId;
 import dsqlsim.run.Options;
@@ -26,7 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.DoubleConsumer;
-import java.util.stream.Stream;
+import java.util.function.IntFunction;
 
 /** Two runs, and what distinguishes them. */
 public final class RunDiff {
@@ -41,9 +43,18 @@ public final class RunDiff {
         if (a.scalars().size() != b.scalars().size()) {
             warnings.add("the results have different numbers of replications; only those in both are paired");
         }
+        if (first.run().simulated() != second.run().simulated()) {
+            warnings.add("the runs differ in length, which affects counts and availability; state one 'duration'");
+        }
+        if ((first.run().estimate() == null) != (second.run().estimate() == null)) {
+            warnings.add("only one result is an estimate, so differences may come from its error");
+        }
         modelWarning(a.label(), first, b.label(), second).ifPresent(warnings::add);
         List<MetricDifference> metrics = new PairedDifferences(a.scalars(), b.scalars()).differences(null, null);
-        diff = new Diff(Diff.FORMAT, a.told(), b.told(), parting(difference), metrics, transactions(a, b), warnings);
+        DiffOutcome outcome =
+                Regressions.between(first, second, Regressions.USUAL_TOLERANCE).outcome();
+        diff = new Diff(
+                Diff.FORMAT, a.told(), b.told(), parting(difference), metrics, transactions(a, b), warnings, outcome);
     }
 
     /** Returns a warning unless two results are known to come from the same simulation model and version. */
@@ -111,6 +122,18 @@ public final class RunDiff {
     public static RunDiff of(
             SeededScenario a, SeededScenario b, int repeat, Options options, int threads, DoubleConsumer progress)
             throws InterruptedException {
+        return of(a, b, replication -> b, repeat, options, threads, progress);
+    }
+
+    private static RunDiff of(
+            SeededScenario a,
+            SeededScenario b,
+            IntFunction<SeededScenario> second,
+            int repeat,
+            Options options,
+            int threads,
+            DoubleConsumer progress)
+            throws InterruptedException {
         Trial[] zero = new Trial[2];
         TransactionOutcomes[] fates = {a.fates(), b.fates()};
         Verification both = Verification.of(
@@ -119,7 +142,7 @@ public final class RunDiff {
         List<Repetition.Kept> others = Parallel.map(
                 2 * (repeat - 1),
                 threads,
-                i -> Repetition.Kept.of(1 + i / 2, (i % 2 == 0 ? a : b).trial(1 + i / 2, options)),
+                i -> Repetition.Kept.of(1 + i / 2, (i % 2 == 0 ? a : second.apply(1 + i / 2)).trial(1 + i / 2, options)),
                 progress);
         return new RunDiff(
                 a.side(zero[0], others, 0, fates[0]),
@@ -136,19 +159,23 @@ public final class RunDiff {
             int threads,
             DoubleConsumer progress)
             throws InterruptedException {
-        SeededScenario twin = new SeededScenario(
-                whole.label() + " without " + String.join(", ", without),
-                whole.scenario().without(without),
-                whole.seed());
-        return of(whole, twin, repeat, options, threads, progress);
+        return of(whole, whole.control(without, 0), r -> whole.control(without, r), repeat, options, threads, progress);
     }
 
     /** A scenario and the seed that governs it. */
     public record SeededScenario(String label, Scenario scenario, long seed) {
+        /** Returns the control run without some faults. It lasts until the recoveries of both runs have ended. */
+        public SeededScenario control(List<String> without, int replication) {
+            long its = Experiment.seedOf(seed, replication);
+            Scenario control = scenario.without(without);
+            long end =
+                    Math.max(Experiment.finalDurationNanos(scenario, its), Experiment.finalDurationNanos(control, its));
+            return new SeededScenario(label + " without " + String.join(", ", without), control.lasting(end), seed);
+        }
+
         private Trial trial(int replication, Options options) {
             Architecture architecture = scenario.topology().design();
-            return Experiment.trial(
-                    scenario.withFixedDuration(), architecture, Experiment.seedOf(seed, replication), options);
+            return Experiment.trial(scenario, architecture, Experiment.seedOf(seed, replication), options);
         }
 
         private TransactionOutcomes fates() {
@@ -161,11 +188,9 @@ public final class RunDiff {
             for (int i = parity; i < others.size(); i += 2) {
                 all.add(others.get(i));
             }
-            return new ComparedSide(
-                    label,
-                    Repetition.merged(all),
-                    all.stream().map(Repetition.Kept::scalars).toList(),
-                    fates);
+            List<Map<String, Double>> scalars =
+                    all.stream().map(Repetition.Kept::scalars).toList();
+            return new ComparedSide(label, Repetition.merged(all), scalars, scenario.isEstimate() ? null : fates);
         }
     }
 
@@ -177,7 +202,7 @@ public final class RunDiff {
         return asked ? Matching.of(a.fates(), b.fates(), names(a.result())) : null;
     }
 
-    private static List<String> names(RunResult result) {
+    static List<String> names(RunResult result) {
         return result.workloads().stream().map(WorkloadResult::name).toList();
     }
 
@@ -193,15 +218,12 @@ public final class RunDiff {
             return new Diff.FirstEvent(
                     difference.number(), seconds, told.get().a(), told.get().b());
         }
-        return new Diff.FirstEvent(difference.number(), seconds, said(difference.first()), said(difference.second()));
+        String a = Objects.toString(difference.first(), null);
+        return new Diff.FirstEvent(difference.number(), seconds, a, Objects.toString(difference.second(), null));
     }
 
     private static long at(Difference.Occurred event) {
         return event == null ? Long.MAX_VALUE : event.timeNanos();
-    }
-
-    private static String said(Difference.Occurred event) {
-        return event == null ? null : event.toString();
     }
 
     private Optional<Diff.FirstEvent> onTimeLine() {
@@ -216,11 +238,7 @@ public final class RunDiff {
         if (one == null && other == null) {
             return Optional.empty();
         }
-        double at = Stream.of(Optional.ofNullable(one), Optional.ofNullable(other))
-                .flatMap(Optional::stream)
-                .mapToDouble(SystemEvent::at)
-                .min()
-                .orElseThrow();
+        double at = Math.min((one == null ? other : one).at(), (other == null ? one : other).at());
         return Optional.of(new Diff.FirstEvent(null, at, there(one, at), there(other, at)));
     }
 
@@ -334,25 +352,17 @@ public final class RunDiff {
      * @param fates of the transactions of replication 0; null of a file
      */
     record ComparedSide(String label, RunResult result, List<Map<String, Double>> scalars, TransactionOutcomes fates) {
-        ComparedSide {
-            scalars = List.copyOf(scalars);
-        }
-
         /** A result that was read from a file. */
         static ComparedSide ofFile(String label, RunResult result) {
             return new ComparedSide(label, result, result.metricsByReplication(), null);
         }
 
         Diff.Side told() {
+            RunSummary run = result.run();
+            String name = result.scenario().name();
+            int count = scalars.size();
             return new Diff.Side(
-                    label,
-                    result.scenario().name(),
-                    result.run().architecture(),
-                    result.run().seed(),
-                    result.run().version(),
-                    result.run().model(),
-                    result.run().fingerprint(),
-                    scalars.size());
+                    label, name, run.architecture(), run.seed(), run.version(), run.model(), run.fingerprint(), count);
         }
     }
 }

@@ -1,5 +1,7 @@
 package dsqlsim.measure;
 
+import dsqlsim.measure.Metric.Argument;
+import dsqlsim.measure.Metric.Restriction;
 import dsqlsim.measure.Tally.Scope;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.internal.AbortSample;
@@ -10,9 +12,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The measures of a run that is over, by the names of the catalogue. */
 public final class Measures {
+    private static final Pattern NAME = Pattern.compile("([^( ]+)(?:\\((.+)\\))?(?: during (.+))?");
+
     private final Recorder recorder;
     private final List<SafetyResult> safety;
     private final Double cost;
@@ -45,6 +51,28 @@ public final class Measures {
         return MetricCatalog.find(metric)
                 .orElseThrow(() -> new IllegalArgumentException("unknown metric " + metric))
                 .value(new RunPart(this, recorder, arguments, index));
+    }
+
+    /** Returns a value by its whole name, such as {@code abort-rate(api) during before}; null if this run has no such value. */
+    public Double value(String name) {
+        Matcher parts = NAME.matcher(name);
+        Metric metric = parts.matches() ? MetricCatalog.find(parts.group(1)).orElse(null) : null;
+        if (metric == null) {
+            return null;
+        }
+        List<String> arguments = parts.group(2) == null ? List.of() : List.of(parts.group(2).split(", *"));
+        String phase = parts.group(3) == null ? "whole" : parts.group(3);
+        List<String> subjects = new ArrayList<>(recorder.plan.regions());
+        subjects.addAll(metric.takes(Argument.EVENT) ? MetricCatalog.EVENTS : contentionArguments(metric));
+        if (metric.takes(Argument.REGION_OR_WORKLOAD)) {
+            recorder.plan.workloads().forEach(each -> subjects.add(each.name()));
+        }
+        boolean hasPhase = metric.restriction() == Restriction.FAULTS
+                ? faultIds().contains(phase)
+                : metric.restriction() != Restriction.NONE && recorder.phases.find(phase) >= 0;
+        boolean known = arguments.size() <= metric.arguments().size()
+                && (arguments.isEmpty() ? !metric.needsArgument() : subjects.contains(arguments.get(0)));
+        return known && (hasPhase || phase.equals("whole")) ? value(metric.name(), arguments, phase) : null;
     }
 
     /** Returns the two ends of the 95 % interval of the metric {@code abort-rate}; empty without a sample. */

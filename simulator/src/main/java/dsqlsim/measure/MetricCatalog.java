@@ -1,6 +1,7 @@
 package dsqlsim.measure;
 
 import dsqlsim.event.EventTypes;
+import dsqlsim.report.internal.StudySummary;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,7 +75,9 @@ public final class MetricCatalog {
 
     /** The metric of a value that is named with its arguments and its phase, such as {@code rto(us-east-1, write) during cut}. */
     public static Optional<Metric> ofValue(String name) {
-        return find(name.replaceFirst("(\\(| during ).*", ""));
+        String metric = name.replaceFirst("(\\(| during ).*", "");
+        return find(Map.of(StudySummary.DOWNTIME, "rto", StudySummary.DATA_AT_RISK, "rpo")
+                .getOrDefault(metric, metric));
     }
 
     /** The unit of such a value in results. */

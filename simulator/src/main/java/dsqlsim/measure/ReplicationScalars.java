@@ -81,26 +81,15 @@ public final class ReplicationScalars {
         SummaryStatistics statistics = new SummaryStatistics();
         Arrays.stream(sorted).forEach(statistics::addValue);
         int n = sorted.length;
+        String unit = MetricCatalog.unit(name);
+        Interval none = new Interval(null, null);
         if (n == 0) {
-            return new Scalar(
-                    name,
-                    MetricCatalog.unit(name),
-                    0,
-                    never,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    new Interval(null, null),
-                    values);
+            return new Scalar(name, unit, 0, never, null, null, null, null, null, null, null, null, none, values);
         }
+        boolean noAborts = name.startsWith("abort") && sorted[n - 1] == 0; // Their spread says nothing of the error.
         return new Scalar(
                 name,
-                MetricCatalog.unit(name),
+                unit,
                 n,
                 never,
                 statistics.getMean(),
@@ -111,7 +100,7 @@ public final class ReplicationScalars {
                 quantile(sorted, 0.90),
                 quantile(sorted, 0.95),
                 quantile(sorted, 0.99),
-                possible(interval(statistics), MetricCatalog.unit(name), sorted[0]),
+                noAborts ? none : possible(interval(statistics), unit, sorted[0]),
                 values);
     }
 

@@ -254,6 +254,12 @@ public final class Experiment {
         return estimate == null ? scenario : estimate.stated();
     }
 
+    /** Returns the time at which a run with this seed ends. Finding it can take a run. */
+    public static long finalDurationNanos(Scenario scenario, long seed) {
+        FollowedRun run = new FollowedRun(scenario, scenario.topology().design(), seed, null);
+        return run.withFinalDuration().durationNanos();
+    }
+
     /** Runs a scenario once, while {@code driver} advances the time. The run ends where the driver leaves it. */
     public static Trial driven(
             Scenario scenario,

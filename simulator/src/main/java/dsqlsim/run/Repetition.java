@@ -7,16 +7,17 @@ import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Judge;
 import dsqlsim.report.Replications;
+import dsqlsim.report.Replications.WorstRun;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.SettledState;
+import dsqlsim.report.internal.StudySummary;
 import java.util.AbstractMap;
-import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.function.DoubleConsumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
  * Independent replications of a run on all cores. They are collected in the order of their number, so the result does not
@@ -57,7 +59,7 @@ public final class Repetition {
     private Kept packed(Kept kept) {
         PackedScalars scalars = PackedScalars.of(kept.scalars(), latest);
         latest = scalars;
-        return new Kept(kept.first(), scalars, kept.judged(), kept.seed(), kept.longestOutages(), kept.settled());
+        return new Kept(kept.first, scalars, kept.judged, kept.seed, kept.longestOutages, kept.settled, kept.summary);
     }
 
     /**
@@ -73,7 +75,19 @@ public final class Repetition {
             Trial.Judgements judged,
             long seed,
             Map<String, RecoveryTime> longestOutages,
-            Map<String, SettledState> settled) {
+            Map<String, SettledState> settled,
+            StudySummary summary) {
+        /** A replication without its summary. */
+        public Kept(
+                Trial first,
+                Map<String, Double> scalars,
+                Trial.Judgements judged,
+                long seed,
+                Map<String, RecoveryTime> longestOutages,
+                Map<String, SettledState> settled) {
+            this(first, scalars, judged, seed, longestOutages, settled, null);
+        }
+
         /** A replication without its settled states. */
         public Kept(
                 Trial first,
@@ -99,7 +113,8 @@ public final class Repetition {
                     whole.judged(),
                     whole.seed(),
                     replication < Replications.SAMPLES_MAX ? whole.longestOutages() : Map.of(),
-                    replication < Replications.SAMPLES_MAX ? whole.settledStates() : Map.of());
+                    replication < Replications.SAMPLES_MAX ? whole.settledStates() : Map.of(),
+                    whole.summary());
         }
 
         public RunVerdict verdict() {
@@ -198,8 +213,9 @@ public final class Repetition {
         @Override
         public Replications distributions() {
             ReplicationScalars scalars = new ReplicationScalars();
-            all.forEach(each -> scalars.add(each.scalars()));
-            return scalars.result();
+            all.forEach(each -> scalars.add(each.summary == null ? each.scalars : each.summary.addedTo(each.scalars)));
+            Stream<StudySummary> summaries = all.stream().map(Kept::summary).filter(Objects::nonNull);
+            return scalars.result().with(summaries.reduce(StudySummary::and).orElse(null));
         }
     }
 
@@ -211,75 +227,60 @@ public final class Repetition {
     /** The same of replications that are kept elsewhere; {@code first} is replication 0. */
     public static RunResult merged(RunResult first, JudgedReplications all) {
         List<RunVerdict> verdicts = all.verdicts();
-        List<String> violations = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(first.warnings());
         int violated = 0;
-        int missed = 0;
-        int firstMissed = 0;
         for (int r = 1; r < verdicts.size(); r++) {
-            if (verdicts.get(r) == RunVerdict.MISSED) {
-                firstMissed = missed == 0 ? r : firstMissed;
-                missed++;
-            }
             if (verdicts.get(r) == RunVerdict.VIOLATED && ++violated <= VIOLATIONS_NAMED) {
-                violations.add("replication " + r + " violated a safety check: run it alone with --seed " + all.seed(r)
+                warnings.add("replication " + r + " violated a safety check: run it alone with --seed " + all.seed(r)
                         + " --set repeat=1");
             }
         }
         if (violated > VIOLATIONS_NAMED) {
-            violations.add((violated - VIOLATIONS_NAMED) + " more replications violated a safety check");
+            warnings.add((violated - VIOLATIONS_NAMED) + " more replications violated a safety check");
         }
-        List<String> warnings = new ArrayList<>(first.warnings());
-        warnings.addAll(violations);
-
-        if (missed > 0) {
-            warnings.add(missed + " of the other " + (verdicts.size() - 1)
+        List<RunVerdict> others = verdicts.subList(1, verdicts.size());
+        if (others.contains(RunVerdict.MISSED)) {
+            warnings.add(Collections.frequency(others, RunVerdict.MISSED) + " of the other " + others.size()
                     + " replications missed an expectation or objective. Reproduce the first of them with --seed "
-                    + all.seed(firstMissed) + " --set repeat=1");
+                    + all.seed(1 + others.indexOf(RunVerdict.MISSED)) + " --set repeat=1");
         }
         RunResult judged = verdicts.size() == 1 ? first : judged(first, all);
         return judged.with(first.run(), Judge.replications(verdicts), replications(first, all), warnings);
     }
 
     private static Replications replications(RunResult first, JudgedReplications all) {
-        Replications found = WorstReplications.of(first.faults(), all);
+        Replications found = all.distributions();
         Map<String, SettledState> pooled = new LinkedHashMap<>();
         for (FaultResult fault : first.faults()) {
             if (found.count() > 1 && fault.findings().settled() != null) {
                 pooled.put(fault.id(), fault.findings().settled().withAbortsOf(all.settled(fault)));
             }
         }
-        return pooled.isEmpty() ? found : new Replications(found.count(), found.scalars(), found.worst(), pooled);
+        List<WorstRun> worst = WorstReplications.of(first.faults(), found, all);
+        return found.completed(worst, pooled, first.run().estimate());
     }
 
     /** Judges all replications by the questions that are asked of a run. */
     private static RunResult judged(RunResult first, JudgedReplications all) {
-        List<ExpectationResult> expectations = new ArrayList<>();
-        for (int i = 0; i < first.expectations().size(); i++) {
-            expectations.add(ExpectationResult.over(all.expectation(i)));
-        }
+        List<ExpectationResult> expected = new ArrayList<>();
+        first.expectations().forEach(each -> expected.add(ExpectationResult.over(all.expectation(expected.size()))));
         List<FaultResult> faults = new ArrayList<>();
         for (FaultResult fault : first.faults()) {
-            faults.add(
-                    fault.objective() == null
-                            ? fault
-                            : fault.judged(ObjectiveResult.over(all.objective(faults.size()))));
+            int at = faults.size();
+            faults.add(fault.objective() == null ? fault : fault.judged(ObjectiveResult.over(all.objective(at))));
         }
         List<SafetyResult> safety = new ArrayList<>();
-        for (int i = 0; i < first.safety().size(); i++) {
-            safety.add(worst(first.safety().get(i), i, all));
-        }
-        return first.judged(expectations, faults, safety);
+        first.safety().forEach(each -> safety.add(worst(each, safety.size(), all)));
+        return first.judged(expected, faults, safety);
     }
 
     /** Of a check the worst that any replication found, with its seed if it was another than the first. */
     private static SafetyResult worst(SafetyResult first, int which, JudgedReplications all) {
         List<SafetyResult> found = all.check(which);
         int worst = 0;
-        int severity = severity(first);
         for (int r = 1; r < found.size(); r++) {
-            if (severity(found.get(r)) > severity) {
+            if (severity(found.get(r)) > severity(worst == 0 ? first : found.get(worst))) {
                 worst = r;
-                severity = severity(found.get(r));
             }
         }
         if (worst == 0) {
@@ -321,36 +322,13 @@ public final class Repetition {
             return new PackedScalars(same ? others.names : names, values);
         }
 
-        private Entry<String, Double> entry(int index) {
-            return new SimpleImmutableEntry<>(
-                    names[index], Double.isNaN(values[index]) ? null : (Double) values[index]);
-        }
-
         @Override
         public Set<Entry<String, Double>> entrySet() {
-            return new AbstractSet<>() {
-                @Override
-                public Iterator<Entry<String, Double>> iterator() {
-                    return new Iterator<>() {
-                        private int next;
-
-                        @Override
-                        public boolean hasNext() {
-                            return next < names.length;
-                        }
-
-                        @Override
-                        public Entry<String, Double> next() {
-                            return entry(next++);
-                        }
-                    };
-                }
-
-                @Override
-                public int size() {
-                    return names.length;
-                }
-            };
+            Map<String, Double> unpacked = new LinkedHashMap<>();
+            for (int i = 0; i < names.length; i++) {
+                unpacked.put(names[i], Double.isNaN(values[i]) ? null : (Double) values[i]);
+            }
+            return unpacked.entrySet();
         }
     }
 }

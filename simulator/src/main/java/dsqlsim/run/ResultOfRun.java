@@ -1,6 +1,5 @@
 package dsqlsim.run;
 
-import dsqlsim.scenario.internal.ScenarioInputs;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.event.EventTypes;
 import dsqlsim.fault.ConnectionFailure;
@@ -35,6 +34,7 @@ import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
+import dsqlsim.scenario.internal.ScenarioInputs;
 import dsqlsim.scenario.internal.UnusedSettings;
 import dsqlsim.txn.internal.Deadline;
 import dsqlsim.workload.RoutingSpec.Reads;
@@ -126,6 +126,8 @@ final class ResultOfRun {
                 builder.away(),
                 faults,
                 pending,
+                workloads,
+                measures::value,
                 () -> builder.withSettledStates(faults, this::pool),
                 () -> RunResult.builder()
                         .scenario(source())
@@ -153,7 +155,7 @@ final class ResultOfRun {
                         .build());
         return of.estimate == null
                 ? trial
-                : trial.with(of.estimate.mark(
+                : trial.with(measures::value, of.estimate.mark(
                         trial.result(), measures, of.listeners.recorder.weighAll(), of.options.checks()));
     }
 

@@ -10,11 +10,14 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SettledState;
+import dsqlsim.report.WorkloadResult;
+import dsqlsim.report.internal.StudySummary;
 import dsqlsim.txn.internal.Deadline;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -27,14 +30,17 @@ public final class Trial {
     private final Map<String, Double> scalars;
     private final List<Idle> idle;
     private final List<UsersAway> away;
-    private final Map<String, RecoveryTime> longestOutages;
     private final List<FaultResult> faults;
     private final List<Deadline> pending;
+    private final StudySummary summary;
     /** Holds on to the whole run; null once there is a result. */
     private Supplier<RunResult> assembly;
 
     /** Gives the faults with their settled states, at less cost than a result; null once there is a result. */
     private Supplier<List<FaultResult>> settled;
+
+    /** Gives a metric by its whole name. It holds on to the run, until there is a result. */
+    private Function<String, Double> measures;
 
     private RunResult result;
 
@@ -67,10 +73,6 @@ public final class Trial {
         }
     }
 
-    Trial(Judgements judged, long seed, Map<String, Double> scalars, List<Idle> idle, Supplier<RunResult> assembly) {
-        this(judged, seed, scalars, idle, List.of(), List.of(), List.of(), List::of, assembly);
-    }
-
     Trial(
             Judgements judged,
             long seed,
@@ -79,15 +81,18 @@ public final class Trial {
             List<UsersAway> away,
             List<FaultResult> faults,
             List<Deadline> pending,
+            List<WorkloadResult> workloads,
+            Function<String, Double> measures,
             Supplier<List<FaultResult>> settled,
             Supplier<RunResult> assembly) {
+        this.summary = StudySummary.of(seed, faults, workloads, judged.expectations, judged.safety, scalars);
+        this.measures = measures;
         this.pending = pending;
         this.judged = judged;
         this.seed = seed;
         this.scalars = scalars;
         this.idle = idle;
         this.away = away;
-        this.longestOutages = longestOutages(faults);
         this.faults = faults;
         this.settled = settled;
         this.assembly = assembly;
@@ -103,14 +108,18 @@ public final class Trial {
                 List.of(),
                 result.faults(),
                 List.of(),
+                result.workloads(),
+                scalars::get,
                 result::faults,
                 () -> result);
     }
 
     /** Returns this trial with the verdicts of another result. */
-    Trial with(RunResult other) {
+    Trial with(Function<String, Double> values, RunResult other) {
         Judgements verdicts = Judgements.of(other.verdict(), other.expectations(), other.faults(), other.safety());
-        return new Trial(verdicts, seed, scalars, idle, away, other.faults(), pending, other::faults, () -> other);
+        List<FaultResult> all = other.faults();
+        return new Trial(
+                verdicts, seed, scalars, idle, away, all, pending, other.workloads(), values, () -> all, () -> other);
     }
 
     /** The longest outage of each fault that caused one. Of equally long outages, that of writes is chosen. */
@@ -129,7 +138,7 @@ public final class Trial {
 
     /** By the id of a fault, the longest outage that it caused. */
     public Map<String, RecoveryTime> longestOutages() {
-        return longestOutages;
+        return longestOutages(faults);
     }
 
     /** By the id of a fault, the state before and after it. */
@@ -159,6 +168,7 @@ public final class Trial {
             result = assembly.get();
             assembly = null;
             settled = null;
+            measures = scalars::get;
         }
         return result;
     }
@@ -179,6 +189,19 @@ public final class Trial {
     /** The numbers by which repetitions and studies compare executions, by name; null where there was no sample. */
     public Map<String, Double> scalars() {
         return scalars;
+    }
+
+    /** Returns the figures that a study keeps, with further metrics such as those of a phase. Call it before {@link #result}. */
+    public Map<String, Double> figures(List<String> further) {
+        Map<String, Double> all = summary.addedTo(scalars);
+        further.forEach(name -> all.computeIfAbsent(name, measures));
+        all.replaceAll((name, value) -> value == null || value.isInfinite() ? null : value);
+        return all;
+    }
+
+    /** Returns the summary that studies merge. Its type is internal, and can change in any release. */
+    public StudySummary summary() {
+        return summary;
     }
 
     /** Faults that did nothing to this design. */

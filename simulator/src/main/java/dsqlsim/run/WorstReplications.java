@@ -18,9 +18,8 @@ final class WorstReplications {
 
     private WorstReplications() {}
 
-    /** The distributions of all replications, with the worst outages among those whose values are listed. */
-    static Replications of(List<FaultResult> faults, JudgedReplications all) {
-        Replications distributions = all.distributions();
+    /** Returns the worst outages among the replications whose values are listed. */
+    static List<WorstRun> of(List<FaultResult> faults, Replications distributions, JudgedReplications all) {
         List<WorstRun> worst = new ArrayList<>();
         for (FaultResult fault : faults) {
             String suffix = faults.size() == 1 ? ")" : ") during " + fault.id();
@@ -31,9 +30,7 @@ final class WorstReplications {
                     .flatMap(each -> find(fault.id(), each, all))
                     .ifPresent(worst::add);
         }
-        return worst.isEmpty()
-                ? distributions
-                : new Replications(distributions.count(), distributions.scalars(), worst);
+        return worst;
     }
 
     /** The length of an outage; infinite if it did not end. */

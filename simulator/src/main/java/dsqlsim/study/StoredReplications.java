@@ -27,7 +27,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 
 /** The replications of one scenario that a store keeps, put together as if they had just been run. */
 public final class StoredReplications implements JudgedReplications {
@@ -37,12 +36,13 @@ public final class StoredReplications implements JudgedReplications {
     private final Study study;
     private final StudyRuns runs;
     private final RunResult first;
+    private final Map<String, List<SettledState>> settled;
     /** All that is judged, in the order in which it is asked for. */
     private final List<String> names = new ArrayList<>();
 
     private Map<String, VerdictColumn> held = Map.of();
 
-    private StoredReplications(Study study, StudyStore store, RunResult first) {
+    private StoredReplications(Study study, StudyStore store, RunResult first) throws IOException {
         this.study = study;
         this.runs = new StudyRuns(study, store);
         this.first = first;
@@ -53,7 +53,7 @@ public final class StoredReplications implements JudgedReplications {
             names.addAll(List.of(objective, objective + StudyRun.RTO, objective + StudyRun.RPO));
         }
         first.safety().forEach(each -> names.add(StudyRun.safety(each.check())));
-        first.faults().forEach(each -> names.add(StoredStates.name(each.id())));
+        settled = runs.settled(0);
     }
 
     /** The result of a study of one point that is whole; {@code first} is its first replication, done again for all that is told of it. */
@@ -176,11 +176,7 @@ public final class StoredReplications implements JudgedReplications {
 
     @Override
     public List<SettledState> settled(FaultResult fault) {
-        VerdictColumn its = column(StoredStates.name(fault.id()));
-        return IntStream.range(0, its.size())
-                .filter(r -> its.found(r) != null)
-                .mapToObj(r -> StoredStates.read(fault.findings().settled(), its.found(r)))
-                .toList();
+        return settled.getOrDefault(fault.id(), List.of());
     }
 
     @Override
@@ -192,9 +188,9 @@ public final class StoredReplications implements JudgedReplications {
                     0,
                     runs.metrics(0),
                     (name, values) -> scalars.add(ReplicationScalars.scalar(name, values, Replications.SAMPLES_MAX)));
+            return new Replications(count, scalars).with(runs.summary(0).with(null));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new Replications(count, scalars);
     }
 }

@@ -292,7 +292,7 @@ public final class Study {
         requireCurrent(plan);
         long seed = Experiment.seedOf(plan.seed(), replication);
         try {
-            return StudyRun.of(point, replication, trial(point, replication, options()), points() == 1);
+            return StudyRun.of(point, replication, trial(point, replication, options()), plan);
         } catch (RuntimeException | AssertionError | StackOverflowError e) {
             return StudyRun.failed(point, replication, seed, e);
         }

@@ -3,6 +3,7 @@ package dsqlsim.study;
 import dsqlsim.measure.MetricCatalog;
 import dsqlsim.measure.ReplicationScalars;
 import dsqlsim.report.Replications;
+import dsqlsim.report.Replications.Samples;
 import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.RunResult.ScenarioSource;
 import dsqlsim.report.StudyPlan;
@@ -11,6 +12,8 @@ import dsqlsim.report.SweepResult;
 import dsqlsim.report.SweepResult.PairedDifference;
 import dsqlsim.report.SweepResult.PathEffect;
 import dsqlsim.report.SweepResult.StudyDesign;
+import dsqlsim.report.internal.Significance;
+import dsqlsim.report.internal.StudySummary;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.ModelId;
 import dsqlsim.run.Reproduction;
@@ -40,14 +43,13 @@ public final class StudyAnswer {
     private final List<String> shown;
     private final List<String> warnings = new ArrayList<>();
     /** The values of the first point, by metric. */
-    private final Map<String, double[]> first = new LinkedHashMap<>();
+    private final Map<String, List<Double>> first = new LinkedHashMap<>();
     /** Of a Sobol design the mean at each point, by metric. */
     private final Map<String, double[]> byPoint = new LinkedHashMap<>();
 
     private int failed;
     private int violated;
     private int violatedPoints;
-    private int openLossPoints;
     private SweepResult result;
 
     private StudyAnswer(Study study, StudyStore store, Scenario base, List<String> shown) {
@@ -107,12 +109,12 @@ public final class StudyAnswer {
         if (violatedPoints > NAMED) {
             warnings.add("a safety check is violated at " + (violatedPoints - NAMED) + " more points");
         }
-        if (openLossPoints > NAMED) {
-            warnings.add(StudyRun.OPEN_LOSS + " at " + (openLossPoints - NAMED) + " more points");
-        }
         List<PathEffect> effects = new ArrayList<>();
         byPoint.forEach((metric, values) ->
                 effects.addAll(SobolIndices.of(metric, List.copyOf(plan.vary().keySet()), values)));
+        if (base.isEstimate()) {
+            warnings.add("These figures are estimates. Confirm the point that you choose with an exact run");
+        }
         if (!any) {
             warnings.add("the study has " + study.points()
                     + " points, which is too many for this report; the study folder has all of them");
@@ -151,21 +153,19 @@ public final class StudyAnswer {
                 .mapToObj(verdicts::found)
                 .filter(StudyRun.OPEN_LOSS::equals)
                 .count();
-        if (open > 0 && ++openLossPoints <= NAMED) {
-            warnings.add(StudyRun.OPEN_LOSS + " at " + values + ": a run ended before its data loss was final");
-        }
+        StudySummary summary = runs.summary(point).pooling(runs.settled(point).values());
         List<Scalar> scalars = new ArrayList<>();
         List<PairedDifference> differences = new ArrayList<>();
         if (any || isSobol()) {
             int told = Math.max(1, Replications.SAMPLES_MAX / study.points());
             Set<String> metrics = runs.metrics(point);
-            metrics.removeIf(each -> !all && !shown.contains(each));
+            metrics.removeIf(each -> !all && !shown.contains(each) && !each.equals(StudySummary.DOWNTIME));
             runs.values(point, metrics, (name, each) -> {
-                Scalar scalar = ReplicationScalars.scalar(name, each, told);
+                Scalar scalar = summary.widened(ReplicationScalars.scalar(name, each, told));
                 scalars.add(scalar);
                 if (shown.contains(name)) {
                     note(point, scalar);
-                    difference(point, name, each).ifPresent(differences::add);
+                    difference(point, name, Samples.of(each, each.length)).ifPresent(differences::add);
                 }
             });
         }
@@ -177,7 +177,8 @@ public final class StudyAnswer {
                 verdicts.count(StudyRun.FAILED),
                 scalars,
                 differences,
-                open);
+                open,
+                summary);
     }
 
     private boolean isSobol() {
@@ -193,12 +194,12 @@ public final class StudyAnswer {
                 Arrays.fill(none, Double.NaN);
                 return none;
             });
-            means[point] = scalar.mean() == null ? Double.NaN : scalar.mean();
+            means[point] = scalar.mean() == null || scalar.never() > 0 ? Double.NaN : scalar.mean();
         }
     }
 
     /** The difference to the first point, which is kept for it. */
-    private Optional<PairedDifference> difference(int point, String metric, double[] values) {
+    private Optional<PairedDifference> difference(int point, String metric, List<Double> values) {
         if (study.plan().design() != null || study.points() == 1) {
             return Optional.empty();
         }
@@ -206,13 +207,8 @@ public final class StudyAnswer {
             first.put(metric, values);
             return Optional.empty();
         }
-        double[] base = first.getOrDefault(metric, new double[0]);
-        SummaryStatistics statistics = new SummaryStatistics();
-        for (int r = 0; r < Math.min(base.length, values.length); r++) {
-            if (Double.isFinite(values[r] - base[r])) {
-                statistics.addValue(values[r] - base[r]);
-            }
-        }
+        SummaryStatistics statistics =
+                Significance.statistics(Significance.differences(first.getOrDefault(metric, List.of()), values));
         return statistics.getN() == 0
                 ? Optional.empty()
                 : Optional.of(new PairedDifference(

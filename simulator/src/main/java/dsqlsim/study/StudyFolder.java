@@ -92,7 +92,8 @@ public final class StudyFolder implements StudyStore {
         return new StudyFolder(folder, read(folder));
     }
 
-    private static StudyPlan read(Path folder) throws IOException {
+    /** Returns the plan of a folder that has been begun. */
+    public static StudyPlan read(Path folder) throws IOException {
         return plan(Files.readString(folder.resolve(PLAN)));
     }
 

@@ -3,9 +3,12 @@ package dsqlsim.study;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.Replications;
+import dsqlsim.report.ResultJson;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
+import dsqlsim.report.StudyPlan;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.internal.StudySummary;
 import dsqlsim.run.Trial;
 import dsqlsim.run.Trial.Judgements;
 import java.util.ArrayList;
@@ -34,7 +37,8 @@ public record StudyRun(int point, int replication, long seed, List<RunFinding> f
     static final String RTO = " rto";
 
     static final String RPO = " rpo";
-    private static final String OBJECTIVE = "objective ";
+    static final String SUMMARY = "summary";
+    static final String SETTLED = "settled ";
 
     public StudyRun {
         findings = List.copyOf(findings);
@@ -50,10 +54,9 @@ public record StudyRun(int point, int replication, long seed, List<RunFinding> f
      */
     public record RunFinding(String metric, Double value, String verdict, String found) {}
 
-    /** {@code pooled} adds the settled states, which only the report of a repeated scenario needs. */
-    static StudyRun of(int point, int replication, Trial trial, boolean pooled) {
+    static StudyRun of(int point, int replication, Trial trial, StudyPlan plan) {
         List<RunFinding> all = new ArrayList<>();
-        trial.scalars().forEach((name, value) -> all.add(new RunFinding(name, value, null, null)));
+        trial.figures(plan.metrics()).forEach((name, value) -> all.add(new RunFinding(name, value, null, null)));
         Judgements judged = trial.judged();
         all.add(new RunFinding(VERDICT, null, word(judged.verdict()), trial.hasOpenLoss() ? OPEN_LOSS : null));
         for (ExpectationResult each : judged.expectations()) {
@@ -72,9 +75,10 @@ public record StudyRun(int point, int replication, long seed, List<RunFinding> f
             all.add(new RunFinding(
                     safety(each.check()), (double) each.examined(), word(each.verdict()), anomalies(each)));
         }
-        if (pooled && replication < Replications.SAMPLES_MAX) {
-            trial.settledStates().forEach((fault, state) -> all.add(StoredStates.write(fault, state)));
+        if (plan.repeat() > 1 && replication < Replications.SAMPLES_MAX) {
+            trial.settledStates().forEach((fault, state) -> all.add(json(SETTLED + fault, state)));
         }
+        all.add(json(SUMMARY, replication == 0 ? StudySummary.of(trial.result()) : trial.summary()));
         return new StudyRun(point, replication, trial.seed(), all);
     }
 
@@ -84,8 +88,12 @@ public record StudyRun(int point, int replication, long seed, List<RunFinding> f
                 point, replication, seed, List.of(new RunFinding(VERDICT, null, FAILED, String.valueOf(mistake))));
     }
 
+    private static RunFinding json(String name, Object content) {
+        return new RunFinding(name, null, "ok", ResultJson.line(content));
+    }
+
     static String objective(String fault) {
-        return OBJECTIVE + fault;
+        return "objective " + fault;
     }
 
     static String safety(String check) {

@@ -1,5 +1,9 @@
 package dsqlsim.study;
 
+import dsqlsim.report.ResultJson;
+import dsqlsim.report.RunStatus;
+import dsqlsim.report.SettledState;
+import dsqlsim.report.internal.StudySummary;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,7 +41,7 @@ final class StudyRuns {
     }
 
     private interface RowVisitor {
-        void visit(RunTable table, int row);
+        void visit(RunTable table, int row) throws IOException;
     }
 
     /** True if a batch was not needed for the precision that is wished for. */
@@ -105,6 +109,36 @@ final class StudyRuns {
                 visitor.visit(each.getKey(), each.getValue());
             }
         }
+    }
+
+    /** Returns the states of a point's runs, by fault. */
+    Map<String, List<SettledState>> settled(int point) throws IOException {
+        Map<String, List<SettledState>> all = new LinkedHashMap<>();
+        rows(point, (table, row) -> {
+            if (table.metric(row).startsWith(StudyRun.SETTLED) && table.found(row).startsWith("{")) {
+                all.computeIfAbsent(table.metric(row).substring(StudyRun.SETTLED.length()), none -> new ArrayList<>())
+                        .add(ResultJson.readLine(table.found(row), SettledState.class));
+            }
+        });
+        return all;
+    }
+
+    /** Merges the summaries of a point's runs. A folder from before 0.7.0 has none, and gives only a status. */
+    StudySummary summary(int point) throws IOException {
+        StudySummary[] merged = {null};
+        Set<String> words = new LinkedHashSet<>();
+        rows(point, (table, row) -> {
+            if (table.metric(row).equals(StudyRun.SUMMARY)) {
+                StudySummary one = ResultJson.readLine(table.found(row), StudySummary.class);
+                merged[0] = merged[0] == null ? one : merged[0].and(one);
+            } else if (table.verdict(row) != null) {
+                words.add((table.metric(row).equals(StudyRun.VERDICT) ? "run " : "") + table.verdict(row));
+            }
+        });
+        RunStatus missed = words.contains("unknown") && !words.contains("missed") ? RunStatus.UNKNOWN : RunStatus.FAIL;
+        RunStatus met = words.contains("met") ? RunStatus.PASS : RunStatus.NOTHING_EXPECTED;
+        RunStatus status = words.contains("run violated") ? RunStatus.FAIL : words.contains("run missed") ? missed : met;
+        return merged[0] != null ? merged[0] : StudySummary.of(status, study.plan().seed());
     }
 
     /** The verdicts on one thing that was judged in all replications of a point. */

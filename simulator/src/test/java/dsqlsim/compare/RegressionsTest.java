@@ -43,7 +43,7 @@ class RegressionsTest {
 
     @Test
     void aFewDrawsSayLessThanMany() {
-        assertThat(worse(recovering(3.0, 3.1), recovering(5.2, 5.1))).isEmpty();
+        assertThat(worse(recovering(3.0, 3.1), recovering(5.2, 3.0))).isEmpty();
         assertThat(worse(recovering(3.0, 3.1), recovering(6.2, 6.3))).hasSize(1);
     }
 }

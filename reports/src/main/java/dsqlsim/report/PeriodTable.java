@@ -1,0 +1,84 @@
+package dsqlsim.report;
+
+import dsqlsim.report.ComposedReport.Section;
+import dsqlsim.report.ReportTable.TableOf;
+import dsqlsim.report.WorkloadPeriod.PeriodKind;
+import dsqlsim.report.internal.StudySummary;
+import dsqlsim.report.internal.Summary.WorkloadStates;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The states before and after the faults, for several points of a study or both sides of a difference. */
+final class PeriodTable {
+    private static final int ROWS_SHOWN = 24;
+
+    /** Mean commit times within this ratio can differ by chance. */
+    private static final double COMMIT_RATIO = 1.25;
+
+    private record PeriodRow(String label, WorkloadPeriod before, WorkloadPeriod after) {}
+
+    private PeriodTable() {}
+
+    static Section of(String title, Map<String, StudySummary> summaries) {
+        List<PeriodRow> rows = new ArrayList<>();
+        summaries.forEach((label, summary) -> rows.addAll(rows(label, summary)));
+        boolean faults = rows.stream().anyMatch(each -> each.after != null);
+        TableOf<PeriodRow> table = new TableOf<>(rows).name(title, PeriodRow::label);
+        table.figure(faults ? "abort rate before" : "abort rate", each -> StateTable.abortRate(each.before));
+        if (faults) {
+            table.figure("after", each -> each.after == null ? Figures.NONE : StateTable.abortRate(each.after));
+        }
+        table.duration(faults ? "commit before" : "commit", each -> commit(each.before));
+        if (faults) {
+            table.duration("after", each -> commit(each.after));
+            table.name("state", each -> each.after == null ? "" : state(each.after));
+        }
+        boolean repeated = summaries.values().stream().anyMatch(each -> each.runs() > 1);
+        String heading = (faults ? "Before and after the fault" : "Normal operation") + " (95 % intervals; mean commit time" + (repeated ? " of run 1)" : ")");
+        return new Section("states", heading, "", List.of(table.table(heading).asRecords().atMost(ROWS_SHOWN)));
+    }
+
+    /** Each workload shows its worst period after a fault. A steady period is preferred, because it excludes the outage. */
+    private static List<PeriodRow> rows(String label, StudySummary summary) {
+        List<WorkloadStates> all = summary.details().states();
+        List<PeriodRow> rows = new ArrayList<>();
+        for (WorkloadStates each : all) {
+            WorkloadPeriod after = each.periods().stream()
+                    .skip(1)
+                    .max(Comparator.comparing((WorkloadPeriod period) -> period.status().isSteady())
+                            .thenComparingDouble(period -> StateReport.orZero(commit(period))))
+                    .orElse(null);
+            rows.add(new PeriodRow(label + (all.size() > 1 ? ": " + each.workload() : ""), each.periods().get(0), after));
+        }
+        return rows;
+    }
+
+    private static String state(WorkloadPeriod period) {
+        return period.kind() == PeriodKind.AFTER_REPAIR && period.status().isSteady() ? "repaired" : StateTable.status(period);
+    }
+
+    private static Double commit(WorkloadPeriod period) {
+        return period == null ? null : period.commitMean();
+    }
+
+    /** Returns a clause if the first workload's commit time after the fault clearly differs between two summaries. */
+    static Optional<String> commitChange(StudySummary a, StudySummary b) {
+        List<Double> both = Stream.of(a, b)
+                .flatMap(each -> rows("", each).stream().limit(1))
+                .filter(each -> commit(each.after) != null && each.after.status().isSteady())
+                .map(each -> commit(each.after))
+                .toList();
+        return both.size() == 2 && Collections.max(both) > COMMIT_RATIO * Collections.min(both)
+                ? Optional.of("a commit after the fault goes from " + Figures.duration(both.get(0)) + " to " + Figures.duration(both.get(1)))
+                : Optional.empty();
+    }
+
+    static String text(Extent extent) {
+        return extent == null ? Figures.NONE : extent.text();
+    }
+}

@@ -1,0 +1,54 @@
+package dsqlsim.report.internal;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dsqlsim.report.ComposedReport.Tone;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The judgement of run b against run a.
+ *
+ * @param change that of the verdict; without one, worse if any decisive change is
+ * @param changes the verdicts and metrics that differ
+ */
+public record DiffOutcome(
+        ChangeKind change, double tolerance, StudySummary a, StudySummary b, List<JudgedChange> changes) {
+    /** The three answers of a comparison. */
+    public enum ChangeKind {
+        @JsonProperty("worse")
+        WORSE,
+        @JsonProperty("better")
+        BETTER,
+        @JsonProperty("not-measurable")
+        NOT_MEASURABLE;
+
+        /** Returns the answer for a change whose sign is positive if it does harm. */
+        public static ChangeKind ofHarm(int sign) {
+            return sign == 0 ? NOT_MEASURABLE : sign > 0 ? WORSE : BETTER;
+        }
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
+
+        public Tone tone() {
+            return this == WORSE ? Tone.BAD : this == BETTER ? Tone.GOOD : Tone.PLAIN;
+        }
+    }
+
+    /**
+     * One verdict or metric in both runs, as text.
+     *
+     * @param change null for a metric without a better direction
+     * @param decisive true if the change exceeds both chance and the tolerance
+     * @param open true if a run ended before the value was final
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record JudgedChange(String name, String a, String b, ChangeKind change, boolean decisive, boolean open) {}
+
+    /** Returns the decisive changes of one kind. */
+    public List<JudgedChange> decisive(ChangeKind kind) {
+        return changes.stream().filter(each -> each.decisive && each.change == kind).toList();
+    }
+}

@@ -1,0 +1,59 @@
+package dsqlsim.report.internal;
+
+import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.RunResult;
+import java.util.List;
+
+/** The part of the difference between the outages of two results that chance explains. */
+public record OutageDrift(RunResult before, RunResult now) {
+    /** The phases of an outage whose length depends on when the requests arrive. */
+    private static final List<String> CLIENT_PHASES = List.of("retry", "idle", "catch-up", "contention", "saturation", "unexplained");
+
+    /** Unless a random timer explains it, chance lengthens an outage by at most this share. A doubled outage thus counts. */
+    private static final double DRIFT_MAX = 0.75;
+
+    /** With another seed, a fault meets periodic checks and cached answers at another point of their interval. */
+    private static final double SEED_DRIFT = 0.25;
+
+    /** Returns the largest share by which the random phases of an outage differ between the first runs. */
+    public double share(boolean paired) {
+        double drift = 0;
+        for (int i = 0; i < Math.min(before.faults().size(), now.faults().size()); i++) {
+            RecoveryTime a = Outages.longest(before.faults().get(i)).orElse(null);
+            RecoveryTime b = Outages.longest(now.faults().get(i)).orElse(null);
+            double shorter = a == null || b == null || a.seconds() == null || b.seconds() == null ? 0 : Math.min(a.seconds(), b.seconds());
+            if (shorter == 0) {
+                continue;
+            }
+            double clients = 0;
+            double timers = 0;
+            for (RecoveryPhase phase : RecoveryPhase.values()) {
+                double moved = (phase.secondsIn(b.parts()) - phase.secondsIn(a.parts())) / shorter;
+                if (CLIENT_PHASES.contains(phase.id())) {
+                    clients += moved;
+                } else if (!paired && isRandom(phase, b)) {
+                    timers += Math.abs(moved);
+                }
+            }
+            drift = Math.max(drift, timers + Math.min(DRIFT_MAX, Math.abs(clients) + (paired ? 0 : SEED_DRIFT)));
+        }
+        return drift;
+    }
+
+    /** Returns true if both results draw a phase from one distribution. A changed parameter of the same component is no chance. */
+    private boolean isRandom(RecoveryPhase phase, RecoveryTime time) {
+        String timer = time.downtime() == null ? null : time.downtime().timers().get(phase.id());
+        List<String> ids = timer == null ? phase.parameters() : List.of(timer);
+        return now.assumptions().stream()
+                .filter(each -> ids.contains(each.id()) && each.value().matches(".*(\\(|\\.\\.).*"))
+                .map(each -> each.id().substring(0, each.id().indexOf('.') + 1))
+                .anyMatch(group -> overrides(before, group).equals(overrides(now, group)));
+    }
+
+    private static List<String> overrides(RunResult result, String group) {
+        return result.assumptions().stream()
+                .filter(each -> each.overridden() && each.id().startsWith(group))
+                .map(each -> each.id() + each.value())
+                .toList();
+    }
+}

@@ -1,0 +1,22 @@
+package dsqlsim.report.internal;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dsqlsim.report.RunStatus;
+
+/**
+ * The effect of one parameter value on a metric, over all seeds that tested it. For {@code rpo}, it is that on the data at risk.
+ *
+ * @param change the mean difference from the baseline; 0 if it is not measurable
+ * @param mean the mean as text, with its bound
+ * @param status null if it is that of the baseline
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record ParameterEffect(double change, String mean, int runs, RunStatus status) {
+    public static ParameterEffect of(String metric, Significance test) {
+        String name = metric.equals("rpo") ? StudySummary.DATA_AT_RISK : metric;
+        StudySummary end = test.b().summary();
+        double change = test.trend(name) * Math.abs(test.b().mean(name) - test.a().mean(name));
+        RunStatus status = end.status() == test.a().summary().status() ? null : end.status();
+        return new ParameterEffect(change, test.b().text(name), end.runs(), status);
+    }
+}

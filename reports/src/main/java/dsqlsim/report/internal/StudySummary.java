@@ -1,0 +1,257 @@
+package dsqlsim.report.internal;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dsqlsim.report.ExpectationResult;
+import dsqlsim.report.Extent;
+import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.FaultResult.ObjectiveResult;
+import dsqlsim.report.Figures;
+import dsqlsim.report.Judge;
+import dsqlsim.report.OutageEvidence.DecidingWait;
+import dsqlsim.report.PassStatus;
+import dsqlsim.report.Replications.Interval;
+import dsqlsim.report.Replications.Scalar;
+import dsqlsim.report.RunEstimate;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.RunStatus;
+import dsqlsim.report.SafetyResult;
+import dsqlsim.report.SafetyResult.SafetyVerdict;
+import dsqlsim.report.SettledState;
+import dsqlsim.report.Verdict;
+import dsqlsim.report.WorkloadPeriod;
+import dsqlsim.report.WorkloadResult;
+import dsqlsim.report.internal.Summary.WorkloadStates;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The values of {@link Summary} that studies store and merge. Each measure is that of the worst run.
+ *
+ * @param alike the number of runs that have this status
+ * @param seed that of the run which {@code reason} describes
+ * @param reason a clause; null for a pass
+ * @param downtime null if no fault was tested, as is {@code dataAtRisk}
+ * @param rto the objective in seconds; null unless all judged faults share one, and likewise {@code rpo}
+ * @param attempts the attempts of all runs that committed or aborted
+ * @param first null in a result, which has these facts elsewhere
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record StudySummary(
+        RunStatus status,
+        int runs,
+        int alike,
+        long seed,
+        String reason,
+        Extent downtime,
+        @JsonProperty("data-at-risk") Extent dataAtRisk,
+        Double rto,
+        Double rpo,
+        Double cost,
+        long attempts,
+        FirstRun first) {
+    /** The name of the RTO in which an open outage counts with its proven length. */
+    public static final String DOWNTIME = "downtime";
+
+    public static final String DATA_AT_RISK = "data-at-risk";
+
+    /** The facts that only the first run gives. The abort rates of its states pool all runs. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record FirstRun(List<WorkloadStates> states, List<String> warnings, RunEstimate estimate) {}
+
+    /** Returns the summary of a run of which only the status is stored. */
+    public static StudySummary of(RunStatus status, long seed) {
+        return new StudySummary(status, 1, 1, seed, null, null, null, null, null, null, 0, null);
+    }
+
+    /** Summarizes one run without assembling its result, which can take a control run. */
+    public static StudySummary of(
+            long seed,
+            List<FaultResult> faults,
+            List<WorkloadResult> workloads,
+            List<ExpectationResult> expectations,
+            List<SafetyResult> safety,
+            Map<String, Double> metrics) {
+        Map<Verdict, String> reasons = new LinkedHashMap<>();
+        safety.stream()
+                .filter(each -> each.verdict() == SafetyVerdict.VIOLATED && !each.expected())
+                .forEach(each -> reasons.putIfAbsent(Verdict.MISSED, "the safety check " + each.check() + " is violated"));
+        Extent down = null;
+        Extent loss = null;
+        for (FaultResult each : faults) {
+            reasons.putIfAbsent(Judge.objectives(List.of(each), List.of()), reason(each));
+            if (each.noEffect() == null) {
+                boolean threatened = each.findings().questions().threat().isPresent()
+                        && Judge.worst(List.of(each), Judge::rtoVerdict) == Verdict.UNKNOWN;
+                down = worse(down, worse(each.downtime(), Extent.of(0, !threatened)));
+                loss = worse(loss, each.dataLoss());
+            }
+        }
+        if (down != null && metrics.get("rto") != null) {
+            down = worse(down, Extent.of(metrics.get("rto"), true)); // Overlapping faults can share a longer outage.
+        }
+        reasons.putIfAbsent(Judge.objectives(List.of(), workloads), "the load fails without any fault");
+        expectations.forEach(each -> reasons.putIfAbsent(each.verdict(), "'" + each.text() + "' is not met"));
+        Verdict verdict = Judge.worst(reasons.keySet());
+        long attempts = workloads.stream()
+                .mapToLong(each -> each.attempts().committed() + each.attempts().aborted().total())
+                .sum();
+        String why = verdict == null || verdict == Verdict.MET ? null : reasons.get(verdict);
+        RunStatus status = verdict == null ? RunStatus.NOTHING_EXPECTED : RunStatus.valueOf(PassStatus.of(verdict).name());
+        Double rto = limit(faults, ObjectiveResult::rto);
+        Double rpo = limit(faults, ObjectiveResult::rpo);
+        return new StudySummary(status, 1, 1, seed, why, down, loss, rto, rpo, metrics.get("cost"), attempts, null);
+    }
+
+    /** Summarizes a result of any release. */
+    public static StudySummary of(RunResult of) {
+        Summary all = Summary.of(of);
+        FirstRun first = new FirstRun(all.states(), of.warnings(), of.run().estimate());
+        if (of.replications().summary() != null) {
+            return of.replications().summary().with(first);
+        }
+        long seed = of.run().seed();
+        StudySummary one = of(seed, of.faults(), of.workloads(), of.expectations(), of.safety(), of.metrics());
+        int runs = of.replications().count();
+        RunStatus status = RunStatus.of(of);
+        Extent down = worse(all.downtime(), one.downtime);
+        long sum = one.attempts * runs;
+        return new StudySummary(
+                status, runs, runs, seed, one.reason, down, all.dataAtRisk(), one.rto, one.rpo, all.cost(), sum, first);
+    }
+
+    private static String reason(FaultResult fault) {
+        ObjectiveResult objective = fault.objective();
+        if (objective == null || fault.unjudged() != null) {
+            return "no objective covers the effect of " + fault.id();
+        }
+        if (Judge.rtoVerdict(objective) == Verdict.MISSED) {
+            return "the downtime exceeds " + Figures.duration(objective.rto())
+                    + Outages.longest(fault).map(OutageCause::waitOf).map(StudySummary::cause).orElse("");
+        }
+        if (Judge.rpoVerdict(objective) == Verdict.MISSED) {
+            return "the data at risk exceeds " + Figures.duration(objective.rpo());
+        }
+        return Stream.of(fault.findings().whyUnverified(), fault.rtoUnknown(), fault.noEffect())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(fault.downtime().is(ExtentKind.MEASURED) && fault.dataLoss().is(ExtentKind.MEASURED)
+                        ? "the result is too close to call"
+                        : "the run ended before the recovery; raise 'duration'");
+    }
+
+    private static String cause(DecidingWait wait) {
+        return " (" + RecoveryPhase.labelOf(wait.phase()) + (wait.setting() == null ? "" : ": " + wait.setting()) + ")";
+    }
+
+    private static Double limit(List<FaultResult> faults, Function<ObjectiveResult, Double> half) {
+        Set<Double> limits = new LinkedHashSet<>();
+        faults.stream().filter(each -> each.objective() != null).forEach(each -> limits.add(half.apply(each.objective())));
+        return limits.size() == 1 ? limits.iterator().next() : null;
+    }
+
+    /** The result is a lower bound if either extent is one. */
+    private static Extent worse(Extent one, Extent other) {
+        if (one == null || other == null) {
+            return one == null ? other : one;
+        }
+        return new Extent(Collections.max(List.of(one.kind(), other.kind())), Math.max(one.seconds(), other.seconds()));
+    }
+
+    /** Merges the summary of later runs into this one. */
+    public StudySummary and(StudySummary later) {
+        StudySummary worst = later.severity() > severity() ? later : this;
+        int all = runs + later.runs;
+        int same = later.severity() == severity() ? alike + later.alike : worst.alike;
+        Extent down = worse(downtime, later.downtime);
+        Extent loss = worse(dataAtRisk, later.dataAtRisk);
+        Double most = cost == null || (later.cost != null && later.cost > cost) ? later.cost : cost;
+        long sum = attempts + later.attempts;
+        return new StudySummary(worst.status, all, same, worst.seed, worst.reason, down, loss, rto, rpo, most, sum, first);
+    }
+
+    /** Returns 2 for FAIL, 1 for UNKNOWN, and otherwise 0. */
+    public int severity() {
+        return List.of(RunStatus.UNKNOWN, RunStatus.FAIL).indexOf(status) + 1;
+    }
+
+    public FirstRun details() {
+        return first == null ? new FirstRun(List.of(), List.of(), null) : first;
+    }
+
+    /** Returns the real transactions that a simulated one stands for. */
+    double scale() {
+        return details().estimate == null ? 1 : details().estimate.scale();
+    }
+
+    /** Returns the number of simulated attempts. */
+    double sample() {
+        return attempts / scale();
+    }
+
+    public StudySummary with(FirstRun all) {
+        return new StudySummary(status, runs, alike, seed, reason, downtime, dataAtRisk, rto, rpo, cost, attempts, all);
+    }
+
+    /** Returns this summary with pooled abort rates. Each list holds the states of all runs around one fault. */
+    public StudySummary pooling(Collection<List<SettledState>> faults) {
+        List<WorkloadStates> pooled = new ArrayList<>();
+        for (WorkloadStates each : details().states) {
+            List<WorkloadPeriod> periods = new ArrayList<>(each.periods());
+            for (List<SettledState> all : faults) {
+                SettledState state = all.get(0).withAbortsOf(all);
+                state.of(each.workload())
+                        .filter(change -> state.runs() != null)
+                        .ifPresent(change -> periods.replaceAll(period -> period.pooled(state, change)));
+            }
+            pooled.add(new WorkloadStates(each.workload(), each.pool(), periods));
+        }
+        return with(new FirstRun(pooled, details().warnings, details().estimate));
+    }
+
+    /** Returns the metrics of a single run, together with its downtime and its data at risk. */
+    public Map<String, Double> addedTo(Map<String, Double> metrics) {
+        Map<String, Double> all = new LinkedHashMap<>();
+        if (downtime != null) {
+            all.put(DOWNTIME, downtime.seconds());
+            all.put(DATA_AT_RISK, dataAtRisk.seconds());
+        }
+        all.putAll(metrics);
+        return all;
+    }
+
+    /** Returns true if the values of a metric are lower bounds in some run. */
+    public boolean leavesOpen(String metric) {
+        Extent extent = metric.equals(DOWNTIME) ? downtime : metric.equals(DATA_AT_RISK) ? dataAtRisk : null;
+        return extent != null && !extent.is(ExtentKind.MEASURED);
+    }
+
+    /** Runs with few aborts can agree by chance, so the interval of the abort rate is at least that of their attempts. */
+    public Scalar widened(Scalar of) {
+        if (!of.name().equals("abort-rate") || of.mean() == null || attempts == 0 || of.count() < 2) {
+            return of;
+        }
+        List<Double> ends = new ArrayList<>(new AbortSample(attempts, of.mean(), sample()).interval());
+        Stream.of(of.interval().low(), of.interval().high()).filter(Objects::nonNull).forEach(ends::add);
+        return of.within(new Interval(Collections.min(ends), Collections.max(ends)));
+    }
+
+    public PassStatus badge() {
+        return status == RunStatus.NOTHING_EXPECTED ? PassStatus.NO_OBJECTIVES : PassStatus.valueOf(status.name());
+    }
+
+    /** Returns {@code PASS} or {@code FAIL (7 of 10)}. */
+    public String verdict() {
+        return badge().label() + (alike < runs ? " (" + alike + " of " + runs + ")" : "");
+    }
+}

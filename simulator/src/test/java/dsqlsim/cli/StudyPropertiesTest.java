@@ -1,0 +1,161 @@
+package dsqlsim.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.compare.Metrics;
+import dsqlsim.compare.Regressions;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.RunStatus;
+import dsqlsim.report.SweepReport;
+import dsqlsim.report.SweepResult;
+import dsqlsim.report.TerminalReport;
+import dsqlsim.report.internal.StudySummary;
+import dsqlsim.run.Options;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.study.Study;
+import dsqlsim.study.StudyAnswer;
+import dsqlsim.study.StudyStore;
+import dsqlsim.study.StudyWork;
+import dsqlsim.testing.Campaign;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Studies say what {@code run} says, and chance is no regression. */
+@Tag("slow")
+@Tag("campaign")
+class StudyPropertiesTest {
+    private static final String LOAD = """
+            dsqlsim: 1
+            workload:
+              - {name: web, region: us-east-1, arrivals: 20/s, transactions: {reads: 1, writes: 1}, keys: {space: 100}, timeout: 2s}
+            """;
+    private static final String MULTI_AZ = """
+            duration: 50s
+            topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+            faults: [{at: 10s, zone-outage: us-east-1a}]
+            """;
+    private static final String GLOBAL = """
+            duration: 4m
+            topology: {architecture: aurora-global, regions: [us-east-1, us-west-2]}
+            faults:
+              - {id: lost, at: 10s, region-outage: us-east-1}
+              - {id: switch, at: 10s, failover: {to: us-west-2, decision-time: 40s}}
+            """;
+    private static final String DSQL = """
+            duration: 24s
+            topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
+            faults: [{at: 6s, region-outage: us-east-2}]
+            """;
+    private static final String CONTENDED = """
+            duration: 5s
+            topology: {architecture: dsql-single-region, regions: [us-east-1]}
+            """;
+    private static final List<String> SYSTEMS = List.of(MULTI_AZ, CONTENDED, GLOBAL, DSQL);
+
+    private static Scenario scenario(String system, String... edits) throws InvalidScenario {
+        return ScenarioReader.read("study.yaml", LOAD + system, List.of(edits));
+    }
+
+    private static RunResult run(String system, int seed, int repeat, String... edits) throws Exception {
+        Scenario scenario = scenario(system + "repeat: " + repeat, edits);
+        Options options = Options.STANDARD.withoutChecks();
+        return new Runner(scenario, scenario, scenario.topology().design(), seed, options).run(false, 1);
+    }
+
+    private static List<String> regressions(RunResult before, RunResult now) {
+        return Regressions.between(before, now, 0.1).found();
+    }
+
+    @Test
+    void aRowOfASweepIsTheSummaryOfTheRepeatedRun() throws Exception {
+        for (int seed = 0; seed < Campaign.size(2, 12); seed++) {
+            String system = SYSTEMS.get(seed % SYSTEMS.size()) + "objectives: {rto: 60s, rpo: 0s}\n";
+            List<String> durations = List.of("12s", "45s");
+            Study study = new Study(Study.plan(scenario(system), Map.of("duration", durations), 3, seed, false));
+            StudyStore store = StudyStore.inMemory();
+            new StudyWork(study, store, 0, study.batches() - 1, null).run(1);
+            SweepResult sweep = StudyAnswer.of(study, store, scenario(system), List.of()).result();
+            for (SweepResult.Point row : sweep.points()) {
+                RunResult run = run(system, seed, 3, "duration=" + row.values().get("duration"));
+                assertThat(row.summary())
+                        .usingRecursiveComparison()
+                        .ignoringFields("first.warnings")
+                        .isEqualTo(StudySummary.of(run));
+                assertThat(run.warnings()).containsAll(row.summary().first().warnings());
+                assertThat(row.summary().status()).isEqualTo(RunStatus.of(run));
+                assertThat(row.scalars()).isEqualTo(run.replications().scalars());
+            }
+            assertThat(TerminalReport.render(SweepReport.of(sweep, Metrics.units(sweep), List.of()), false, 100).lines())
+                    .allMatch(line -> line.length() <= 100);
+        }
+    }
+
+    @Test
+    void atMostOneInTwentyHarmlessEditsIsARegression() throws Exception {
+        List<String> alarms = new ArrayList<>();
+        int rounds = Campaign.size(4, 40);
+        for (int seed = 0; seed < rounds; seed++) {
+            String system = SYSTEMS.get(seed % SYSTEMS.size());
+            int repeat = List.of(1, 1, 1, 3, 10).get(seed % 5);
+            RunResult before = run(system, seed, repeat);
+            for (String edit : List.of("name=shop", "name=app", "arrivals=19.6/s")) {
+                List<String> found = regressions(before, run(system, seed, repeat, "workload.web." + edit));
+                if (!found.isEmpty()) {
+                    alarms.add("seed " + seed + ", " + edit + ": " + found);
+                }
+            }
+        }
+        System.out.println(alarms.size() + " false alarms in " + 3 * rounds + " edits: " + alarms);
+        assertThat(alarms).hasSizeLessThanOrEqualTo(3 * rounds / 20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10})
+    void aDoubledTimerOfHalfTheRtoIsARegression(int repeat) throws Exception {
+        String light = "workload.web.arrivals=4/s";
+        int rounds = Campaign.size(1, 20);
+        int found = 0;
+        for (int seed = 0; seed < rounds; seed++) {
+            RunResult slower = run(GLOBAL, seed, repeat, light, "faults.switch.failover.decision-time=80s");
+            if (regressions(run(GLOBAL, seed, repeat, light), slower).toString().contains("rto: ")) {
+                found++;
+            }
+        }
+        System.out.println(found + " of " + rounds + " doubled timers found with " + repeat + " runs");
+        assertThat(found).isGreaterThanOrEqualTo(rounds - rounds / 20);
+    }
+
+    @Test
+    void fiveTimesAsManyAbortsAreARegression() throws Exception {
+        int rounds = Campaign.size(1, 20);
+        int found = 0;
+        for (int seed = 0; seed < rounds; seed++) {
+            RunResult before = run(CONTENDED, seed, 10, "workload.web.arrivals=80/s");
+            RunResult now = run(CONTENDED, seed, 10, "workload.web.arrivals=80/s", "workload.web.keys.space=20");
+            if (regressions(before, now).toString().contains("abort")) {
+                found++;
+            }
+        }
+        System.out.println(found + " of " + rounds + " rises of aborts found");
+        assertThat(found).isGreaterThanOrEqualTo(rounds - rounds / 20);
+    }
+
+    @Test
+    void oneRunShowsMoreDataAtRiskAMissAndAnOpenOutage() throws Exception {
+        RunResult global = run(GLOBAL, 1, 1, "duration=2m");
+        assertThat(regressions(global, run(GLOBAL, 2, 1, "duration=2m", "aurora-global.lag=600ms")))
+                .anyMatch(each -> each.startsWith("data-at-risk: "));
+        RunResult before = run(MULTI_AZ, 1, 1, "objectives={rto: 60s}");
+        assertThat(regressions(before, run(MULTI_AZ, 1, 1, "objectives={rto: 5s}")))
+                .contains("verdict: PASS before, FAIL now");
+        RunResult open = run(MULTI_AZ, 1, 1, "aurora.dns-update=5m");
+        assertThat(regressions(before, open)).anyMatch(each -> each.matches("rto: .* at least .* now"));
+    }
+}
