@@ -30,6 +30,9 @@ final class LongRun {
 
     private static final double STEPS_PER_SECOND = STEPS / 15;
 
+    /** An estimate usually has at most this part of the work. */
+    private static final double ESTIMATE_GAIN = 10;
+
     /** From this estimate on, the optimising compiler pays for a command with many runs. */
     private static final double OPTIMISING_SECONDS = 20;
 
@@ -141,7 +144,7 @@ final class LongRun {
     static boolean isLong(List<Scenario> scenarios) {
         double steps = 0;
         for (Scenario each : scenarios) {
-            steps += each.repeat() * RunSize.steps(each);
+            steps += each.repeat() * RunSize.steps(each) / (each.isEstimate() ? ESTIMATE_GAIN : 1);
         }
         return steps >= STEPS;
     }

@@ -12,14 +12,18 @@ record RunWithoutFaults(Experiment main, Scenario normal) implements NormalRun {
     /** The first of so many parts of the run gives the usual latency, and is not judged. Pools fill during it. */
     private static final int PARTS = 10;
 
+    /** An estimate needs no longer run, because it shortens the time before its faults only if that is steady. */
+    private static final long SAMPLED_NANOS = 60_000_000_000L;
+
     @Override
     public List<Object> inputs() {
         Scenario system = normal.toBuilder().source(null).settings(null).build();
-        return List.of(main.architecture, system, normal.settings().all(), normal.settings().scale());
+        return List.of(main.architecture, main.sampled, system, normal.settings().all(), normal.settings().scale());
     }
 
     @Override
-    public Recorder simulate(long leastNanos) {
+    public Recorder simulate(long wantedNanos) {
+        long leastNanos = main.sampled ? Math.min(wantedNanos, normal.warmupNanos() + SAMPLED_NANOS) : wantedNanos;
         Options quiet = Options.STANDARD.withoutChecks().withoutControlRuns();
         Experiment run = new Experiment(
                 normal.toBuilder().stopAttempts(0).build(), main.architecture, normal.seed(), quiet, main.plan);

@@ -3,6 +3,7 @@ package dsqlsim.failure.internal;
 import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.fault.ConnectionFailure;
 import dsqlsim.measure.Measures;
+import dsqlsim.measure.Metric;
 import dsqlsim.measure.Metric.Unit;
 import dsqlsim.measure.MetricCatalog;
 import dsqlsim.report.Contention.TransactionAborts;
@@ -268,7 +269,7 @@ final class CloseCalls {
     }
 
     private MeasuredRange share(double value, Expectation of) {
-        double offered = (double) Math.max(1, measures.offered(of.arguments(), of.phase()));
+        double offered = (double) Math.max(1, offered(of, of.phase()));
         MeasuredRange range = failures(value * offered, of);
         return new MeasuredRange(range.least() / offered, range.most() / offered);
     }
@@ -276,9 +277,14 @@ final class CloseCalls {
     private MeasuredRange failures(double count, Expectation of) {
         boolean steady = of.phase().equals("before") || of.phase().startsWith("settled ");
         double seconds = sample.faults().stream().mapToDouble(each -> each.downtime().seconds()).sum();
-        double stalled = measures.offered(of.arguments(), Expectation.WHOLE) * seconds / sample.run().simulated();
+        double stalled = offered(of, Expectation.WHOLE) * seconds / sample.run().simulated();
         MeasuredRange range = count(count);
         return new MeasuredRange(range.least(), range.most() + (steady ? 0 : STALLED_ERROR * stalled));
+    }
+
+    private long offered(Expectation of, String phase) {
+        boolean ofClients = MetricCatalog.find(of.metric()).orElseThrow().takes(Metric.Argument.REGION_OR_WORKLOAD);
+        return measures.offered(ofClients ? of.arguments() : List.of(), phase);
     }
 
     private MeasuredRange count(double value) {

@@ -77,11 +77,11 @@ class EstimatedRunTest {
     void onlyClearCallsGetAVerdict() throws InvalidScenario {
         RunResult result = run(scenario(
                 "objectives={rto: 5s, rpo: 0s}",
-                "expect=[lost == 0, throughput > 1000/s, throughput < 1000/s, throughput > 1950/s, duplicates == 0]"));
+                "expect=[lost == 0, throughput > 1000/s, throughput < 1000/s, throughput > 1950/s, aborts-on(main) > 0, duplicates == 0]"));
 
         assertThat(result.expectations())
                 .extracting(ExpectationResult::verdict)
-                .containsExactly(Verdict.MET, Verdict.MET, Verdict.MISSED, Verdict.UNKNOWN, Verdict.UNKNOWN);
+                .containsExactly(Verdict.MET, Verdict.MET, Verdict.MISSED, Verdict.UNKNOWN, Verdict.MET, Verdict.UNKNOWN);
         assertThat(Judge.objectives(result.faults(), result.workloads())).isEqualTo(Verdict.UNKNOWN);
         assertThat(result.run().estimate().closeCalls()).containsExactly("the RTO is close to its limit");
         assertThat(result.run().estimate().exact()).startsWith("dsqlsim run system.yaml").doesNotContain("estimate");
