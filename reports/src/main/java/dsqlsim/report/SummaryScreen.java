@@ -17,7 +17,7 @@ import java.util.Map;
 /** Fits a summary on one screen. It gives up the availability strip first, then blank lines, and then the least important statements. */
 final class SummaryScreen {
     /** The terminal aligns the labels and tables of the sections with these ids. */
-    static final List<String> SECTIONS = List.of("summary", "inputs", "cause");
+    static final List<String> SECTIONS = List.of("run-summary", "inputs", "cause");
 
     static final String WARNING = "warning:";
 
@@ -152,7 +152,7 @@ final class SummaryScreen {
         for (int i = 0; i < parts.size(); i++) {
             blocks.addAll(parts.get(i));
             if (!GAPS.subList(0, joined).contains(i)) {
-                sections.add(new Section("summary", "", blocks));
+                sections.add(new Section("run-summary", "", blocks));
                 blocks.clear();
             }
         }
