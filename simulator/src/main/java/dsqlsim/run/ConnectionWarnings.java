@@ -31,19 +31,23 @@ record ConnectionWarnings(Experiment run) {
         return warnings;
     }
 
-    private void addBurstAllowance(List<String> warnings) {
+    /** Returns the burst allowances that run out after the end of the run. */
+    List<Deadline> draining() {
         List<Deadline> pending = new ArrayList<>();
-        if (run.deployment instanceof DeadlineSource database) {
+        if (!run.driven && run.deployment instanceof DeadlineSource database) {
             database.addDeadlines(pending);
         }
-        for (Deadline each : pending) {
-            if (each.kind() == DeadlineKind.CONNECTION_BURST && each.dueNanos() > run.simulation.now()) {
-                warnings.add("Clients connect to " + each.subject() + " faster than " + stated(each.setting())
+        pending.removeIf(each -> each.kind() != DeadlineKind.CONNECTION_BURST || each.dueNanos() <= run.simulation.now());
+        return pending;
+    }
+
+    private void addBurstAllowance(List<String> warnings) {
+        for (Deadline each : draining()) {
+            warnings.add("Clients connect to " + each.subject() + " faster than " + stated(each.setting())
                         + ". The burst allowance (" + stated("router.connect-burst") + ") runs out at about "
                         + Figures.moment(Math.ceil(each.dueNanos() / 1e9))
                         + ", after the end of this run. Connections then fail with SQLSTATE "
                         + ConnectionLimit.RATE.sqlState + ".");
-            }
         }
     }
 

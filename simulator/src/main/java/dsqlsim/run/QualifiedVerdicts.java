@@ -1,5 +1,6 @@
 package dsqlsim.run;
 
+import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.event.EventTypes;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Operate;
@@ -17,6 +18,7 @@ import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
+import dsqlsim.txn.internal.Deadline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -131,7 +133,10 @@ final class QualifiedVerdicts {
         return judged;
     }
 
-    private static String whyUnverified(Expectation expectation, List<FaultResult> faults, boolean failureIntended) {
+    private String whyUnverified(Expectation expectation, List<FaultResult> faults, boolean failureIntended) {
+        if (faults.isEmpty() && expectation.metric().startsWith("availability") && run.architecture.family() == Family.DSQL) {
+            return new ConnectionWarnings(run).draining().stream().map(Deadline::clause).findFirst().orElse(null);
+        }
         boolean downtime = DOWNTIME_METRICS.contains(expectation.metric());
         for (FaultResult fault : faults) {
             boolean covered = expectation.phase().equals(Expectation.WHOLE)

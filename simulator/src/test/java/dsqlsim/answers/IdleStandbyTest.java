@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The crash of an idle standby never misses an objective, whatever the load suffers without it. */
@@ -74,6 +75,13 @@ class IdleStandbyTest implements AnswerProperty {
         RunResult result = run("arrivals: 20/s", at, "workload.app.transactions={writes: 1, work: exponential(1s)}");
         assertThat(PassStatus.of(result)).as(Gist.of(result)).isEqualTo(PassStatus.PASS);
         assertThat(result.faults().get(0).downtime().seconds()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"130/s, UNKNOWN", "50/s, PASS"})
+    void aRunWithoutFaultsDoesNotPassOnItsBurstAllowance(String rate, PassStatus status) throws InvalidScenario {
+        String load = "arrivals: " + rate + ", connections: {max-age: 0s}";
+        assertThat(PassStatus.of(run(load, 0, "faults=[]", "duration=10s", "expect=[availability > 99%]"))).isEqualTo(status);
     }
 
     private static RunResult run(String load, int at, String... overrides) throws InvalidScenario {
