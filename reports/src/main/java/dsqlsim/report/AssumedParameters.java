@@ -1,6 +1,7 @@
 package dsqlsim.report;
 
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,8 +18,9 @@ final class AssumedParameters {
     private AssumedParameters() {}
 
     static Optional<String> of(RunResult result, RecoveryTime time) {
-        Map<String, String> timers = timers(result, time);
-        return of(result, time.parts(), timers, time.seconds(), "the RTO");
+        Map<String, Double> parts = Outages.parts(time);
+        double seconds = parts.values().stream().mapToDouble(each -> each).sum();
+        return of(result, parts, timers(result, time), seconds, time.seconds() == null ? "the outage so far" : "the RTO");
     }
 
     /** Returns the length of an outage's phases that an assumed parameter governs. */
@@ -37,51 +39,35 @@ final class AssumedParameters {
         return sum;
     }
 
-    /** Returns the parameters of the longest phase that has any: its fired timer, or else all. A value that the user set is no assumption. */
+    /** Names the timer of the longest phase that has an assumed one. A value that the user set is no assumption. */
     static Optional<String> of(
             RunResult result, Map<String, Double> parts, Map<String, String> timers, double seconds, String subject) {
         List<RecoveryPhase> phases = new ArrayList<>(List.of(RecoveryPhase.values()));
         phases.removeIf(
                 each -> !each.isIn(parts) || each.isShadowed(parts) || each.secondsIn(parts) < MINOR_SHARE * seconds);
-        if (RecoveryPhase.RESTORE.isIn(parts) || RecoveryPhase.REPOINT.isIn(parts)) {
-            phases.removeAll(List.of(RecoveryPhase.DETECT, RecoveryPhase.DECIDE)); // The scenario states these times.
-        }
         phases.sort(Comparator.comparingDouble(each -> -each.secondsIn(parts)));
-        String foreign = result.run().selfOperated() ? "backup." : "self-managed.";
         for (RecoveryPhase phase : phases) {
-            List<String> ids = timers.containsKey(phase.id()) ? List.of(timers.get(phase.id())) : phase.parameters();
-            List<String> assumed = result.assumptions().stream()
-                    .filter(each ->
-                            ids.contains(each.id()) && phase.parameters().contains(each.id()))
-                    .filter(each -> (each.assumed() || (each.confidence().equals("inferred") && !each.overridden()))
-                            && !each.id().startsWith(foreign))
-                    .map(each -> each.id() + " = " + each.value())
-                    .toList();
-            if (!assumed.isEmpty()) {
-                return Optional.of("Assumed, not published: " + String.join(", ", assumed) + " (" + phase.label()
-                        + " is " + Math.round(100 * phase.secondsIn(parts) / seconds) + " % of " + subject + ").");
+            for (RunResult.AssumptionUse each : result.assumptions()) {
+                boolean assumed = each.assumed() || (each.confidence().equals("inferred") && !each.overridden());
+                if (assumed && each.id().equals(timers.get(phase.id())) && phase.isTimedBy(each.id())) {
+                    return Optional.of("Assumed, not published: " + each.id() + " = " + each.value() + " (" + phase.label()
+                            + " is " + Math.round(100 * phase.secondsIn(parts) / seconds) + " % of " + subject + ").");
+                }
             }
         }
         return Optional.empty();
     }
 
-    /** Returns the timer of each phase. A client's own limit on dead connections replaces the network's. */
+    /** Returns the timer that ran in each phase. Clients without a limit of their own wait for the network's timeout. */
     static Map<String, String> timers(RunResult result, RecoveryTime time) {
-        if (time.downtime() == null) {
-            return Map.of();
-        }
-        Map<String, String> timers = new LinkedHashMap<>(time.downtime().timers());
-        OutageEvidence evidence = time.downtime().evidence();
-        OutageEvidence.DecidingWait wait = evidence == null ? null : evidence.waitedFor();
-        if (wait != null && wait.setting() != null && RecoveryPhase.DEAD_CONNECTION.is(wait.phase())) {
+        Map<String, String> timers = new LinkedHashMap<>(time.downtime() == null ? Map.of() : time.downtime().timers());
+        OutageEvidence.DecidingWait wait = Outages.evidence(time).waitedFor();
+        if (wait != null && wait.setting() != null) {
+            String network = "network.connection-timeout";
             boolean ofNetwork = wait.setting().endsWith(".dead-after")
                     && result.assumptions().stream()
-                            .anyMatch(each ->
-                                    RecoveryPhase.DEAD_CONNECTION.parameters().contains(each.id())
-                                            && each.value().equals(wait.value()));
-            if (!ofNetwork) {
-                timers.put(wait.phase(), wait.setting());
-            }
+                            .anyMatch(each -> each.id().equals(network) && each.value().equals(wait.value()));
+            timers.putIfAbsent(wait.phase(), ofNetwork ? network : wait.setting());
         }
         return timers;
     }

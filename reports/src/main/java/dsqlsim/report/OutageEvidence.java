@@ -12,11 +12,13 @@ import java.util.Map;
  * @param subjects by recovery phase, the contended row or the resource that requests queued for
  * @param remedies the changes that the scenario has not made and that could shorten the outage; see the constants of this class
  * @param without the ids of the faults that were left out of the control run in which the outage was measured; empty for the run itself
- * @param cause the longest phase of an outage that did not end, and so has no {@code parts}; null for other outages
+ * @param cause the phase that was under way when the run ended during the outage; null for other outages
  * @param soFar the phases of an outage that did not end, in seconds up to the end of the run; empty for other outages
  * @param waitedFor what the recovery waited for; null in older files, and for the figures of workloads and endpoints
+ * @param spread the 5th, 10th and so on up to the 95th percentile of the outage's seconds, if the timers that ran are sampled again; empty
+ *     if none of them is random, for an open outage, and wherever {@code waitedFor} is null
  */
-@JsonPropertyOrder({"subjects", "remedies", "without", "cause", "so-far", "waited-for"})
+@JsonPropertyOrder({"subjects", "remedies", "without", "cause", "so-far", "waited-for", "spread"})
 public record OutageEvidence(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> subjects,
         @JsonProperty(required = true) List<String> remedies,
@@ -27,7 +29,9 @@ public record OutageEvidence(
         Map<String, Double> soFar,
 
         @JsonProperty("waited-for") @JsonInclude(JsonInclude.Include.NON_NULL)
-        DecidingWait waitedFor) {
+        DecidingWait waitedFor,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Double> spread) {
 
     /** The clients have no other endpoint, although another region could have served them. */
     public static final String FAILOVER_ROUTING = "failover-routing";
@@ -51,6 +55,18 @@ public record OutageEvidence(
         remedies = Frozen.list(remedies);
         without = Frozen.list(without);
         soFar = Frozen.map(soFar);
+        spread = Frozen.list(spread);
+    }
+
+    /** The findings without a spread. */
+    public OutageEvidence(
+            Map<String, String> subjects,
+            List<String> remedies,
+            List<String> without,
+            String cause,
+            Map<String, Double> soFar,
+            DecidingWait waitedFor) {
+        this(subjects, remedies, without, cause, soFar, waitedFor, List.of());
     }
 
     /** The findings without a wait. */

@@ -10,6 +10,7 @@ import dsqlsim.report.RunResult.FailoverGap;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.internal.OutageCause;
+import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -345,9 +346,9 @@ public final class Story {
 
     /** The main unpublished assumption behind the longest outage, with the range of the RTO if {@code --ranges} computed it. */
     public static Optional<String> certainty(RunResult result) {
-        return WorstOutage.of(result, result.faults())
+        return WorstOutage.explained(result)
                 .flatMap(worst -> range(result, worst.fault())
-                        .or(() -> worst.hasPhases() ? AssumedParameters.of(result, worst.time()) : Optional.empty()));
+                        .or(() -> AssumedParameters.of(result, worst.time())));
     }
 
     /** One paragraph for each bad write or dropped table, on its restore or the lack of one. */
@@ -504,7 +505,7 @@ public final class Story {
                 .filter(each -> each.seconds() != null
                         && each.seconds() > 0
                         && !each.parts().isEmpty())
-                .max(Comparator.comparing(RecoveryTime::seconds));
+                .max(Outages.BY_LENGTH);
     }
 
     /** An event in words: {@code leader elected: shard 1, adjudicator-1.us-east-1b, epoch 2}. */

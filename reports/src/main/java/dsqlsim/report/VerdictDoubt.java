@@ -1,25 +1,74 @@
 package dsqlsim.report;
 
+import dsqlsim.report.internal.Outages;
 import java.util.List;
 import java.util.Objects;
 
 /** Says whether another seed, or another value of an assumed parameter, can change the verdict on an RTO. */
 final class VerdictDoubt {
+    /** A spread divides the runs into this many equal groups. As many real runs make it unnecessary. */
+    private static final int RUNS = 20;
+
     private VerdictDoubt() {}
 
-    /** Returns a sentence if the range of an RTO lies on both sides of its objective, and an assumed parameter moves it. */
+    /** Returns the doubts as sentences, each after a space; empty without one. */
     static String sentence(RunResult result) {
         RunEstimate estimate = result.run().estimate();
         if (estimate != null && !estimate.closeCalls().isEmpty()) {
             return " Only the exact run can decide, because " + Story.listed(estimate.closeCalls()) + ".";
         }
+        String luck = result.replications().count() < RUNS ? luck(result) : "";
+        return luck + assumed(result, luck.isEmpty());
+    }
+
+    /** Returns a sentence if the timers that ran give the other verdict in more than one run of twenty. */
+    private static String luck(RunResult result) {
+        List<FaultResult> missed = result.faults().stream()
+                .filter(each -> each.objective() != null && each.objective().verdict() == Verdict.MISSED)
+                .toList();
+        boolean certain = missed.stream()
+                .anyMatch(each -> each.objective().rpoVerdict() == Verdict.MISSED || otherVerdicts(each) == 0);
+        for (FaultResult fault : missed.isEmpty() ? result.faults() : missed) {
+            long others = otherVerdicts(fault);
+            if (others > 0 && !certain) {
+                return " This run was " + (missed.isEmpty() ? "lucky" : "unlucky") + ": about " + others + " in " + RUNS
+                        + " would " + (missed.isEmpty() ? "miss" : "meet") + " the RTO"
+                        + (result.faults().stream().filter(each -> each.objective() != null).count() > 1 ? " of " + fault.id() : "")
+                        + ", because recovery times vary. Check with --repeat " + RUNS + ".";
+            }
+        }
+        return "";
+    }
+
+    /** Returns the number of runs in twenty whose longest outage lies on the other side of the objective. */
+    private static long otherVerdicts(FaultResult fault) {
+        if (fault.objective() == null || fault.objective().rto() == null) {
+            return 0;
+        }
+        double limit = fault.objective().rto();
+        long above = 0;
+        boolean exceeded = false;
+        for (FaultResult.RecoveryTime time : fault.rto()) {
+            List<Double> spread = Outages.evidence(time).spread();
+            boolean late = WorstCase.outage(time) > limit;
+            exceeded |= late;
+            above = Math.max(above, late && spread.isEmpty() ? RUNS - 1 : spread.stream().filter(each -> each > limit).count());
+        }
+        if (fault.objective().rtoVerdict() != (exceeded ? Verdict.MISSED : Verdict.MET)) {
+            return 0;
+        }
+        return exceeded ? RUNS - 1 - above : above;
+    }
+
+    /** Returns a sentence if the range of an RTO lies on both sides of its objective, and an assumed parameter moves it. */
+    private static String assumed(RunResult result, boolean alsoWithoutRange) {
         for (FaultResult fault : result.faults()) {
             Double limit = fault.objective() == null ? null : fault.objective().rto();
             List<FaultResult.RecoveryRange> ranges = fault.rto().stream()
                     .map(FaultResult.RecoveryTime::range)
                     .filter(Objects::nonNull)
                     .toList();
-            if (limit != null && ranges.isEmpty() && missesOnlyByAssumedPhases(result, fault, limit)) {
+            if (alsoWithoutRange && limit != null && ranges.isEmpty() && missesOnlyByAssumedPhases(result, fault, limit)) {
                 return " An assumed parameter may decide the verdict on the RTO: check it with --ranges, or measure '"
                         + fault.id() + "' with 'dsqlsim drill'.";
             }

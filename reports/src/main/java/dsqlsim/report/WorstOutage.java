@@ -6,6 +6,7 @@ import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OpenQuestions.PendingChange;
 import dsqlsim.report.internal.OutageCause;
+import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -88,8 +89,7 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
         return outages.max(Comparator.comparingDouble(WorstOutage::seconds)
                 .thenComparing(WorstOutage::isOfWorstRun)
                 .thenComparing(WorstOutage::provesMiss)
-                .thenComparing(each -> !Story.isStillDegraded(each.time))
-                .thenComparing(each -> each.time.operation().equals("write")));
+                .thenComparing(WorstOutage::time, Outages.BY_LENGTH));
     }
 
     /** Of several open outages, only some may have outlasted the objective. */

@@ -12,6 +12,7 @@ import dsqlsim.report.WorkloadResult.Aborts;
 import dsqlsim.report.WorkloadResult.Failures;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import dsqlsim.report.WorstCase;
+import dsqlsim.report.internal.Outages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -101,7 +102,7 @@ final class Reasons {
             List<RecoveryTime> times = ComparisonTable.times(each, region, operation);
             Optional<RecoveryTime> worst = times.stream()
                     .filter(time -> time.seconds() != null)
-                    .max(Comparator.comparingDouble(RecoveryTime::seconds));
+                    .max(Outages.BY_LENGTH);
             if (times.stream().anyMatch(Reasons::away)) {
                 parts.add(each.name() + (isDown(times) ? " had not recovered" : " was still degraded")
                         + " when the run ended");

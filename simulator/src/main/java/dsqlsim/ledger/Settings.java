@@ -3,6 +3,7 @@ package dsqlsim.ledger;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Durations;
 import dsqlsim.kernel.internal.LoadScale;
+import dsqlsim.kernel.internal.TimerSetting;
 import dsqlsim.ledger.internal.AssumedValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -187,6 +188,16 @@ public final class Settings {
     /** The distribution of durations of an id; one that is a plain duration is constant. */
     public Distribution distribution(String id) {
         return value(id) instanceof Long nanos ? Distribution.constant(nanos) : read(id, Distribution.class);
+    }
+
+    /** Returns the length of a recovery step together with its id. */
+    public TimerSetting timer(String id) {
+        return new TimerSetting(id, distribution(id));
+    }
+
+    /** Returns the timer for a special case, unless the scenario sets only the general one. */
+    public TimerSetting timer(String id, String generalId) {
+        return timer(overridden(generalId) && !overridden(id) ? generalId : id);
     }
 
     /** Nanoseconds of a duration; {@link Long#MAX_VALUE} for never and unlimited. */

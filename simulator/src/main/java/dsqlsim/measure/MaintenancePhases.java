@@ -1,6 +1,5 @@
 package dsqlsim.measure;
 
-import dsqlsim.event.EventSubjects;
 import dsqlsim.event.EventTypes;
 import dsqlsim.measure.NotedEvents.Mark;
 import dsqlsim.report.internal.RecoveryPhase;
@@ -16,10 +15,8 @@ final class MaintenancePhases {
      * One phase of maintenance.
      *
      * @param toNanos {@code Long.MAX_VALUE} if the phase outlasts the run
-     * @param timer the model parameter behind its length; null if the scenario stated the length
-     * @param global true for a switchover of all regions
      */
-    record MaintenancePhase(RecoveryPhase name, long fromNanos, long toNanos, String timer, boolean global) {}
+    record MaintenancePhase(RecoveryPhase name, long fromNanos, long toNanos) {}
 
     private MaintenancePhases() {}
 
@@ -35,21 +32,16 @@ final class MaintenancePhases {
             boolean starts = name(mark) != null;
             if (starts || ends(mark)) {
                 if (open != null) {
-                    phases.add(phase(open, mark.at()));
+                    phases.add(new MaintenancePhase(name(open), open.at(), mark.at()));
                 }
                 open = starts ? mark : null;
             }
         }
         if (open != null) {
-            phases.add(phase(open, Long.MAX_VALUE));
+            phases.add(new MaintenancePhase(name(open), open.at(), Long.MAX_VALUE));
         }
         phases.removeIf(each -> each.toNanos <= fromNanos || each.fromNanos >= toNanos);
         return phases;
-    }
-
-    private static MaintenancePhase phase(Mark start, long toNanos) {
-        return new MaintenancePhase(
-                name(start), start.at(), toNanos, timer(start), EventSubjects.ALL_REGIONS.equals(start.subject()));
     }
 
     /** Returns the phase that an event starts, or null. */
@@ -69,21 +61,6 @@ final class MaintenancePhases {
                     EventTypes.BLUE_GREEN_DONE,
                     EventTypes.BLUE_GREEN_ROLLED_BACK -> true;
             default -> false;
-        };
-    }
-
-    private static String timer(Mark start) {
-        if (start.type().equals(EventTypes.BLUE_GREEN_STARTED)) {
-            return "aurora.green-apply-rate";
-        }
-        if (start.detail() != null) {
-            return null;
-        }
-        return switch (start.subject()) {
-            case EventSubjects.MAJOR_VERSION -> "aurora.major-upgrade-time";
-            case EventSubjects.MINOR_VERSION -> "aurora.minor-upgrade-time";
-            case EventSubjects.ALL_REGIONS -> "aurora-global.blue-green-time";
-            default -> "aurora.blue-green-time";
         };
     }
 }

@@ -23,7 +23,6 @@ import dsqlsim.txn.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 
@@ -56,24 +55,22 @@ final class OutageDetails {
             return time(series, null, 0.0, Map.of(), workload, null);
         }
         ServiceOutage outage = longest.outage();
-        OutageMarks marks = marks(series, outage.period(), longest.causes());
-        RecoveryParts phases = parts(series, outage, marks);
+        RecoveryTimers main = timers(series, longest);
+        RecoveryParts phases = main.outage();
         Map<String, Double> parts = new LinkedHashMap<>();
-        Map<String, String> timers = new LinkedHashMap<>();
-        if (outage.ended()) {
-            timers.putAll(RecoveryTimers.of(phases.parts(), marks, plan.engine()));
-            for (Charge each : found.worst()) {
-                OutageMarks events = marks(series, each.outage().period(), each.causes());
-                Map<String, Double> own =
-                        (each.equals(longest) ? phases : parts(series, each.outage(), events)).parts();
-                own.forEach((phase, seconds) -> parts.merge(phase, seconds, Double::sum));
-                RecoveryTimers.of(own, events, plan.engine()).forEach(timers::putIfAbsent);
-            }
-            double sum = parts.values().stream().mapToDouble(each -> each).sum();
-            Invariant.check(Math.abs(sum - found.nanos() / 1e9) < 1e-4, "the phases must add up to the RTO");
+        Map<String, String> timers = main.byPhase();
+        Map<String, String> subjects = new LinkedHashMap<>(phases.subjects());
+        for (Charge each : found.worst()) {
+            RecoveryTimers own = each.equals(longest) ? main : timers(series, each);
+            own.outage().parts().forEach((phase, seconds) -> parts.merge(phase, seconds, Double::sum));
+            own.outage().subjects().forEach(subjects::putIfAbsent);
+            own.byPhase().forEach(timers::putIfAbsent);
         }
-        Map<String, Double> soFar = outage.ended() ? Map.of() : phases.soFar();
-        timers.putAll(RecoveryTimers.of(soFar, marks, plan.engine()));
+        double sum = parts.values().stream().mapToDouble(each -> each).sum();
+        Invariant.check(!outage.ended() || Math.abs(sum - found.nanos() / 1e9) < 1e-4, "the phases must add up to the RTO");
+        // Outages that recur count together, because it is chance in which of them the run ends.
+        boolean recurs = found.worst().stream().allMatch(each -> each.outage().nanosUntil(run.runEnd()) / 1e9 < sum / 2);
+        RecoveryPhase current = recurs ? RecoveryPhase.longest(parts) : phases.current();
         ServiceGrid grid = series.grid();
         Downtime downtime = new Downtime(
                 series.id().transaction(),
@@ -91,30 +88,23 @@ final class OutageDetails {
                 timers,
                 service,
                 new OutageEvidence(
-                        phases.subjects(),
-                        remedies(series, longest, phases.parts(), marks),
+                        subjects,
+                        remedies(series, longest, phases.parts(), main.marks()),
                         without,
-                        outage.ended() ? null : openCause(series, found.worst(), phases),
-                        soFar,
-                        null),
+                        outage.ended() ? null : current.id(),
+                        outage.ended() ? Map.of() : parts,
+                        null,
+                        outage.ended() && series.id().ofClients() ? main.spread(sum) : List.of()),
                 outage.ended() && found.worst().size() > 1 ? (Double) (outage.nanos() / 1e9) : null);
         Double seconds = outage.ended() ? (Double) (found.nanos() / 1e9) : null;
-        return time(series, outage.from() / 1e9, seconds, parts, workload, downtime);
+        return time(series, outage.from() / 1e9, seconds, outage.ended() ? parts : Map.of(), workload, downtime);
     }
 
-    /** The longest phase of an open outage. Outages that recur count together, because it is chance in which of them the run ends. */
-    private String openCause(MeasuredSeries series, List<Charge> charges, RecoveryParts last) {
-        LongSummaryStatistics lengths = charges.stream()
-                .mapToLong(each -> each.outage().nanosUntil(run.runEnd()))
-                .summaryStatistics();
-        if (2 * lengths.getMax() >= lengths.getSum()) {
-            return last.longest();
-        }
-        Map<String, Double> sum = new LinkedHashMap<>();
-        for (Charge each : charges) {
-            parts(series, each).parts().forEach((phase, seconds) -> sum.merge(phase, seconds, Double::sum));
-        }
-        return RecoveryParts.longest(sum);
+    private RecoveryTimers timers(MeasuredSeries series, Charge charge) {
+        OutageMarks marks = marks(series, charge.outage().period(), charge.causes());
+        RecoveryParts phases = parts(series, charge.outage(), marks);
+        return new RecoveryTimers(
+                charge.outage().ended() ? phases : phases.soFar(), marks, evidence.traits().timers(), plan.engine());
     }
 
     /** The recovery time of a series whose outage began just before the run ended. */

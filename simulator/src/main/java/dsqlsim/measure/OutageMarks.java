@@ -86,15 +86,6 @@ final class OutageMarks {
         return new Period(from, to);
     }
 
-    /** True if a fault of a kind was injected during the outage, or just before it. */
-    boolean injected(String kind) {
-        return all.stream()
-                .anyMatch(mark -> mark.type().equals(EventTypes.FAULT_INJECTED)
-                        && mark.at() >= outage.from() - OutageRules.RULES.lastingNanos()
-                        && mark.at() <= outage.to()
-                        && plan.faults().get(mark.fault()).kind().equals(kind));
-    }
-
     /** The last time at which the cluster grew while a surge lasted. */
     long grewUnderLoad(long end) {
         long grew = lastUpTo(end, EventTypes.SPLIT_DONE, EventTypes.REPLICA_ADDED);
@@ -186,10 +177,9 @@ final class OutageMarks {
         return healedAtItsEnd;
     }
 
-    /** When the region itself was let in again. */
-    long readmitted() {
-        return last(
-                mark -> mark.type().equals(EventTypes.READMITTED) && regionOfNode.applyAsInt(mark.node()) == region);
+    /** The last event of a type at a node of the clients' own region. */
+    long lastInRegion(String type) {
+        return last(mark -> mark.type().equals(type) && regionOfNode.applyAsInt(mark.node()) == region);
     }
 
     /**
@@ -381,8 +371,8 @@ final class OutageMarks {
                         .anyMatch(load -> load.name().equals(mark.subject()) && load.region() == region);
     }
 
-    /** The steps of the restores during the outage, up to the last repointing; empty without one. */
-    List<Mark> restoreSteps() {
+    /** The steps of the restores during the outage, which must have repointed the clients unless the outage is open. */
+    List<Mark> restoreSteps(boolean open) {
         List<Mark> steps = new ArrayList<>();
         int complete = 0;
         for (Mark mark : marks) {
@@ -392,7 +382,7 @@ final class OutageMarks {
                 complete = repointed && mark.at() > outage.from() + NOTED_NANOS ? steps.size() : complete;
             }
         }
-        return steps.subList(0, complete);
+        return open ? steps : steps.subList(0, complete);
     }
 
     /** When the name of the database came to mean another machine. */

@@ -73,6 +73,8 @@ final class RecoveryParts {
     private final long from;
     private final Map<String, Double> parts = new LinkedHashMap<>();
     private final Map<String, String> subjects = new LinkedHashMap<>();
+    private final Map<String, Double> sinceStep = new LinkedHashMap<>();
+    private final Map<RecoveryPhase, Period> spans = new LinkedHashMap<>();
     /** The time for which each queue held the requests. */
     private final Map<String, Long> queueNanos = new LinkedHashMap<>();
 
@@ -83,6 +85,8 @@ final class RecoveryParts {
 
     private RecoveryPhase latest;
     private long reached;
+    /** True if the run ended during the outage, so that its last step need not have restored service. */
+    private boolean open;
     /** True once a step or the end of a fault explains a return of service. */
     private boolean explained;
 
@@ -100,13 +104,17 @@ final class RecoveryParts {
         this.all = marks;
         this.from = period.from();
         this.reached = from;
-        List<WaitSlice> slices = waits.slices(from, period.to(), SEARCHED_SLICES, SLICE_NANOS);
-        end = ended ? contendedFrom(slices) : from;
+        divide(period.to(), ended);
+    }
+
+    private void divide(long to, boolean withSteps) {
+        List<WaitSlice> slices = waits.slices(from, to, SEARCHED_SLICES, SLICE_NANOS);
+        end = withSteps ? contendedFrom(slices) : from;
         if (end > from) {
-            this.marks = marks.until(end);
+            marks = all.until(end);
             recovery(slices);
         }
-        end = period.to();
+        end = to;
         byEvidence(end, Stage.IMPAIRED);
     }
 
@@ -116,15 +124,25 @@ final class RecoveryParts {
     }
 
     /** Divides an open outage again, with the steps that were complete when the run ended. */
-    Map<String, Double> soFar() {
+    RecoveryParts soFar() {
         RecoveryParts stepped = new RecoveryParts(all, blocked, waits, rowNames, new Period(from, from), false);
-        stepped.end = contendedFrom(waits.slices(from, end, SEARCHED_SLICES, SLICE_NANOS));
-        stepped.marks = all.until(stepped.end);
-        stepped.maintenance();
-        stepped.database();
-        stepped.end = end;
-        stepped.byEvidence(end, Stage.IMPAIRED);
-        return stepped.parts;
+        stepped.open = true;
+        stepped.divide(end, true);
+        return stepped;
+    }
+
+    boolean isOpen() {
+        return open;
+    }
+
+    /** The longest phase since the last step or repair. */
+    RecoveryPhase current() {
+        return sinceStep.isEmpty() && latest != null ? latest : RecoveryPhase.longest(sinceStep);
+    }
+
+    /** The period from the first start of a phase to its last end; null if the outage lacks it. */
+    Period span(RecoveryPhase phase) {
+        return phase.isIn(parts) ? spans.get(phase) : null;
     }
 
     /** By phase, the contended row or the resource that requests queued for. */
@@ -139,17 +157,7 @@ final class RecoveryParts {
 
     /** The longest phase. */
     String longest() {
-        return longest(parts);
-    }
-
-    static String longest(Map<String, Double> parts) {
-        String longest = UNEXPLAINED.id();
-        for (Map.Entry<String, Double> each : parts.entrySet()) {
-            if (each.getValue() > parts.getOrDefault(longest, 0.0)) {
-                longest = each.getKey();
-            }
-        }
-        return longest;
+        return RecoveryPhase.longest(parts).id();
     }
 
     /** The time from which requests were answered, but lost to each other. Events after it are no steps that they waited for. */
@@ -198,10 +206,16 @@ final class RecoveryParts {
             steps();
             marks = whole.since(reached);
         } while (reached > before && reached + SOON_NANOS < lastFailure(slices, true));
-        untilHealed(marks.healedAbout(end), end);
+        untilHealed(marks.healedAbout(end), open ? reached : end);
+        sinceStep.clear();
         // A step did not restore service if new attempts go on failing for long.
         boolean helped =
                 explained && lastFailure(slices, false) - reached <= Math.max(RULES.lastingNanos(), reached - from);
+        if (open) {
+            boolean reconnecting = helped && (latest == DNS || latest == REPOINT);
+            byEvidence(end, reconnecting ? Stage.RECOVERED : Stage.IMPAIRED);
+            return;
+        }
         // Connections fail after a DNS update for as long as clients cache the old answer.
         if (!helped && latest == DNS && all.struck(end)) {
             boolean refused = slices.stream()
@@ -223,7 +237,7 @@ final class RecoveryParts {
 
     /** The phases of a restore into a new cluster. Repointing includes the time in which clients reconnect. */
     private void restores() {
-        List<Mark> steps = marks.restoreSteps();
+        List<Mark> steps = marks.restoreSteps(open);
         for (Mark step : steps) {
             RecoveryPhase phase = switch (step.type()) {
                 case EventTypes.MISTAKE_NOTICED -> DETECT;
@@ -235,7 +249,7 @@ final class RecoveryParts {
         }
         if (!steps.isEmpty()) {
             explained = true;
-            if (end - reached <= RULES.lastingNanos()) {
+            if (!open && end - reached <= RULES.lastingNanos()) {
                 part(REPOINT, end);
             }
             marks = marks.since(reached);
@@ -261,6 +275,7 @@ final class RecoveryParts {
                 byEvidence(phase.fromNanos(), explained ? Stage.RECOVERED : Stage.IMPAIRED);
             }
             part(phase.name(), phase.toNanos());
+            spans.put(phase.name(), new Period(all.maintenance().get(0).fromNanos(), phase.toNanos()));
             explained = true;
             marks = marks.since(reached);
         }
@@ -276,7 +291,7 @@ final class RecoveryParts {
     }
 
     private void steps() {
-        long readmitted = marks.readmitted();
+        long readmitted = marks.lastInRegion(EventTypes.READMITTED);
         long chosen = marks.rerouted(true);
         long away = marks.first(EventTypes.ENDPOINT_UNHEALTHY, EventTypes.ENDPOINT_TAKEN_OUT);
         if (readmitted != NONE) {
@@ -292,6 +307,8 @@ final class RecoveryParts {
             tableLock();
             surgeBeforeFailure();
             database();
+            long rebuilt = marks.lastInRegion(EventTypes.REBUILT);
+            step(REBUILD, open || end - rebuilt > RULES.lastingNanos() ? NONE : rebuilt);
             step(SCALE, marks.grewUnderLoad(end));
             step(RecoveryPhase.PROXY, marks.lastUpTo(end, EventTypes.PROXY_MARKED_UP));
             step(REPOINT, marks.lastUpTo(end, EventTypes.CLIENTS_RECONFIGURED));
@@ -306,7 +323,7 @@ final class RecoveryParts {
             if (!marks.healedAtItsEnd() || end - rerouted <= SOON_NANOS) {
                 step(REROUTE, rerouted);
             }
-            if (!explained && marks.unhealthyDuringFault() != NONE) {
+            if (!open && !explained && marks.unhealthyDuringFault() != NONE) {
                 step(DETECT, marks.unhealthyDuringFault());
                 step(DNS, end);
             }
@@ -326,7 +343,8 @@ final class RecoveryParts {
 
     /** The steps of the application tier. They overlap those of the database, and get only the time that remains after them. */
     private void application() {
-        step(RecoveryPhase.TRAFFIC_SWITCH, marks.trafficSwitched());
+        long switched = marks.trafficSwitched();
+        step(RecoveryPhase.TRAFFIC_SWITCH, open && switched == end ? NONE : switched);
         step(RecoveryPhase.SCALE_UP, marks.applicationStep(EventTypes.SCALED_UP));
     }
 
@@ -340,7 +358,7 @@ final class RecoveryParts {
 
     /** Stale connections are the cause if the outage ended soon after the clients closed them. */
     private void stale(RecoveryPhase name, long closed) {
-        if (closed > reached && FAULT_BLAME_RATIO * (end - closed) <= closed - reached) {
+        if (!open && closed > reached && FAULT_BLAME_RATIO * (end - closed) <= closed - reached) {
             if (!explained) {
                 untilHealed(marks.healedUpTo(closed), closed);
             }
@@ -363,7 +381,7 @@ final class RecoveryParts {
         } else if (evicted != NONE) {
             step(DETECT, marks.first(EventTypes.EVICTION_PROPOSED));
             step(EVICT, evicted);
-        } else if (elected != NONE || rebuilt != NONE) {
+        } else if (elected != NONE || rebuilt != NONE || (open && marks.first(EventTypes.FAILURE_DETECTED) != NONE)) {
             long lost = marks.first(EventTypes.LEADER_LOST);
             if (!explained && lost > reached) {
                 part(marks.struck(from) ? DETECT : UNEXPLAINED, lost);
@@ -454,8 +472,8 @@ final class RecoveryParts {
             case READ_ONLY -> READ_ONLY_CONNECTION;
             case MISSING_TABLE -> MISSING_TABLE;
             case WRONG_DATA -> WRONG_DATA;
-            case STALE -> explained ? DEAD_CONNECTION : impaired(slice.from());
-            case STALE_RETRIED -> explained ? RETRY : impaired(slice.from());
+            case STALE -> (open ? recovered : explained) ? DEAD_CONNECTION : impaired(slice.from());
+            case STALE_RETRIED -> (open ? recovered : explained) ? RETRY : impaired(slice.from());
             case POOL, SLOW, FAILED, UNANSWERED, RETRIED -> {
                 if (WaitRecorder.LOCKS.equals(queue)) {
                     yield CONTENTION;
@@ -470,6 +488,7 @@ final class RecoveryParts {
                         && "connection-failure".equals(all.lastingKind(slice.from()));
                 if (queue != null && !starved) {
                     boolean drains = recovered
+                            && !open
                             && waiting
                             && ConnectionLimit.ofSubject(queue).isEmpty();
                     yield drains ? CATCH_UP : SATURATION;
@@ -504,11 +523,6 @@ final class RecoveryParts {
         return kind == null ? UNEXPLAINED : kind.equals("dns") ? DNS_FAILURE : FAULT;
     }
 
-    private static boolean isPoolAndLimit(String pool, String limit) {
-        return pool.equals(OutageEvidence.POOL)
-                && ConnectionLimit.ofSubject(limit).isPresent();
-    }
-
     private void note(RecoveryPhase name, String queue, long nanos) {
         if (name == CONTENTION) {
             if (waits.hotRow() >= 0) {
@@ -516,9 +530,7 @@ final class RecoveryParts {
             }
         } else if (queue != null && (name == SATURATION || name == CATCH_UP || name == SCALE)) {
             String named = subjects.computeIfAbsent(name.id(), id -> queue);
-            // The first queue usually causes the later ones. A pool and a connection limit can come in either order.
-            long ratio = isPoolAndLimit(named, queue) || isPoolAndLimit(queue, named) ? 1 : FAULT_BLAME_RATIO;
-            if (queueNanos.merge(queue, nanos, Long::sum) > ratio * queueNanos.getOrDefault(named, 0L)) {
+            if (queueNanos.merge(queue, nanos, Long::sum) > queueNanos.getOrDefault(named, 0L)) {
                 subjects.put(name.id(), queue);
             }
         }
@@ -559,6 +571,8 @@ final class RecoveryParts {
         if (!brief || (until > reached && until == end)) {
             latest = brief && latest != null ? latest : name;
             parts.merge(latest.id(), (until - reached) / 1e9, Double::sum);
+            sinceStep.merge(latest.id(), (until - reached) / 1e9, Double::sum);
+            spans.merge(latest, new Period(reached, until), (first, last) -> new Period(first.from(), last.to()));
             reached = until;
         }
     }

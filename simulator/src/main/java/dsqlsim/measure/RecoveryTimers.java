@@ -1,32 +1,31 @@
 package dsqlsim.measure;
 
 import dsqlsim.event.EventTypes;
+import dsqlsim.kernel.Randomness;
+import dsqlsim.kernel.internal.TimerLog;
+import dsqlsim.kernel.internal.TimerLog.StartedTimer;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Names the model parameter whose timer ended each phase of a recovery. The events of the outage show which timer fired. */
-final class RecoveryTimers {
+/** Finds the timers that ran during an outage. Steps log their timers. For the timeouts of detectors, the events show which one fired. */
+record RecoveryTimers(RecoveryParts outage, OutageMarks marks, TimerLog log, MeasurePlan.Engine engine) {
     private static final long NONE = OutageMarks.NONE;
+    private static final int SAMPLES = 1_000;
 
-    private final OutageMarks marks;
-    private final MeasurePlan.Engine engine;
-
-    private RecoveryTimers(OutageMarks marks, MeasurePlan.Engine engine) {
-        this.marks = marks;
-        this.engine = engine;
-    }
-
-    /** Parameter ids by phase, the longest phase first. Phases that no parameter governs are left out. */
-    static Map<String, String> of(Map<String, Double> parts, OutageMarks marks, MeasurePlan.Engine engine) {
-        RecoveryTimers timers = new RecoveryTimers(marks, engine);
+    /** Returns the id of each phase's longest timer, the longest phase first. Phases without a timer are left out. */
+    Map<String, String> byPhase() {
+        Map<String, Double> parts = outage.parts();
         List<String> phases = new ArrayList<>(parts.keySet());
         phases.sort((one, other) -> Double.compare(parts.get(other), parts.get(one)));
         Map<String, String> found = new LinkedHashMap<>();
         for (String phase : phases) {
-            String id = timers.timer(RecoveryPhase.of(phase).orElseThrow());
+            String id = timer(RecoveryPhase.of(phase).orElseThrow());
             if (id != null) {
                 found.put(phase, id);
             }
@@ -34,9 +33,43 @@ final class RecoveryTimers {
         return found;
     }
 
+    /**
+     * Returns the percentiles of a downtime in steps of 5, if its timers are sampled again; empty if none is random. The database's steps
+     * follow each other. Clients and the application wait beside them, and the later of the two ends the outage.
+     */
+    List<Double> spread(double seconds) {
+        List<StartedTimer> beside = ranIn(RecoveryPhase.TRAFFIC_SWITCH);
+        List<StartedTimer> steps = new ArrayList<>();
+        for (RecoveryPhase phase : RecoveryPhase.values()) {
+            ranIn(phase).stream().filter(each -> !beside.contains(each) && !steps.contains(each)).forEach(steps::add);
+        }
+        if (Stream.concat(steps.stream(), beside.stream()).allMatch(each -> each.setting().length().isConstant())) {
+            return List.of();
+        }
+        double slack = RecoveryPhase.OF_CLIENTS.stream().mapToDouble(each -> each.secondsIn(outage.parts())).sum();
+        double[] lengths = new double[SAMPLES];
+        Arrays.setAll(lengths, i -> Math.max(seconds - slack + change(steps, i), slack > 0 ? seconds + change(beside, i) : 0));
+        Arrays.sort(lengths);
+        return IntStream.range(1, 20).mapToObj(i -> Math.round(1e3 * lengths[i * SAMPLES / 20]) / 1e3).toList();
+    }
+
+    /** Returns the seconds that another sample of some timers adds to them. */
+    private static double change(List<StartedTimer> timers, int sample) {
+        double nanos = 0;
+        for (int i = 0; i < timers.size(); i++) {
+            nanos += timers.get(i).setting().length().sample(Randomness.key(Randomness.mix(sample + 1L), i)) - timers.get(i).nanos();
+        }
+        return nanos / 1e9;
+    }
+
+    private List<StartedTimer> ranIn(RecoveryPhase phase) {
+        Period span = outage.span(phase);
+        return span == null ? List.of() : log.dueIn(span.from(), span.to(), phase::isTimedBy);
+    }
+
     private String timer(RecoveryPhase phase) {
         if ((phase == RecoveryPhase.DETECT || phase == RecoveryPhase.DECIDE)
-                && !marks.restoreSteps().isEmpty()) {
+                && !marks.restoreSteps(outage.isOpen()).isEmpty()) {
             return null; // The scenario states these times.
         }
         if (phase == RecoveryPhase.TRAFFIC_SWITCH) {
@@ -62,11 +95,14 @@ final class RecoveryTimers {
                 && (byHealthCheck || marks.first(EventTypes.ENDPOINT_UNHEALTHY) > marks.elected())) {
             return "route53.interval";
         }
+        List<StartedTimer> ran = ranIn(phase);
+        if (!ran.isEmpty()) {
+            return ran.get(0).setting().id();
+        }
         return switch (engine) {
             case DSQL, DSQL_LEASE_ELECTIONS -> dsql(phase);
-            case AURORA -> aurora(phase);
-            case RDS -> rds(phase);
-            case SELF_MANAGED -> selfManaged(phase);
+            case AURORA, RDS -> aurora(phase);
+            case SELF_MANAGED -> phase == RecoveryPhase.PROXY ? "self-managed.proxy-interval" : agents(phase);
             case OTHER -> null;
         };
     }
@@ -92,79 +128,26 @@ final class RecoveryTimers {
         };
     }
 
-    private String rds(RecoveryPhase phase) {
-        String timer = aurora(phase);
-        return switch (phase) {
-            case ELECT -> "rds.promotion-time";
-            case DNS -> "rds.dns-update";
-            default -> "aurora.minor-upgrade-time".equals(timer) ? "rds.minor-upgrade-time" : timer;
-        };
-    }
-
     private String aurora(RecoveryPhase phase) {
-        for (MaintenancePhases.MaintenancePhase each : marks.maintenance()) {
-            if (each.name() == phase) {
-                return each.timer();
-            }
-            if (phase == RecoveryPhase.DNS && each.global()) {
-                return "aurora-global.dns-update";
-            }
-        }
-        boolean failover = saw(EventTypes.FAILOVER_DONE);
-        boolean switchover = saw(EventTypes.MARKER_REACHED) || saw(EventTypes.SWITCHOVER_DONE);
         return switch (phase) {
             case DETECT ->
                 saw(EventTypes.FAILURE_DETECTED) || saw(EventTypes.READER_MISSED) ? "aurora.failover-detect" : null;
-            case ELECT ->
-                failover
-                        ? "aurora-global.failover-time"
-                        : switchover ? "aurora-global.switchover-time" : "aurora.promotion-time";
-            case DNS -> {
-                if (failover || switchover) {
-                    yield "aurora-global.dns-update";
-                }
-                boolean planned = !marks.maintenance().isEmpty() || saw(EventTypes.OPERATOR_DECIDED);
-                yield planned && !saw(EventTypes.FAILURE_DETECTED) ? "aurora.planned-dns-update" : "aurora.dns-update";
-            }
-            case REBUILD -> {
-                if (saw(EventTypes.INSTANCE_CREATED)) {
-                    boolean ordered = saw(EventTypes.INSTANCE_ORDERED) || saw(EventTypes.OPERATOR_DECIDED);
-                    yield ordered ? "aurora.instance-creation" : "aurora.recreation-time";
-                }
-                String restart = marks.injected("reboot") ? "aurora.reboot-time" : "aurora.restart-time";
-                String repair = saw(EventTypes.REPLICA_REPLACED) ? "aurora.segment-repair" : null;
-                yield saw(EventTypes.RESTARTED) || saw(EventTypes.READER_RESTARTED) ? restart : repair;
-            }
+            case GREEN_CATCH_UP -> "aurora.green-apply-rate";
             case SCALE -> "aurora.acu-doubling-time";
             default -> null;
         };
     }
 
-    private String selfManaged(RecoveryPhase phase) {
-        long detected = marks.first(EventTypes.FAILURE_DETECTED);
-        boolean automatic = saw(EventTypes.AGENT_PROMOTED);
-        boolean agentRestart = saw(EventTypes.RESTART_BEGUN);
-        return switch (phase) {
-            case DETECT -> {
-                if (saw(EventTypes.LEASE_RELEASED)) {
-                    yield agentRestart ? "self-managed.start-timeout" : "self-managed.loop-wait";
-                }
-                if (automatic || agentRestart) {
-                    yield automatic ? "self-managed.failover-after" : "self-managed.loop-wait";
-                }
-                yield detected == NONE ? null : "self-managed.detect";
-            }
-            case SWITCHOVER -> "self-managed.shutdown-time";
-            case DECIDE -> detected == NONE ? null : "self-managed.decide";
-            case ELECT -> automatic ? "self-managed.agent-promote-time" : "self-managed.promote-time";
-            case REBUILD -> {
-                String restart = agentRestart ? "self-managed.agent-restart-time" : "self-managed.restart-time";
-                yield saw(EventTypes.RESTORED) ? "self-managed.provision" : saw(EventTypes.RESTARTED) ? restart : null;
-            }
-            case PROXY -> "self-managed.proxy-interval";
-            case DNS -> "self-managed.repoint";
-            default -> null;
-        };
+    private String agents(RecoveryPhase phase) {
+        boolean restarted = saw(EventTypes.RESTART_BEGUN);
+        if (phase != RecoveryPhase.DETECT) {
+            return null;
+        } else if (saw(EventTypes.LEASE_RELEASED)) {
+            return restarted ? "self-managed.start-timeout" : "self-managed.loop-wait";
+        }
+        return saw(EventTypes.AGENT_PROMOTED) || saw(EventTypes.FAILURE_DETECTED)
+                ? "self-managed.failover-after"
+                : restarted ? "self-managed.loop-wait" : null;
     }
 
     private boolean saw(String type) {

@@ -213,15 +213,18 @@ final class RequestRouter {
             }
             markIfQueued(last);
         }
-        List<Attempt> unserved = waits.finished(last);
+        logWaits(last, waits.finished(last), last.endedAt);
+    }
+
+    private void logWaits(Attempt last, List<Attempt> unserved, long now) {
         if (!unserved.isEmpty()) {
             int own = operation(last.plan);
             int other = READ + WRITE - own;
             int region = SERIES * last.region;
-            waits.log(unserved, origins[region + own].waits, origins[region + other].waits);
+            waits.log(unserved, now, origins[region + own].waits, origins[region + other].waits);
             RecoverySeries[][] both = subsets[kind(last.plan)];
             for (int i = 0; i < both[own].length; i++) {
-                waits.log(unserved, both[own][i].waits, both[other][i].waits);
+                waits.log(unserved, now, both[own][i].waits, both[other][i].waits);
             }
         }
     }
@@ -350,6 +353,7 @@ final class RequestRouter {
             return List.of(new RunOutages(plan, end, List.of(), List.of(), evidence));
         }
         for (WorkloadProgress workload : progress) {
+            workload.late(end).forEach(each -> logWaits(each, waits.unfinished(each), end));
             for (Attempt overdue : workload.overdue(end)) {
                 withStallFinders(overdue, each -> each.unfinished(workload.due(overdue), end));
             }

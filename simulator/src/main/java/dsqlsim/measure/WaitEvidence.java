@@ -10,9 +10,6 @@ final class WaitEvidence {
     /** A queue inside the database explains slow answers if it holds this share of their time. */
     private static final double QUEUE_SHARE = 0.3;
 
-    /** A server explains a full pool if this share of the connections wait for it. A server with spare capacity has almost no queue. */
-    private static final double SERVER_SHARE = 0.05;
-
     /**
      * The evidence of one slice.
      *
@@ -73,6 +70,7 @@ final class WaitEvidence {
                     : log.of(each).between(bounds);
         }
         double[] successes = log.successes().between(bounds);
+        double[] arrivals = log.arrivals.between(bounds);
         double[] working = log.working().between(bounds);
         String[] busiest = new String[count];
         double[] queued = new double[count];
@@ -91,20 +89,18 @@ final class WaitEvidence {
             double length = (bounds[i + 1] - bounds[i]) / 1e9;
             boolean moving = successes[i] > 0;
             double inDatabase = seconds[WaitState.SLOW.ordinal()][i];
-            WaitState main = main(seconds, i, working[i], moving);
+            // The share of the pool that is missing, or spare, with the sampling error of the arrivals.
+            double gap = (Math.abs(arrivals[i] - successes[i]) + Math.sqrt(arrivals[i])) / Math.max(1, Math.max(arrivals[i], successes[i]));
+            WaitState main = main(seconds, i, working[i], gap, moving);
             boolean held = queued[i] >= Math.max(length, QUEUE_SHARE * inDatabase);
-            if (main == WaitState.POOL) {
-                // Among many connections, some always wait. A queue explains a full pool only if it holds a part of
-                // that pool.
-                held &= queued[i] >= working[i] * (WaitRecorder.LOCKS.equals(busiest[i]) ? QUEUE_SHARE : SERVER_SHARE);
-            }
+            held &= main != WaitState.POOL || queued[i] >= Math.min(gap, QUEUE_SHARE) * working[i];
             slices.add(new WaitSlice(bounds[i], bounds[i + 1], main, moving, held ? busiest[i] : null));
         }
         return slices;
     }
 
-    /** Requests wait for the pool because others hold its connections. The pool is the cause only if most of those are answered. */
-    private static WaitState main(double[][] seconds, int slice, double working, boolean moving) {
+    /** Requests wait for the pool because others hold its connections. Dead connections or a queue are the cause only if they hold the share that the pool lacks. */
+    private static WaitState main(double[][] seconds, int slice, double working, double gap, boolean moving) {
         WaitState main = null;
         double most = 0;
         for (WaitState each : WaitState.values()) {
@@ -113,7 +109,7 @@ final class WaitEvidence {
                 main = each;
             }
         }
-        boolean heldByDead = (main == WaitState.STALE || main == WaitState.STALE_RETRIED) && most >= working;
+        boolean heldByDead = (main == WaitState.STALE || main == WaitState.STALE_RETRIED) && most >= gap * (most + working);
         boolean pool = seconds[WaitState.POOL.ordinal()][slice] > most && (main == null || (moving && !heldByDead));
         return pool ? WaitState.POOL : main;
     }

@@ -4,6 +4,9 @@ import dsqlsim.kernel.LongMap;
 
 /** A log of what the unserved requests of one series waited for or failed with. */
 final class WaitLog {
+    /** The weight of an arrival or a success, with which their seconds are their number. */
+    static final long COUNT_NANOS = 1_000_000_000L;
+
     private static final int ROWS_MAX = 1024;
     /** A row is named if it has this share of the conflicts. */
     private static final double HOT_SHARE = 0.1;
@@ -12,7 +15,7 @@ final class WaitLog {
     enum WaitState {
         /** It waits for a connection. */
         POOL,
-        /** It waits for an answer, which will be a success. */
+        /** It waits for an answer, which will be a success or was still to come when the run ended. */
         SLOW,
         /** Its last attempt is rejected. */
         FAILED,
@@ -38,6 +41,9 @@ final class WaitLog {
 
     /** The connections that late requests used with success. */
     private final Occupancy working = new Occupancy();
+
+    /** The starts of the requests. */
+    final Occupancy arrivals = new Occupancy();
 
     private final LongMap votesByRow = new LongMap();
     private long votes;

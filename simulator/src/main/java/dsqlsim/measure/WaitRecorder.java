@@ -83,17 +83,33 @@ final class WaitRecorder {
         return attempts;
     }
 
-    /** Logs the attempts of one transaction. Dead connections also go to {@code sibling}, a series that shares the pool. */
-    void log(List<Attempt> attempts, WaitLog log, WaitLog sibling) {
+    /** Returns the attempts of a transaction that is open at the end of the run. */
+    List<Attempt> unfinished(Attempt last) {
+        List<Attempt> attempts = new ArrayList<>(failures.getOrDefault(new TransactionKey(last.plan, last.offeredAt), List.of()));
+        attempts.add(last);
+        return attempts;
+    }
+
+    /** Logs the attempts of one transaction. Connections in use also go to {@code sibling}, a series that shares the pool. */
+    void log(List<Attempt> attempts, long now, WaitLog log, WaitLog sibling) {
+        log.arrivals.addInstant(attempts.get(0).offeredAt, WaitLog.COUNT_NANOS);
         for (int i = 0; i < attempts.size(); i++) {
             Attempt attempt = attempts.get(i);
             boolean retried = i + 1 < attempts.size();
-            long sent = attempt.beganAt < 0 ? attempt.endedAt : attempt.beganAt;
+            long sent = attempt.beganAt < 0 ? (retried ? attempt.endedAt : now) : attempt.beganAt;
             if (sent > attempt.startedAt) {
                 log.of(WaitState.POOL).add(attempt.startedAt, sent);
             }
+            if (attempt.endedAt < 0) {
+                long stale = staleFrom(sent, now, false);
+                log.of(WaitState.SLOW).add(sent, stale);
+                log.of(WaitState.STALE).add(stale, now);
+                sibling.of(WaitState.STALE).add(stale, now);
+                continue;
+            }
             if (attempt.outcome == Outcome.COMMITTED) {
                 committed(attempt, sent, log);
+                sibling.working().add(sent, now);
                 continue;
             }
             WaitState error = error(attempt, sent, retried);
@@ -128,7 +144,7 @@ final class WaitRecorder {
             series.waits.of(WaitState.FAILED).addInstant(to, lateNanos);
         } else if (to - from > lateNanos) {
             series.waits.of(WaitState.SLOW).add(from, to);
-            series.waits.successes().addInstant(to, lateNanos);
+            series.waits.successes().addInstant(to, WaitLog.COUNT_NANOS);
         }
     }
 
@@ -137,7 +153,7 @@ final class WaitRecorder {
             log.of(WaitState.WRONG_DATA).addInstant(attempt.endedAt, lateNanos);
             return;
         }
-        log.successes().addInstant(attempt.endedAt, lateNanos);
+        log.successes().addInstant(attempt.endedAt, WaitLog.COUNT_NANOS);
         log.working().add(sent, attempt.endedAt);
         if (attempt.endedAt - sent - attempt.plan.workNanos > lateNanos / 2) {
             log.of(WaitState.SLOW).add(sent, attempt.endedAt);

@@ -61,6 +61,13 @@ final class WorkloadProgress {
         return lastStop;
     }
 
+    /** Returns the open attempts whose transactions are already late. */
+    List<Attempt> late(long now) {
+        return attempts.stream()
+                .filter(each -> each.endedAt < 0 && now - each.offeredAt - workNanos(each.plan) > marginNanos)
+                .toList();
+    }
+
     /** Returns the open attempts that are past their {@link #due} time. */
     List<Attempt> overdue(long now) {
         return attempts.stream()

@@ -6,6 +6,8 @@ import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Outlook.BackupAge;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.kernel.internal.TimerLog;
+import dsqlsim.kernel.internal.TimerSetting;
 import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.internal.BackupPeriod;
 import dsqlsim.ledger.internal.DataSize;
@@ -37,7 +39,7 @@ final class BackupPolicy {
     final String intervalSetting;
     final long intervalNanos;
     final double dataBytes;
-    final Distribution repoint;
+    final TimerSetting repoint;
     /** True if the architecture simulates its own backups, and a point-in-time restore replays the log onto one of them. */
     final boolean selfManaged;
 
@@ -66,11 +68,11 @@ final class BackupPolicy {
     private final double periodSeconds;
 
     private final long retentionNanos;
-    private final long copyNanos;
+    private final TimerSetting copy;
     /** The steps of a restore apart from copying the data. */
-    private final List<Distribution> steps = new ArrayList<>();
+    private final List<TimerSetting> steps = new ArrayList<>();
     /** The time to extend the new cluster to the other regions. */
-    private final Distribution otherRegions;
+    private final TimerSetting otherRegions;
 
     BackupPolicy(Settings settings, Architecture architecture, Deployment deployment, long rows) {
         this.deployment = deployment;
@@ -91,8 +93,9 @@ final class BackupPolicy {
         periodSeconds = selfManaged ? BackupPeriod.of(settings).seconds(BackupPeriod.LONGEST) : intervalNanos / 1e9;
         retentionNanos = selfManaged ? NEVER : settings.nanos("backup.retention");
         dataBytes = new DataSize(settings, selfManaged, rows).restoredBytes();
-        double bandwidth = settings.number(selfManaged ? "self-managed.restore-bandwidth" : "backup.restore-bandwidth");
-        copyNanos = (long) Math.min(MAX_COPY_NANOS, dataBytes / bandwidth * 1e9);
+        String bandwidth = selfManaged ? "self-managed.restore-bandwidth" : "backup.restore-bandwidth";
+        long copyNanos = (long) Math.min(MAX_COPY_NANOS, dataBytes / settings.number(bandwidth) * 1e9);
+        copy = new TimerSetting(bandwidth, Distribution.constant(copyNanos));
         needsCopies =
                 architecture.family() == Family.DSQL && architecture.span().several();
         copyRegion = copyRegion(settings, architecture);
@@ -105,14 +108,14 @@ final class BackupPolicy {
                                 + (long) Math.min(
                                         MAX_COPY_NANOS, dataBytes / settings.number("backup.copy-bandwidth") * 1e9)
                         : 0;
-        repoint = settings.distribution(selfManaged ? "self-managed.repoint" : "backup.repoint");
-        steps.add(settings.distribution(restoreTimeSetting(settings, architecture.family())));
+        repoint = settings.timer(selfManaged ? "self-managed.repoint" : "backup.repoint");
+        steps.add(settings.timer(restoreTimeSetting(settings, architecture.family())));
         if (selfManaged || aurora) {
-            steps.add(settings.distribution(selfManaged ? "self-managed.validate" : "aurora.instance-creation"));
+            steps.add(settings.timer(selfManaged ? "self-managed.validate" : "aurora.instance-creation"));
         }
         otherRegions = architecture.span().several()
-                ? settings.distribution(aurora ? "aurora-global.rebuild-time" : "lifecycle.peer-time")
-                : Distribution.ZERO;
+                ? settings.timer(aurora ? "aurora-global.rebuild-time" : "lifecycle.peer-time")
+                : new TimerSetting("", Distribution.ZERO);
     }
 
     /** The region to which an architecture's backups are copied, or null. Self-managed PostgreSQL has its own parameters. */
@@ -200,10 +203,10 @@ final class BackupPolicy {
     }
 
     /** Samples the time from the start of a restore until the new cluster can serve. */
-    long restoreNanos(long key, boolean severalRegions) {
-        long nanos = copyNanos + (severalRegions ? otherRegions.sample(Randomness.key(key, "regions")) : 0);
+    long restoreNanos(TimerLog timers, long key, boolean severalRegions) {
+        long nanos = timers.start(copy, key) + (severalRegions ? timers.start(otherRegions, Randomness.key(key, "regions")) : 0);
         for (int i = 0; i < steps.size(); i++) {
-            nanos += steps.get(i).sample(Randomness.key(key, i));
+            nanos += timers.start(steps.get(i), Randomness.key(key, i));
         }
         return nanos;
     }

@@ -99,13 +99,13 @@ final class RestoreJob {
         long copiesNanos = several && point.fromBackup() ? policy.waitForCopiesNanos(point.nanos(), world.now()) : 0;
         enter(
                 JobStep.RESTORING,
-                copiesNanos + policy.restoreNanos(Randomness.key(key, starts++), several),
+                copiesNanos + policy.restoreNanos(world.timers(), Randomness.key(key, starts++), several),
                 this::restored);
     }
 
     private void restored() {
         note(EventTypes.CLUSTER_RESTORED, null);
-        enter(JobStep.REPOINTING, policy.repoint.sample(Randomness.key(key, "repoint")), () -> {
+        enter(JobStep.REPOINTING, world.timers().start(policy.repoint, Randomness.key(key, "repoint")), () -> {
             step = JobStep.DONE;
             note(EventTypes.CLIENTS_REPOINTED, null);
             onRepoint.run();

@@ -1,14 +1,13 @@
 package dsqlsim.risk;
 
 import dsqlsim.report.Degradation;
-import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.ServiceReturn;
 import dsqlsim.report.internal.OutageCause;
+import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.risk.EpisodeOutcome.AwayTime;
 import dsqlsim.risk.EpisodeOutcome.LastingOutage;
-import java.util.Comparator;
 
 /** Explains, from the evidence of a run with one failure, why an outage lasts until the repair. */
 final class LastingOutages {
@@ -40,14 +39,8 @@ final class LastingOutages {
         return open.text().replace(" until the run ended", "");
     }
 
-    /** Prefers the transactions' outage to that of new connections, and one that did not end to the longest. */
     private static OutageCause cause(RunResult result) {
-        return result.faults().stream()
-                .flatMap(each -> each.rto().stream())
-                .max(Comparator.comparing((RecoveryTime each) ->
-                                each.downtime() != null && !each.operation().equals("connect"))
-                        .thenComparingDouble(
-                                each -> each.seconds() == null ? Double.POSITIVE_INFINITY : each.seconds()))
+        return Outages.longest(result.faults())
                 .map(each -> OutageCause.of(result, each))
                 .orElse(OutageCause.of(RecoveryPhase.FAULT, null));
     }

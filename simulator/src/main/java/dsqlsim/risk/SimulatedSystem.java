@@ -14,6 +14,7 @@ import dsqlsim.ledger.Preset;
 import dsqlsim.measure.UsersAway;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.risk.DesignRisk.FailingSystem;
 import dsqlsim.risk.Episode.Failure;
@@ -285,7 +286,7 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
         return result.faults().stream()
                 .flatMap(each -> each.rto().stream())
                 .filter(each -> each.seconds() != null && !each.parts().isEmpty())
-                .max(Comparator.comparing(RecoveryTime::seconds))
+                .max(Outages.BY_LENGTH)
                 .map(RecoveryTime::parts)
                 .orElse(Map.of());
     }

@@ -18,6 +18,7 @@ import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadResult.Attempts;
 import dsqlsim.report.internal.DetectorNotes;
+import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
@@ -107,13 +108,7 @@ final class DetectorLimits {
 
     /** Queues and conflicts that remain after a removal are those of the healthy rest, so they do show a lack of capacity. */
     private static boolean isSymptom(RecoveryTime time, boolean removed) {
-        OutageEvidence evidence =
-                time.downtime() == null ? null : time.downtime().evidence();
-        String phase = time.parts().entrySet().stream()
-                .max(Map.Entry.comparingByValue())
-                .map(Map.Entry::getKey)
-                .orElse(evidence == null ? null : evidence.cause());
-        return switch (RecoveryPhase.of(phase).orElse(RecoveryPhase.UNEXPLAINED)) {
+        return switch (Outages.phase(time)) {
             case FAULT, SLOW, UNEXPLAINED -> true;
             case SATURATION, CONTENTION -> !removed;
             default -> false;
@@ -122,10 +117,8 @@ final class DetectorLimits {
 
     /** Returns true if requests queued for the pool, while the degraded database served those with a connection in time. */
     private static boolean lacksOnlyConnections(FaultResult fault, RecoveryTime time, List<PhaseResult> phases) {
-        OutageEvidence evidence =
-                time.downtime() == null ? null : time.downtime().evidence();
-        if (evidence == null
-                || time.goodWithin() == null
+        OutageEvidence evidence = Outages.evidence(time);
+        if (time.goodWithin() == null
                 || !evidence.subjects().containsValue(OutageEvidence.POOL)) {
             return false;
         }

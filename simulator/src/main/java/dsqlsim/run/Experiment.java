@@ -149,7 +149,7 @@ public final class Experiment {
             }
             faults.beforeRepair = obstacles::record;
             listeners.recorder.places(node -> world.node(node).region);
-            listeners.recorder.explainWith(facts.traits(keyspace, architecture));
+            listeners.recorder.explainWith(facts.traits(keyspace, architecture, world.timers()));
             listeners.recorder.watchBlockers(
                     new BlockerLog(() -> Blockers.find(world, architecture.family(), deployment)));
             if (scenario.expectations().stream().anyMatch(each -> each.phase().startsWith("settled "))) {

@@ -7,22 +7,26 @@ import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.RunResult.SystemEvent;
-import dsqlsim.report.ServiceReturn;
+import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.txn.internal.Deadline;
 import dsqlsim.txn.internal.Deadline.DeadlineKind;
 import dsqlsim.workload.RetrySpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.world.Geography;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Finds what one outage waited for. Its phases list what happened in order, but some of them ran at the same time. */
 final class OutageWait {
+    /** The waits that end soon after the last step of a recovery, without a further one. */
+    private static final List<RecoveryPhase> PASSING = List.of(
+            RecoveryPhase.DNS, RecoveryPhase.RESUME, RecoveryPhase.CATCH_UP, RecoveryPhase.RETRY, RecoveryPhase.IDLE, RecoveryPhase.UNEXPLAINED);
+
     private final Experiment run;
     private final RecoveryTime time;
     private final OutageEvidence evidence;
@@ -49,104 +53,101 @@ final class OutageWait {
         this.pending = time.seconds() == null ? pending : List.of();
     }
 
-    /** Returns a fault in which each outage of a client region names its wait. */
-    static FaultResult addTo(
-            FaultResult fault, Experiment run, PoolFindings pools, List<SystemEvent> events, List<Deadline> pending) {
-        return fault.with(fault.rto().stream()
+    /** Returns a fault whose open outages include the step under way, and in which each outage of a client region names its wait. */
+    static FaultResult addTo(FaultResult fault, Experiment run, List<SystemEvent> events, List<Deadline> pending) {
+        BiFunction<List<RecoveryTime>, Boolean, List<RecoveryTime>> explain = (times, named) -> times.stream()
                 .map(each -> each.downtime() == null
                         ? each
-                        : each.explainedBy(new OutageWait(run, each, events, pending).explain(pools)))
-                .toList());
+                        : each.explainedBy(new OutageWait(run, each, events, pending).explain(named)))
+                .toList();
+        return fault.toBuilder()
+                .rto(explain.apply(fault.rto(), true))
+                .workloadRto(explain.apply(fault.workloadRto(), false))
+                .endpointRto(explain.apply(fault.endpointRto(), false))
+                .build();
     }
 
-    private OutageEvidence explain(PoolFindings pools) {
-        RecoveryPhase phase = mainPhase();
-        Map<String, Double> soFar = new LinkedHashMap<>(evidence.soFar());
-        String timer = time.downtime().timers().get(phase.id());
-        boolean blocked = phase == RecoveryPhase.FAULT
+    /** The main phase is the longest one. The wait under way counts up to its end, and is the longest if no end is in sight. */
+    private OutageEvidence explain(boolean named) {
+        Map<String, Double> parts = new LinkedHashMap<>(Outages.parts(time));
+        Map<String, String> timers = new LinkedHashMap<>(time.downtime().timers());
+        RecoveryPhase current = RecoveryPhase.of(evidence.cause()).orElse(null);
+        Optional<Deadline> next = current == null ? Optional.empty() : nextStep(current);
+        RecoveryPhase phase;
+        if (next.isPresent()) {
+            Deadline step = next.get();
+            Double waited = parts.remove(current.id());
+            current = current == RecoveryPhase.LAG_LIMIT ? current : phaseOf(step);
+            parts.merge(current.id(), waited == null ? 0 : waited, Double::sum);
+            timers.put(current.id(), timerOf(step, current));
+            double remaining = (step.dueNanos() - run.simulation.now()) / 1e9;
+            Map<String, Double> expected = new LinkedHashMap<>(parts);
+            expected.merge(current.id(), remaining, Double::sum);
+            phase = remaining > 0 ? RecoveryPhase.longest(expected) : current;
+        } else if (current != null && !PASSING.contains(current)) {
+            phase = isBlocked(current) ? Outages.phase(time) : current;
+        } else {
+            phase = current == null ? Outages.phase(time) : RecoveryPhase.longest(parts);
+        }
+        return new OutageEvidence(
+                evidence.subjects(),
+                evidence.remedies(),
+                evidence.without(),
+                current == null ? null : current.id(),
+                current == null ? Map.of() : parts,
+                named ? describe(clientWait(phase), timers) : null,
+                named ? evidence.spread() : List.of());
+    }
+
+    /** Returns true for a phase that says only that requests were not served. */
+    private boolean isBlocked(RecoveryPhase phase) {
+        return phase == RecoveryPhase.FAULT
                 || phase == RecoveryPhase.UNEXPLAINED
                 || (phase == RecoveryPhase.SLOW && time.downtime().total() < 1);
-        boolean damaged = phase == RecoveryPhase.MISSING_TABLE || phase == RecoveryPhase.WRONG_DATA;
-        Optional<Deadline> next =
-                blocked || damaged || phase == RecoveryPhase.SATURATION ? nextStep() : Optional.empty();
-        if (phase == RecoveryPhase.SATURATION) {
-            // Giving up dead connections does not end the outage of a pool that is too small.
-            next = next.filter(step -> step.kind() != DeadlineKind.DEAD_CONNECTION || !pools.isTooSmall(workload));
-        }
-        if (next.isPresent()) {
-            timer = next.get().setting();
-            phase = phaseOf(next.get());
-            // The time since the last step or repair belongs to the step that is under way.
-            Double rest = soFar.remove(
-                    (RecoveryPhase.UNEXPLAINED.isIn(soFar) ? RecoveryPhase.UNEXPLAINED : RecoveryPhase.FAULT).id());
-            if (rest != null) {
-                soFar.merge(phase.id(), rest, Double::sum);
-            }
-            double expected = phase.secondsIn(soFar) + (next.get().dueNanos() - run.simulation.now()) / 1e9;
-            if (RecoveryPhase.DECIDE.secondsIn(soFar) > 2 * expected) {
-                phase = RecoveryPhase.DECIDE;
-                timer = time.downtime().timers().get(phase.id());
-            }
-        }
-        String condition = phase == RecoveryPhase.READMIT || phase == RecoveryPhase.TRAFFIC_SWITCH
-                ? eviction().orElse(null)
-                : null;
-        if (blocked && next.isEmpty() && waitsOnFormerWriter()) {
-            phase = RecoveryPhase.DEAD_CONNECTION;
-            timer = "timeout";
-        } else if (blocked && next.isEmpty()) {
-            condition = eviction().or(this::obstacle).or(this::recurrence).orElse(null);
-            phase = condition == null ? phase : RecoveryPhase.FAULT;
-        }
-        DecidingWait wait = new WaitSettings(run.stated(), run.stated().workloads().get(run.scenario.workloads().indexOf(workload)), time, events).of(phase, condition, timer);
-        return new OutageEvidence(
-                evidence.subjects(), evidence.remedies(), evidence.without(), evidence.cause(), soFar, wait);
     }
 
-    /** Returns the longest phase. The steps in the shadow of a client's wait count towards that wait. */
-    private RecoveryPhase mainPhase() {
-        ServiceReturn service = ServiceReturn.of(time);
-        Map<String, Double> weights = new LinkedHashMap<>();
-        time.parts().forEach((id, seconds) -> {
-            boolean shadowed = RecoveryPhase.of(id).orElseThrow().isShadowed(time.parts());
-            weights.merge(
-                    shadowed
-                            ? RecoveryPhase.parallelWait(time.parts())
-                                    .orElse(RecoveryPhase.RETRY)
-                                    .id()
-                            : id,
-                    seconds,
-                    Double::sum);
-        });
-        String id = service.degradation() != null
-                        && service.after() != null
-                        && !service.degradation().ended()
-                ? service.degradation().cause().kind()
-                : weights.entrySet().stream()
-                        .max(Map.Entry.comparingByValue())
-                        .map(Map.Entry::getKey)
-                        .orElse(evidence.cause());
-        if (RecoveryPhase.UNEXPLAINED.is(id)
-                && !evidence.soFar().isEmpty()
-                && !RecoveryPhase.UNEXPLAINED.isIn(evidence.soFar())) {
-            id = Collections.max(evidence.soFar().entrySet(), Map.Entry.comparingByValue())
-                    .getKey();
-        } else if (RecoveryPhase.FAULT.is(id)
-                && workload.hosted()
-                && workload.application().capacity() < 1
-                && time.downtime().partial()
-                && saw(EventTypes.TRAFFIC_SWITCHED)
-                && !saw(EventTypes.SCALED_UP)) {
-            return RecoveryPhase.SCALE_UP;
-        } else if (time.seconds() != null
+    private DecidingWait describe(RecoveryPhase phase, Map<String, String> timers) {
+        WorkloadSpec stated = run.stated().workloads().get(run.scenario.workloads().indexOf(workload));
+        WaitSettings settings = new WaitSettings(run.stated(), stated, time, events);
+        if (isBlocked(phase)) {
+            String condition = eviction().or(this::obstacle).or(this::recurrence).orElse(null);
+            return settings.of(condition == null ? phase : RecoveryPhase.FAULT, condition, null);
+        }
+        boolean away = phase == RecoveryPhase.READMIT || phase == RecoveryPhase.TRAFFIC_SWITCH;
+        return settings.of(phase, away ? eviction().orElse(null) : null, timers.get(phase.id()));
+    }
+
+    /** Returns the wait of clients or users that a phase hides, or else that phase. */
+    private RecoveryPhase clientWait(RecoveryPhase phase) {
+        if (time.seconds() != null
                 && workload.retry().backoff() instanceof RetrySpec.Delay fixed
                 && Math.abs(fixed.delay().median() / 1e9 - time.seconds()) < time.seconds() / 2) {
             return RecoveryPhase.RETRY;
         }
         boolean heldBack = time.seconds() != null
-                && (RecoveryPhase.FAULT.is(id) || RecoveryPhase.READMIT.is(id))
+                && (phase == RecoveryPhase.FAULT || phase == RecoveryPhase.READMIT)
                 && usersWereMoving();
-        return heldBack ? RecoveryPhase.TRAFFIC_SWITCH : RecoveryPhase.of(id).orElse(RecoveryPhase.UNEXPLAINED);
+        return heldBack ? RecoveryPhase.TRAFFIC_SWITCH : phase == RecoveryPhase.FAULT && isScalingUp() ? RecoveryPhase.SCALE_UP : phase;
+    }
+
+    private boolean isScalingUp() {
+        return workload.hosted()
+                && workload.application().capacity() < 1
+                && saw(EventTypes.TRAFFIC_SWITCHED)
+                && !saw(EventTypes.SCALED_UP);
+    }
+
+    /** Returns the longest timer of the phase that a step belongs to. */
+    private String timerOf(Deadline step, RecoveryPhase phase) {
+        return switch (step.kind()) {
+            case ALARM_ACTION -> phase == RecoveryPhase.DECIDE ? "monitoring.reaction" : "monitoring.period";
+            case RECOVERY_STEP, RESTORE, APPLICATION ->
+                run.world.timers().dueIn((long) (time.from() * 1e9), step.dueNanos(), phase::isTimedBy).stream()
+                        .map(each -> each.setting().id())
+                        .findFirst()
+                        .orElse(step.setting());
+            default -> step.setting();
+        };
     }
 
     /** Returns true if a switch to the standby began early in the outage, and some users never followed it. */
@@ -171,13 +172,14 @@ final class OutageWait {
     }
 
     /** Returns the pending step that an open outage waits for. The database must work before users can move or reconnect. */
-    private Optional<Deadline> nextStep() {
-        if (workload.hosted() && workload.application().standby() == null && run.surroundings.application.isDown()) {
+    private Optional<Deadline> nextStep(RecoveryPhase current) {
+        if (workload.hosted() && !hasStandby() && run.surroundings.application.isDown()) {
             return Optional.empty(); // No step of the database brings this application back.
         }
         for (DeadlineKind kind : List.of(
                 DeadlineKind.RECOVERY_STEP,
                 DeadlineKind.RESTORE,
+                DeadlineKind.REBUILD,
                 DeadlineKind.TRAFFIC_SWITCH,
                 DeadlineKind.READMISSION,
                 DeadlineKind.OPERATION,
@@ -186,27 +188,41 @@ final class OutageWait {
                 DeadlineKind.DNS,
                 DeadlineKind.DEAD_CONNECTION)) {
             for (Deadline each : pending) {
-                if (each.kind() == kind && concerns(each)) {
+                if (each.kind() == kind && canEnd(each, current) && concerns(each, current)) {
                     return Optional.of(each);
                 }
             }
         }
-        return Optional.empty();
+        return Optional.of(Deadline.at(DeadlineKind.DEAD_CONNECTION, "", "timeout", run.simulation.now()))
+                .filter(each -> canEnd(each, current) && waitsOnFormerWriter());
+    }
+
+    /** Returns true if a step can remove what the requests were last seen to wait for. */
+    private boolean canEnd(Deadline step, RecoveryPhase seen) {
+        return switch (seen) {
+            case NO_QUORUM -> "aurora.segment-repair".equals(step.setting());
+            case LAG_LIMIT -> step.kind() == DeadlineKind.REBUILD;
+            case MISSING_TABLE, WRONG_DATA, SATURATION -> step.kind() != DeadlineKind.DEAD_CONNECTION;
+            case DEAD_CONNECTION -> step.kind() == DeadlineKind.DEAD_CONNECTION;
+            default -> isBlocked(seen);
+        };
     }
 
     private boolean saw(String type) {
         return events.stream().anyMatch(each -> each.type().equals(type) && each.at() >= time.from());
     }
 
-    private boolean concerns(Deadline step) {
+    private boolean concerns(Deadline step, RecoveryPhase seen) {
         return switch (step.kind()) {
             case TRAFFIC_SWITCH, DNS -> step.subject().equals(workload.name()) && !step.threatens();
             case ALARM_ACTION -> step.setting() != null;
             case DEAD_CONNECTION ->
                 step.subject().equals(workload.name())
                         && (!workload.routing().failover().isEmpty()
+                                || saw(EventTypes.FAILOVER_DONE)
                                 || obstacle().isEmpty());
             case READMISSION -> step.subject().equals(workload.routing().home());
+            case REBUILD -> step.subject().equals(time.region()) || seen == RecoveryPhase.LAG_LIMIT;
             case APPLICATION -> workload.hosted();
             default -> true;
         };
@@ -214,19 +230,17 @@ final class OutageWait {
 
     private RecoveryPhase phaseOf(Deadline step) {
         return switch (step.kind()) {
-            case RESTORE -> RecoveryPhase.RESTORE;
-            case TRAFFIC_SWITCH, APPLICATION -> RecoveryPhase.TRAFFIC_SWITCH;
+            case RESTORE -> saw(EventTypes.CLUSTER_RESTORED) ? RecoveryPhase.REPOINT : saw(EventTypes.RESTORE_ORDERED) ? RecoveryPhase.RESTORE : RecoveryPhase.DECIDE;
+            case TRAFFIC_SWITCH, APPLICATION -> isScalingUp() ? RecoveryPhase.SCALE_UP : RecoveryPhase.TRAFFIC_SWITCH;
             case OPERATION -> RecoveryPhase.DECIDE;
             case ALARM_ACTION -> saw(EventTypes.ALARM_RAISED) ? RecoveryPhase.DECIDE : RecoveryPhase.DETECT;
             case DNS -> saw(EventTypes.ENDPOINT_UNHEALTHY) ? RecoveryPhase.DNS : RecoveryPhase.DETECT;
             case DEAD_CONNECTION -> RecoveryPhase.DEAD_CONNECTION;
             default ->
-                step.setting().equals("journal.catch-up-rate")
-                        ? RecoveryPhase.REBUILD
-                        : Stream.of(RecoveryPhase.values())
-                                .filter(each -> each.parameters().contains(step.setting()))
-                                .findFirst()
-                                .orElseThrow();
+                Stream.of(RecoveryPhase.values())
+                        .filter(each -> each.isTimedBy(step.setting()))
+                        .findFirst()
+                        .orElseThrow();
         };
     }
 
@@ -249,9 +263,13 @@ final class OutageWait {
             return Optional.empty();
         }
         return Optional.of(home + " was evicted, and " + serving.get(0) + " still serves"
-                + (workload.routing().failover().isEmpty()
+                + (workload.routing().failover().isEmpty() && !hasStandby()
                         ? ", but clients are not routed there (routing.failover)"
                         : ""));
+    }
+
+    private boolean hasStandby() {
+        return workload.hosted() && workload.application().standby() != null;
     }
 
     private Optional<String> recurrence() {
@@ -267,9 +285,11 @@ final class OutageWait {
         int endpoint = run.architecture.span().several()
                 ? run.world.geography().regionIndex(workload.routing().home())
                 : 0;
-        String consequence = evidence.remedies().contains(OutageEvidence.FAILOVER_ROUTING)
+        String consequence = evidence.remedies().contains(OutageEvidence.FAILOVER_ROUTING) && !hasStandby()
                 ? ", and clients are not routed to another region (routing.failover)"
-                : ", and service waits for the repair";
+                : saw(EventTypes.FAILOVER_DONE)
+                        ? ", and clients have not followed the failover"
+                        : ", and service waits for the repair";
         Optional<String> found = run.obstacles.during(time, endpoint).map(each -> each + consequence);
         for (int region = 0;
                 found.isEmpty()

@@ -108,7 +108,7 @@ final class ResultOfRun {
         List<SystemEvent> events = measured.isEmpty() ? List.of() : builder.events();
         List<Deadline> pending = measured.isEmpty() || of.driven ? List.of() : of.pending.all(events);
         if (!of.driven) {
-            measured.replaceAll(each -> OutageWait.addTo(each, of, new PoolFindings(of, builder), events, pending));
+            measured.replaceAll(each -> OutageWait.addTo(each, of, events, pending));
         }
         List<FaultResult> faults = new FaultDeadlines(of, pending)
                 .addTo(standsAlone ? Judge.withoutUntested(measured) : measured, standsAlone);

@@ -6,6 +6,7 @@ import dsqlsim.architecture.Topology;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Target;
 import dsqlsim.fault.internal.ResponseRule;
+import dsqlsim.kernel.internal.TimerLog;
 import dsqlsim.ledger.Settings;
 import dsqlsim.measure.MeasurePlan;
 import dsqlsim.measure.MeasurePlan.Engine;
@@ -140,7 +141,7 @@ final class ScenarioFacts {
         };
     }
 
-    ScenarioTraits traits(Keyspace keyspace, Architecture architecture) {
+    ScenarioTraits traits(Keyspace keyspace, Architecture architecture, TimerLog timers) {
         List<ClientTraits> clients = scenario.workloads().stream()
                 .map(each -> new ClientTraits(
                         geography.regionIndex(each.routing().home()),
@@ -157,7 +158,8 @@ final class ScenarioFacts {
                 index -> index < scenario.faults().size()
                         && ResponseRule.isMild(scenario.faults().get(index)),
                 index -> index < scenario.faults().size()
-                        && scenario.faults().get(index).action().effect().fluctuates());
+                        && scenario.faults().get(index).action().effect().fluctuates(),
+                timers);
     }
 
     /** The index of the only full region that a fault names; -1 if there is none. */

@@ -10,9 +10,9 @@ import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.internal.ConnectionLimit;
+import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.internal.RdsInstance;
 import dsqlsim.surroundings.MonitorSpec;
 import dsqlsim.workload.ApplicationSpec.SwitchKind;
 import dsqlsim.workload.PoolPolicy;
@@ -39,13 +39,12 @@ record WaitSettings(Scenario scenario, WorkloadSpec workload, RecoveryTime time,
             case RETRY -> retryTimer();
             case DETECT -> timer == null ? dnsTimer(null) : timer;
             case SYNC_STANDBY -> "self-managed.standby";
-            case RESTORE -> restoreTimer();
             case DEAD_CONNECTION ->
                 "timeout".equals(timer) ? timer : clientTimer(false).orElse("timeout");
             case RESUME -> timer == null ? clientTimer(true).orElse(null) : timer;
             case READ_ONLY_CONNECTION -> "connections.max-age";
             case SATURATION, CATCH_UP ->
-                OutageEvidence.POOL.equals(time.downtime().evidence().subjects().get(phase.id()))
+                OutageEvidence.POOL.equals(Outages.subject(time, phase))
                         ? "connections.pool"
                         : connectionLimit(phase);
             case SCALE -> scenario.settings().asked("aurora.acu-burst") ? "aurora.acu-range" : timer;
@@ -53,22 +52,17 @@ record WaitSettings(Scenario scenario, WorkloadSpec workload, RecoveryTime time,
             case TRAFFIC_SWITCH -> trafficTimer(timer);
             case DNS -> dnsTimer(timer);
             case DECIDE -> timer == null ? operatorTimer() : timer;
-            case REPOINT, REBUILD -> timer == null ? onlyParameter(phase) : timer;
             default -> timer;
         };
         if (setting == null) {
             return new DecidingWait(phase.id(), condition, null, null);
-        }
-        setting = setting.replaceAll("^monitoring[.].*[.](period|reaction)$", "monitoring.$1");
-        if (RdsInstance.isIn(scenario)) {
-            setting = setting.replaceAll("^aurora[.](promotion-time|dns-update)", "rds.$1");
         }
         return new DecidingWait(phase.id(), condition, path(setting), value(setting));
     }
 
     /** Returns the parameter of the connection limit that a phase saturated; null for another resource. */
     private String connectionLimit(RecoveryPhase phase) {
-        return ConnectionLimit.ofSubject(time.downtime().evidence().subjects().get(phase.id()))
+        return ConnectionLimit.ofSubject(Outages.subject(time, phase))
                 .map(each -> each.setting(scenario.settings().asked("router.max-connections")))
                 .orElse(null);
     }
@@ -105,16 +99,6 @@ record WaitSettings(Scenario scenario, WorkloadSpec workload, RecoveryTime time,
         return clientTimer(true)
                 .filter(each -> ownNanos(each) >= ownNanos(backoff))
                 .orElse(backoff);
-    }
-
-    /** A restore has a fixed part, and one that grows with the data. */
-    private String restoreTimer() {
-        double seconds = RecoveryPhase.RESTORE.secondsIn(time.parts());
-        return Stream.of("backup.dsql-restore-time", "backup.restore-time", "self-managed.provision")
-                .filter(each -> scenario.settings().asked(each)
-                        && scenario.settings().distribution(each).quantile(0.99) / 1e9 > seconds / 2)
-                .findFirst()
-                .orElse("backup.restore-bandwidth");
     }
 
     /** Returns the first limit that ends the wait for a silent server; empty if the outage was shorter. */
@@ -165,7 +149,7 @@ record WaitSettings(Scenario scenario, WorkloadSpec workload, RecoveryTime time,
         double cached = last(EventTypes.DNS_CACHE_EXPIRED)
                         .orElse(time.from() + time.downtime().total())
                 - last(EventTypes.REROUTED).orElse(Double.MAX_VALUE);
-        double half = RecoveryPhase.DNS.secondsIn(time.parts()) / 2;
+        double half = RecoveryPhase.DNS.secondsIn(Outages.parts(time)) / 2;
         return timer.endsWith("dns-update")
                         && cached > half
                         && scenario.settings().nanos("aurora.dns-ttl") / 1e9 > half
@@ -174,7 +158,7 @@ record WaitSettings(Scenario scenario, WorkloadSpec workload, RecoveryTime time,
     }
 
     private String operatorTimer() {
-        return ownNanos("decision-time") / 1e9 > RecoveryPhase.DECIDE.secondsIn(time.parts()) / 2
+        return ownNanos("decision-time") / 1e9 > RecoveryPhase.DECIDE.secondsIn(Outages.parts(time)) / 2
                 ? "decision-time"
                 : null;
     }
@@ -187,13 +171,6 @@ record WaitSettings(Scenario scenario, WorkloadSpec workload, RecoveryTime time,
         return fault.action() instanceof Operate order
                 ? order.decisionNanos()
                 : fault.action() instanceof Restore restore ? restore.decisionNanos() : 0;
-    }
-
-    /** Returns the only parameter of a phase that the run used; null if it used several. */
-    private String onlyParameter(RecoveryPhase phase) {
-        List<String> used =
-                phase.parameters().stream().filter(scenario.settings()::asked).toList();
-        return used.size() == 1 ? used.get(0) : null;
     }
 
     private Optional<Double> last(String type) {

@@ -1,9 +1,10 @@
 package dsqlsim.surroundings;
 
-import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Event.Deferred;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.kernel.internal.Occurrences;
+import dsqlsim.kernel.internal.TimerSetting;
 import dsqlsim.surroundings.Alarm.Datapoints;
 import dsqlsim.surroundings.Inquiry.Respondent;
 import dsqlsim.surroundings.MonitorSpec.AlarmSpec;
@@ -162,13 +163,14 @@ public final class Monitor extends Node {
     private void inform() {
         if (spec.order() != null) {
             long key = occurrences.next(Randomness.key(randomKey, "alarm"));
-            long reaction = spec.reaction().sample(Randomness.mix(key + 1));
-            actsAtNanos = (long) ((double) world.now() + spec.notification().sample(key) + reaction);
+            long reaction = world.timers().start(new TimerSetting("monitoring.reaction", spec.reaction()), Randomness.mix(key + 1));
+            long notification = world.timers().start(new TimerSetting("monitoring.notification", spec.notification()), key);
+        actsAtNanos = (long) ((double) world.now() + notification + reaction);
             new Timer(
                             this,
                             MonitorKinds.NOTIFICATION,
                             () -> world.simulation().after(reaction, new Deferred(MonitorKinds.REACTION, this::act)))
-                    .set(spec.notification().sample(key));
+                    .set(notification);
         }
     }
 

@@ -5,6 +5,7 @@ import dsqlsim.kernel.Invariant;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.Recycler;
 import dsqlsim.kernel.Simulation;
+import dsqlsim.kernel.internal.TimerLog;
 import dsqlsim.txn.Observer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,6 +19,7 @@ import java.util.function.Supplier;
 /** Every node, and the links between them. */
 public final class World {
     private final Simulation simulation;
+    private final TimerLog timers = new TimerLog(this::now);
     private final Geography geography;
     private final NetworkLatency latency;
     private final BiFunction<Node, Long, Clock> clocks;
@@ -99,6 +101,11 @@ public final class World {
 
     public long now() {
         return simulation.now();
+    }
+
+    /** Returns the log through which recovery steps sample their lengths. */
+    public TimerLog timers() {
+        return timers;
     }
 
     public long seed() {

@@ -1,18 +1,15 @@
 package dsqlsim.report.internal;
 
 import dsqlsim.event.EventTypes;
-import dsqlsim.report.Degradation;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Figures;
 import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.SystemEvent;
-import dsqlsim.report.ServiceReturn;
 import dsqlsim.report.WorkloadResult;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -51,9 +48,7 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
 
     /** Returns the wait of an outage; null without an outage, and in older files. */
     public static DecidingWait waitOf(RecoveryTime time) {
-        return time.downtime() == null || time.downtime().evidence() == null
-                ? null
-                : time.downtime().evidence().waitedFor();
+        return Outages.evidence(time).waitedFor();
     }
 
     /** Returns the cause without its setting and value, as a stable title. */
@@ -61,23 +56,8 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
         DecidingWait wait = waitOf(time);
         OutageEvidence evidence =
                 time.downtime() == null ? null : time.downtime().evidence();
-        ServiceReturn service = ServiceReturn.of(time);
-        Degradation degradation = service.degradation();
-        String id = time.parts().entrySet().stream()
-                .max(Map.Entry.comparingByValue())
-                .map(Map.Entry::getKey)
-                .orElse(evidence == null ? null : evidence.cause());
-        String subject =
-                evidence == null || id == null ? null : evidence.subjects().get(id);
-        if (degradation != null && service.after() != null && !degradation.ended()) {
-            id = degradation.cause().kind();
-            subject = degradation.cause().subject();
-        }
-        if (wait != null && !wait.phase().equals(id)) {
-            id = wait.phase();
-            subject = evidence.subjects().get(id);
-        }
-        RecoveryPhase phase = RecoveryPhase.of(id).orElse(RecoveryPhase.UNEXPLAINED);
+        RecoveryPhase phase = Outages.phase(time);
+        String subject = Outages.subject(time, phase);
         if (wait != null && wait.condition() != null) {
             String condition = DetectorNotes.evictionExplains(result, time, phase)
                     ? wait.condition() + "; the model's inferred detector (health.*) decided that eviction"
@@ -214,8 +194,9 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
         return !stranded.isEmpty();
     }
 
-    /** Returns the cause as a sentence without its full stop. */
+    /** Returns the cause as a sentence without its full stop. The name of a region or node keeps its case. */
     public String title() {
-        return Character.toUpperCase(clause.charAt(0)) + clause.substring(1);
+        boolean startsWithName = clause.split(" ", 2)[0].contains("-");
+        return startsWithName ? clause : Character.toUpperCase(clause.charAt(0)) + clause.substring(1);
     }
 }

@@ -1,5 +1,7 @@
 package dsqlsim.report.internal;
 
+import dsqlsim.report.Degradation;
+import dsqlsim.report.Degradation.DegradationCause;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OutageEvidence;
@@ -33,6 +35,31 @@ public final class Outages {
     /** Returns the seconds by phase. Those of an open outage count up to the end of the run. */
     public static Map<String, Double> parts(RecoveryTime time) {
         return time.parts().isEmpty() ? evidence(time).soFar() : time.parts();
+    }
+
+    /** Returns the main phase of an outage. Drills and older files store no wait, so theirs comes from the phases. */
+    public static RecoveryPhase phase(RecoveryTime time) {
+        OutageEvidence evidence = evidence(time);
+        return RecoveryPhase.of(evidence.waitedFor() == null ? null : evidence.waitedFor().phase())
+                .or(() -> lastingDegradation(time).flatMap(each -> RecoveryPhase.of(each.kind())))
+                .or(() -> RecoveryPhase.of(evidence.cause()))
+                .orElseGet(() -> RecoveryPhase.longest(time.parts()));
+    }
+
+    /** Returns the contended row or saturated resource of a phase; null if there is none. */
+    public static String subject(RecoveryTime time, RecoveryPhase phase) {
+        return lastingDegradation(time)
+                .filter(each -> phase.is(each.kind()))
+                .map(DegradationCause::subject)
+                .orElse(evidence(time).subjects().get(phase.id()));
+    }
+
+    /** Returns the cause of a degradation that remained until the run ended, although service had returned. */
+    public static Optional<DegradationCause> lastingDegradation(RecoveryTime time) {
+        ServiceReturn service = ServiceReturn.of(time);
+        return Optional.ofNullable(service.degradation())
+                .filter(each -> service.after() != null && !each.ended())
+                .map(Degradation::cause);
     }
 
     /** Returns the findings about an outage. They are empty without an outage, and in older files. */

@@ -1,10 +1,10 @@
 package dsqlsim.report.internal;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The phases into which an outage is divided, each with the model parameters that can set its length. This is the only such table: ranges,
@@ -141,6 +141,9 @@ public enum RecoveryPhase {
     IDLE("idle", "waiting for the next request"),
     UNEXPLAINED("unexplained", "unexplained");
 
+    /** The waits of clients and users that begin with the fault, and run beside the steps of the database. */
+    public static final List<RecoveryPhase> OF_CLIENTS = List.of(REROUTE, DEAD_CONNECTION, TRAFFIC_SWITCH);
+
     private final String id;
     private final String label;
 
@@ -197,6 +200,30 @@ public enum RecoveryPhase {
         return parameters;
     }
 
+    /** Returns true if the timer of a setting can run in this phase. That includes settings that no range varies. */
+    public boolean isTimedBy(String setting) {
+        return switch (setting) {
+            case "aurora-global.rebuild-time" -> this == REBUILD || this == RESTORE || this == LAG_LIMIT;
+            case "lifecycle.peer-time" -> this == RESTORE;
+            case "journal.catch-up-rate" -> this == REBUILD;
+            case "application.decision-time" -> this == TRAFFIC_SWITCH;
+            default -> parameters.contains(setting);
+        };
+    }
+
+    /** Returns the main phase of an outage: the longest one. The steps in the shadow of a client's wait count towards that wait. */
+    public static RecoveryPhase longest(Map<String, Double> parts) {
+        Map<RecoveryPhase, Double> weights = new LinkedHashMap<>();
+        parts.forEach((id, seconds) -> {
+            RecoveryPhase phase = of(id).orElse(UNEXPLAINED);
+            weights.merge(phase.isShadowed(parts) ? parallelWait(parts).orElse(RETRY) : phase, seconds, Double::sum);
+        });
+        return weights.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse(UNEXPLAINED);
+    }
+
     /** Returns true if {@code id}, which may be null, names this phase. */
     public boolean is(String id) {
         return this.id.equals(id);
@@ -224,7 +251,7 @@ public enum RecoveryPhase {
         // A successor serves only after the old leader's lease, which has run since the fault.
         boolean leased =
                 ELECT.isIn(parts) && !EVICT.isIn(parts) && !DNS.isIn(parts) && RESUME.secondsIn(parts) > 2 * tenth;
-        return Stream.of(REROUTE, DEAD_CONNECTION, TRAFFIC_SWITCH)
+        return OF_CLIENTS.stream()
                 .filter(each -> each.secondsIn(parts) >= Math.max(1, tenth) && !DECIDE.isIn(parts))
                 .max(Comparator.comparingDouble(each -> each.secondsIn(parts)))
                 .or(() -> leased ? Optional.of(RESUME) : Optional.empty());

@@ -68,7 +68,7 @@ public final class ApplicationTier {
                 continue;
             }
             int users = world.geography().regionIndex(spec.region());
-            Distribution healthCheck = settings.distribution("application.health-check");
+            Distribution healthCheck = settings.timer("application.health-check");
             long zonalShift = settings.nanos("application.zonal-shift");
             List<RegionalFleet> fleets = new ArrayList<>();
             fleets.add(new RegionalFleet(grid, steps, spec, users, healthCheck, zonalShift));

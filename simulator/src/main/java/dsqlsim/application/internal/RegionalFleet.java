@@ -1,10 +1,10 @@
 package dsqlsim.application.internal;
 
-import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.architecture.Connection;
 import dsqlsim.event.EventTypes;
-import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.kernel.internal.Occurrences;
+import dsqlsim.kernel.internal.TimerSetting;
 import dsqlsim.txn.Attempt;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.internal.Hosting;
@@ -93,7 +93,7 @@ final class RegionalFleet implements Hosting.Fleet {
     private final PendingSteps steps;
     private final WorkloadSpec spec;
     private final int userRegion;
-    private final Distribution healthCheck;
+    private final TimerSetting healthCheck;
     private final long zonalShiftNanos;
     private final long key;
     private final List<ZoneTarget> targets = new ArrayList<>();
@@ -112,7 +112,7 @@ final class RegionalFleet implements Hosting.Fleet {
             PendingSteps steps,
             WorkloadSpec spec,
             int userRegion,
-            Distribution healthCheck,
+            TimerSetting healthCheck,
             long zonalShiftNanos) {
         this.world = grid.world;
         this.grid = grid;
@@ -149,7 +149,7 @@ final class RegionalFleet implements Hosting.Fleet {
                 int change = ++target.changes;
                 if (!target.serving) {
                     steps.after(
-                            healthCheck.sample(Randomness.key(Randomness.key(key, target.zone), change)),
+                            world.timers().start(healthCheck, Randomness.key(Randomness.key(key, target.zone), change)),
                             () -> remove(target, change));
                 }
             }
@@ -244,7 +244,7 @@ final class RegionalFleet implements Hosting.Fleet {
 
     /** Samples the time that the load balancer needs to find all its instances unhealthy. */
     long detectionNanos() {
-        return healthCheck.sample(occurrences.next(Randomness.key(key, "detection")));
+        return world.timers().start(healthCheck, occurrences.next(Randomness.key(key, "detection")));
     }
 
     boolean isServing() {

@@ -2,6 +2,7 @@ package dsqlsim.application.internal;
 
 import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.kernel.internal.TimerSetting;
 import dsqlsim.txn.internal.Deadline;
 import dsqlsim.txn.internal.Deadline.DeadlineKind;
 import dsqlsim.workload.ApplicationSpec;
@@ -166,7 +167,8 @@ final class TrafficSwitch {
     private void healthChanged() {
         if (operatorResponds && !deciding && !takenOut[HOME] && !checks.isHealthy(HOME)) {
             deciding = true;
-            steps.after(application.decision().sample(Randomness.key(key, changes.size())), () -> {
+            TimerSetting decision = new TimerSetting("application.decision-time", application.decision());
+            steps.after(world.timers().start(decision, Randomness.key(key, changes.size())), () -> {
                 deciding = false;
                 takenOut[HOME] |= !checks.isHealthy(HOME);
                 answer();

@@ -3,6 +3,7 @@ package dsqlsim.architecture.aurora;
 import dsqlsim.engine.EngineConfig;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Station;
+import dsqlsim.kernel.internal.TimerSetting;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.internal.AcuRange;
@@ -28,7 +29,7 @@ final class AuroraConfig {
 
     final Distribution persist;
     final long storageResend;
-    final Distribution segmentRepair;
+    final TimerSetting segmentRepair;
     final int readers;
     final boolean standbyReads;
     final String readerTiers;
@@ -37,19 +38,19 @@ final class AuroraConfig {
     final boolean lagPerRead;
     final long heartbeat;
     final long detect;
-    final Distribution promotionTime;
-    final Distribution restartTime;
-    final Distribution rebootTime;
+    final TimerSetting promotionTime;
+    final TimerSetting restartTime;
+    final TimerSetting rebootTime;
     final long restartGrace;
-    final Distribution demotionTime;
-    final Distribution recreationTime;
+    final TimerSetting demotionTime;
+    final TimerSetting recreationTime;
     final boolean recreatesInSameZone;
     final boolean restartsOnDemotion;
     final boolean restartsLocalReaders;
     final boolean restartsSecondaryReaders;
     final boolean restartsOnRoleChange;
     final boolean stopsOnRoleChange;
-    final Distribution instanceCreation;
+    final TimerSetting instanceCreation;
     /** True if the driver, or RDS Proxy, follows the cluster's topology instead of DNS. */
     final boolean wrapper;
 
@@ -60,8 +61,8 @@ final class AuroraConfig {
     final boolean proxyNeedsReader;
     final long proxyDelay;
     final long proxyWait;
-    final Distribution dnsUpdate;
-    final Distribution plannedDnsUpdate;
+    final TimerSetting dnsUpdate;
+    final TimerSetting plannedDnsUpdate;
     final long dnsTtl;
     final boolean agesDnsCache;
     final long topologyPoll;
@@ -78,18 +79,18 @@ final class AuroraConfig {
     final boolean dbRpoEverywhere;
     final boolean headless;
     final boolean regionalEndpoints;
-    final Distribution failoverTime;
+    final TimerSetting failoverTime;
     final Distribution fenceTime;
     final long fenceWait;
-    final Distribution switchoverTime;
+    final TimerSetting switchoverTime;
     final Distribution completionTime;
     final long switchoverTimeout;
-    final Distribution rebuildTime;
-    final Distribution globalDnsUpdate;
+    final TimerSetting rebuildTime;
+    final TimerSetting globalDnsUpdate;
     final String forwarding;
     final long forwardingIdle;
     final double forwardingShare;
-    final Distribution repoint;
+    final TimerSetting repoint;
 
     AuroraConfig(Settings settings, boolean serializable, boolean readersAsked, boolean global) {
         deployment = global ? RdsDeployment.NONE : RdsDeployment.of(RdsDeployment.ARCHITECTURE, settings::text);
@@ -106,7 +107,7 @@ final class AuroraConfig {
         this.readersAsked = readersAsked;
         persist = settings.distribution("aurora.persist");
         storageResend = settings.nanos("aurora.storage-resend");
-        segmentRepair = settings.distribution("aurora.segment-repair");
+        segmentRepair = settings.timer("aurora.segment-repair");
         readers = (int) Math.min(15, settings.number("aurora.readers"));
         standbyReads = !rds && settings.on("aurora.standby-reads");
         readerTiers = settings.text("aurora.reader-tiers");
@@ -115,19 +116,19 @@ final class AuroraConfig {
         lagPerRead = settings.text("aurora.reader-lag-per").equals("read");
         heartbeat = Math.max(1, settings.nanos("aurora.heartbeat"));
         detect = settings.nanos("aurora.failover-detect");
-        promotionTime = settings.distribution(rds ? "rds.promotion-time" : "aurora.promotion-time");
-        restartTime = settings.distribution("aurora.restart-time");
-        rebootTime = settings.distribution("aurora.reboot-time");
+        promotionTime = settings.timer(rds ? "rds.promotion-time" : "aurora.promotion-time");
+        restartTime = settings.timer("aurora.restart-time");
+        rebootTime = settings.timer("aurora.reboot-time");
         restartGrace = settings.nanos("aurora.restart-grace");
-        demotionTime = specific(settings, "aurora.demotion-time", "aurora.restart-time");
-        recreationTime = settings.distribution("aurora.recreation-time");
+        demotionTime = settings.timer("aurora.demotion-time", "aurora.restart-time");
+        recreationTime = settings.timer("aurora.recreation-time");
         recreatesInSameZone = settings.text("aurora.recreation-zone").equals("same");
         restartsOnDemotion = settings.text("aurora.demotion").equals("restart");
         restartsLocalReaders = settings.text("aurora.reader-restart").equals("all");
         restartsSecondaryReaders = !settings.text("aurora.reader-restart").equals("none");
         restartsOnRoleChange = !settings.text("aurora-global.role-change").equals("keep-running");
         stopsOnRoleChange = settings.text("aurora-global.role-change").equals("stop");
-        instanceCreation = settings.distribution("aurora.instance-creation");
+        instanceCreation = settings.timer("aurora.instance-creation");
         proxy = settings.text("aurora.driver").equals("proxy");
         monitorsHosts = !settings.text("aurora.driver").equals("dns");
         wrapper = proxy || (monitorsHosts && !rds); // The standby of an RDS instance has no address for a driver.
@@ -136,10 +137,10 @@ final class AuroraConfig {
                 && settings.text("aurora.proxy-reads").equals("readers");
         proxyDelay = proxy ? settings.nanos("aurora.proxy-delay") : 0;
         proxyWait = proxy ? settings.nanos("aurora.proxy-wait") : 0;
-        dnsUpdate = settings.distribution(rds ? "rds.dns-update" : "aurora.dns-update");
+        dnsUpdate = settings.timer(rds ? "rds.dns-update" : "aurora.dns-update");
         plannedDnsUpdate = rds && !settings.overridden("aurora.planned-dns-update")
                 ? dnsUpdate
-                : specific(settings, "aurora.planned-dns-update", "aurora.dns-update");
+                : settings.timer("aurora.planned-dns-update", "aurora.dns-update");
         dnsTtl = settings.nanos("aurora.dns-ttl");
         agesDnsCache = settings.text("aurora.dns-cache-age").equals("random");
         topologyPoll = settings.nanos("aurora.topology-poll");
@@ -155,23 +156,18 @@ final class AuroraConfig {
         dbRpoEverywhere = settings.text("aurora-global.db-rpo-in").equals("all-regions");
         headless = settings.on("aurora-global.headless");
         regionalEndpoints = settings.text("aurora-global.endpoint").equals("regional");
-        failoverTime = settings.distribution("aurora-global.failover-time");
+        failoverTime = settings.timer("aurora-global.failover-time");
         fenceTime = settings.distribution("aurora-global.fence-time");
         fenceWait = settings.nanos("aurora-global.fence-wait");
-        switchoverTime = settings.distribution("aurora-global.switchover-time");
+        switchoverTime = settings.timer("aurora-global.switchover-time");
         completionTime = settings.distribution("aurora-global.completion-time");
         switchoverTimeout = settings.nanos("aurora-global.switchover-timeout");
-        rebuildTime = settings.distribution("aurora-global.rebuild-time");
-        globalDnsUpdate = settings.distribution("aurora-global.dns-update");
+        rebuildTime = settings.timer("aurora-global.rebuild-time");
+        globalDnsUpdate = settings.timer("aurora-global.dns-update");
         forwarding = settings.text("aurora-global.write-forwarding");
         forwardingIdle = settings.nanos("aurora-global.forwarding-idle");
         forwardingShare = forwards() ? settings.number("aurora-global.forwarding-share") : 0;
-        repoint = forwards() && regionalEndpoints ? settings.distribution("aurora-global.repoint") : Distribution.ZERO;
-    }
-
-    /** Returns the parameter for a special case, unless the scenario sets only the general one. */
-    private static Distribution specific(Settings settings, String id, String generalId) {
-        return settings.distribution(settings.overridden(generalId) && !settings.overridden(id) ? generalId : id);
+        repoint = forwards() && regionalEndpoints ? settings.timer("aurora-global.repoint") : new TimerSetting("", Distribution.ZERO);
     }
 
     /** True if secondaries forward writes. */

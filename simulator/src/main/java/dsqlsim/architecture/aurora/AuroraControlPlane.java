@@ -1,14 +1,14 @@
 package dsqlsim.architecture.aurora;
 
-import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.architecture.aurora.ClusterMessages.Beat;
 import dsqlsim.architecture.aurora.ClusterMessages.DemotionOrder;
 import dsqlsim.architecture.aurora.ClusterMessages.PromotionOrder;
 import dsqlsim.architecture.aurora.GlobalMessages.SwitchoverMessage;
 import dsqlsim.architecture.aurora.Takeover.Closing;
 import dsqlsim.event.EventTypes;
-import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.kernel.internal.Occurrences;
+import dsqlsim.kernel.internal.TimerSetting;
 import dsqlsim.txn.internal.Deadline;
 import dsqlsim.world.Message;
 import dsqlsim.world.Node;
@@ -138,18 +138,17 @@ final class AuroraControlPlane extends Node {
     }
 
     void addDeadlines(List<Deadline> all) {
-        Deadline.addStep(
-                all,
-                "DNS names the new writer",
-                changesRegion
-                        ? "aurora-global.dns-update"
-                        : planned ? "aurora.planned-dns-update" : "aurora.dns-update",
-                naming.dueNanos());
-        Deadline.addStep(all, "the new instance is ready", "aurora.instance-creation", additions.creation.dueNanos());
+        Deadline.addStep(all, "DNS names the new writer", dnsUpdate(changesRegion, planned).id(), naming.dueNanos());
+        Deadline.addStep(all, "the new instance is ready", config.instanceCreation.id(), additions.creation.dueNanos());
         if (promoting != null) {
-            Deadline.addStep(all, "the standby is promoted", "aurora.promotion-time", promoting.bootsAtNanos());
+            Deadline.addStep(all, "the standby is promoted", config.promotionTime.id(), promoting.bootsAtNanos());
+        } else if (!creating && writer != null && writer.bootsAtNanos() != Long.MAX_VALUE) {
+            Deadline.addStep(all, "the writer has restarted", writer.bootSetting(), writer.bootsAtNanos());
+        } else if (!creating && writer != null && up() && world.now() - writerHeardAtNanos() > 2 * config.heartbeat) {
+            long due = (long) ((double) writerHeardAtNanos() + config.detect + config.heartbeat);
+            Deadline.addStep(all, "the failure is detected", "aurora.failover-detect", due);
         } else if (!waitsForPlace) {
-            Deadline.addStep(all, "the writer is recreated", "aurora.recreation-time", creation.dueNanos());
+            Deadline.addStep(all, "the writer is recreated", config.recreationTime.id(), creation.dueNanos());
         }
     }
 
@@ -184,7 +183,7 @@ final class AuroraControlPlane extends Node {
         if (promoting != null) {
             // The crash recovery of an RDS standby has a long tail, and no other instance would be faster.
             boolean recovers = config.deployment.isInstance() && promoting.bootsAtNanos() != Long.MAX_VALUE;
-            boolean late = !recovers && world.now() - promotingSince > PATIENCE + config.promotionTime.median();
+            boolean late = !recovers && world.now() - promotingSince > PATIENCE + config.promotionTime.length().median();
             if (late || !hears(promoting) && world.now() - promotingSince > config.detect) {
                 promoting = null;
                 planned = false;
@@ -211,7 +210,7 @@ final class AuroraControlPlane extends Node {
         } else {
             creating = true;
             waitsForPlace = false;
-            creation.set(config.recreationTime.sample(draw(1)));
+            creation.set(world.timers().start(config.recreationTime, draw(1)));
         }
     }
 
@@ -306,14 +305,14 @@ final class AuroraControlPlane extends Node {
         happened(EventTypes.WRITER_PROMOTED, instance);
         endpoints.learn(instance);
         toName = instance;
-        naming.set(dnsUpdate(changesRegion, planned).sample(draw(2)));
+        naming.set(world.timers().start(dnsUpdate(changesRegion, planned), draw(2)));
         if (cluster.global != null) {
             cluster.global.promoted(cluster);
         }
     }
 
     /** The time until DNS names a new writer. A failover within a region takes equally long with and without a global database. */
-    Distribution dnsUpdate(boolean acrossRegions, boolean plannedChange) {
+    TimerSetting dnsUpdate(boolean acrossRegions, boolean plannedChange) {
         if (acrossRegions) {
             return config.globalDnsUpdate;
         }
@@ -424,10 +423,10 @@ final class AuroraControlPlane extends Node {
         Arrays.fill(heardAt, world.now());
         check.set(config.heartbeat);
         if (creating) {
-            creation.set(config.recreationTime.sample(draw(1)));
+            creation.set(world.timers().start(config.recreationTime, draw(1)));
         }
         if (toName != null) {
-            naming.set(dnsUpdate(changesRegion, planned).sample(draw(2)));
+            naming.set(world.timers().start(dnsUpdate(changesRegion, planned), draw(2)));
         }
         additions.resume();
         if (cluster.global != null) {
@@ -471,7 +470,7 @@ final class AuroraControlPlane extends Node {
 
         private void set() {
             creation.set(
-                    self.config().instanceCreation.sample(Randomness.key(Randomness.key(self.randomKey, 3), created)));
+                    self.world.timers().start(self.config().instanceCreation, Randomness.key(Randomness.key(self.randomKey, 3), created)));
         }
 
         private void done() {

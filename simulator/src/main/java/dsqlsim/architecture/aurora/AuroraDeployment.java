@@ -151,11 +151,9 @@ final class AuroraDeployment implements Deployment, DeadlineSource, Survivors {
             global.addDeadlines(all);
         }
         primary().control.addDeadlines(all);
-        Deadline.addStep(
-                all,
-                "a storage copy is rebuilt",
-                "aurora.segment-repair",
-                primary().volume.replacementDueNanos());
+        for (StorageCopy each : primary().volume.copies) {
+            Deadline.addStep(all, "a storage copy is rebuilt", config.segmentRepair.id(), each.repairDueNanos());
+        }
         if (isGrowing()) {
             Deadline.addStep(all, "the serverless instance grows", "aurora.acu-doubling-time", world.now());
         }

@@ -3,9 +3,9 @@ package dsqlsim.architecture.aurora;
 import dsqlsim.architecture.Maintenance;
 import dsqlsim.engine.Redo;
 import dsqlsim.event.EventTypes;
-import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Durations;
 import dsqlsim.kernel.Event;
+import dsqlsim.kernel.internal.TimerSetting;
 import dsqlsim.report.internal.RdsDeployment;
 import dsqlsim.world.World;
 import java.util.ArrayList;
@@ -215,7 +215,7 @@ final class AuroraMaintenance implements Maintenance {
 
     private void moveEndpoints() {
         AuroraControlPlane control = primary().control;
-        long delayNanos = control.dnsUpdate(global != null, true).sample(control.draw(31));
+        long delayNanos = world.timers().start(control.dnsUpdate(global != null, true), control.draw(31));
         endpoints.moveToGreen(delayNanos, config.oldBlueTime.sample(control.draw(32)));
         if (!endpoints.needsDns(endpoints.named())) {
             return;
@@ -245,9 +245,9 @@ final class AuroraMaintenance implements Maintenance {
         }
     }
 
-    private WorkTime orSample(long nanos, Distribution otherwise) {
+    private WorkTime orSample(long nanos, TimerSetting otherwise) {
         return nanos == DEFAULT_NANOS
-                ? new WorkTime(otherwise.sample(primary().control.draw(30)), false)
+                ? new WorkTime(world.timers().start(otherwise, primary().control.draw(30)), false)
                 : new WorkTime(nanos, true);
     }
 

@@ -1,6 +1,5 @@
 package dsqlsim.architecture.aurora;
 
-import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.architecture.ClientMessages.ClientRequest;
 import dsqlsim.architecture.Connection;
 import dsqlsim.architecture.aurora.ClusterMessages.Beat;
@@ -13,6 +12,8 @@ import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Invariant;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.TimerLane;
+import dsqlsim.kernel.internal.Occurrences;
+import dsqlsim.kernel.internal.TimerSetting;
 import dsqlsim.ledger.internal.AcuRange;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.txn.Attempt;
@@ -54,6 +55,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
     private final TimerLane forwardedLane;
     private final Timer beat;
     private final Timer boot;
+    private String bootSetting;
     private InstanceState state;
     /** The epoch that it wrote under last; 0 if it never did. */
     private long epoch;
@@ -105,6 +107,16 @@ final class DbInstance extends Instance implements LogWriter.Owner {
     /** Returns the time at which a start or promotion completes, or {@code Long.MAX_VALUE} if none is in progress. */
     long bootsAtNanos() {
         return boot.dueNanos();
+    }
+
+    /** Returns the setting that timed the last start or promotion. */
+    String bootSetting() {
+        return bootSetting;
+    }
+
+    private void boot(TimerSetting length, long key) {
+        bootSetting = length.id();
+        boot.set(world.timers().start(length, key));
     }
 
     long epoch() {
@@ -190,7 +202,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         epoch = under;
         dropAll();
         Invariant.check(!hasRowLocks(), "a promoted instance must hold no row lock");
-        boot.set(aurora.promotionTime.sample(draw(20, under)));
+        boot(aurora.promotionTime, draw(20, under));
     }
 
     /** The process runs; a writer takes its volume over, again if it was its own. */
@@ -262,7 +274,8 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         readers.catchUp();
         if (wasWriter && aurora.restartsOnDemotion) {
             beat.cancel();
-            boot.set(aurora.demotionTime.sample(occurrences.next(randomKey, 21)));
+            bootSetting = aurora.demotionTime.id(); // No recovery phase waits for this restart.
+            boot.set(aurora.demotionTime.length().sample(occurrences.next(randomKey, 21)));
         }
         world.observer().happened(EventTypes.WRITER_STEPPED_DOWN, id, 0, epoch, world.now());
     }
@@ -272,7 +285,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         if (up() && state == InstanceState.READER && !boot.isSet()) {
             disconnectClients();
             restartsAsReader = true;
-            boot.set(aurora.restartTime.sample(occurrences.next(randomKey, 21)));
+            boot(aurora.restartTime, occurrences.next(randomKey, 21));
         }
     }
 
@@ -339,7 +352,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
             beat();
         }
         restartsAsReader |= rebooting && state == InstanceState.READER;
-        boot.set((rebooting ? aurora.rebootTime : aurora.restartTime).sample(occurrences.next(randomKey, 21)));
+        boot(rebooting ? aurora.rebootTime : aurora.restartTime, occurrences.next(randomKey, 21));
         rebooting = false;
     }
 

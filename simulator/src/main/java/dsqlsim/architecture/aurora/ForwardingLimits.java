@@ -56,7 +56,7 @@ final class ForwardingLimits {
         if (!config.forwards() || !config.regionalEndpoints) {
             return;
         }
-        repointsAtNanos = world.now() + config.repoint.sample(writer.drawOf(23, writer.epoch()));
+        repointsAtNanos = world.now() + world.timers().start(config.repoint, writer.drawOf(23, writer.epoch()));
         world.simulation().at(repointsAtNanos, new Event.Deferred(AuroraKinds.TIMER, () -> {
             if (world.now() == repointsAtNanos) {
                 repointsAtNanos = Outlook.NONE;

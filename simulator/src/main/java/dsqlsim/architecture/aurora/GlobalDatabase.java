@@ -85,8 +85,16 @@ final class GlobalDatabase {
             Deadline.addStep(
                     all,
                     "the " + action + " takes its next step",
-                    "aurora-global." + action + "-time",
+                    (takeover.planned() ? config.switchoverTime : config.failoverTime).id(),
                     takeover.deadlineNanos());
+        }
+        boolean needed = config.forwards() || config.regionalEndpoints || config.readersAsked || rpo.blocks();
+        for (AuroraCluster each : clusters) {
+            if (needed && rebuilds[each.region].isSet() && primary.control.up()) {
+                String region = world.geography().regionName(each.region);
+                long due = rebuilds[each.region].dueNanos();
+                all.add(Deadline.at(Deadline.DeadlineKind.REBUILD, region, config.rebuildTime.id(), due));
+            }
         }
     }
 
@@ -241,7 +249,7 @@ final class GlobalDatabase {
             cluster.agent.detach();
             cluster.rebuilding(true);
             happened(EventTypes.REBUILD_STARTED, cluster);
-            rebuilds[cluster.region].set(config.rebuildTime.sample(cluster.control.draw(11)));
+            rebuilds[cluster.region].set(world.timers().start(config.rebuildTime, cluster.control.draw(11)));
         }
     }
 
@@ -263,7 +271,7 @@ final class GlobalDatabase {
     void resume(AuroraControlPlane control) {
         for (AuroraCluster each : clusters) {
             if (each.control == control && rebuilding[each.region]) {
-                rebuilds[each.region].set(config.rebuildTime.sample(control.draw(11)));
+                rebuilds[each.region].set(world.timers().start(config.rebuildTime, control.draw(11)));
             }
         }
         if (takeover != null && takeover.to().control == control) {

@@ -1,6 +1,5 @@
 package dsqlsim.architecture.aurora;
 
-import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.architecture.aurora.StorageMessages.Claim;
 import dsqlsim.architecture.aurora.StorageMessages.Claimed;
 import dsqlsim.architecture.aurora.StorageMessages.Fill;
@@ -11,6 +10,7 @@ import dsqlsim.architecture.aurora.Volume.Epochs;
 import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.world.Node;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
@@ -157,7 +157,7 @@ final class StorageCopy extends Node {
             granted = Math.max(granted, m.epochs.epoch());
             writer = m.writer;
             if (!repair.isSet()) {
-                repair.set(config.segmentRepair.sample(occurrences.next(randomKey, 2)));
+                repair.set(world.timers().start(config.segmentRepair, occurrences.next(randomKey, 2)));
             }
             return;
         }
@@ -196,7 +196,7 @@ final class StorageCopy extends Node {
     }
 
     private void scheduleReplacement() {
-        long nanos = Math.max(GOSSIP, config.segmentRepair.sample(occurrences.next(randomKey, 3)));
+        long nanos = Math.max(GOSSIP, world.timers().start(config.segmentRepair, occurrences.next(randomKey, 3)));
         replacedAtNanos = world.now() + nanos;
         world.simulation().after(nanos, replacement);
     }
@@ -227,6 +227,11 @@ final class StorageCopy extends Node {
     /** Returns the time at which a new host takes over, or {@code Long.MAX_VALUE} if none can. */
     long replacementDueNanos() {
         return replacement.pending() && reachesReadQuorum() ? replacedAtNanos : Long.MAX_VALUE;
+    }
+
+    /** Returns the time at which a lost disk or a dead host is replaced, or {@code Long.MAX_VALUE}. */
+    long repairDueNanos() {
+        return Math.min(repair.dueNanos(), replacementDueNanos());
     }
 
     /** It holds a volume that was copied from elsewhere. */

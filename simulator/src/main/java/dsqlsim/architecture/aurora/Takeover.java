@@ -96,7 +96,7 @@ final class Takeover {
             step = TakeoverStep.MARKER;
             on();
         } else {
-            servicedAtNanos = world.now() + to.config.failoverTime.sample(to.control.draw(10));
+            servicedAtNanos = world.now() + world.timers().start(to.config.failoverTime, to.control.draw(10));
             long fenceAtNanos =
                     Math.min(servicedAtNanos, world.now() + to.config.fenceTime.sample(to.control.draw(12)));
             detachAtNanos = Math.min(servicedAtNanos, fenceAtNanos + to.config.fenceWait);
@@ -111,9 +111,9 @@ final class Takeover {
     /** The control plane is back. */
     void resume() {
         if (isCompleting() || step == TakeoverStep.SERVICE || step == TakeoverStep.INSTANCE) {
-            await(step, planned ? 0 : to.config.failoverTime.sample(to.control.draw(10)));
+            await(step, planned ? 0 : world.timers().start(to.config.failoverTime, to.control.draw(10)));
         } else if (!planned && !over() && step != TakeoverStep.PROMOTION) {
-            servicedAtNanos = world.now() + to.config.failoverTime.sample(to.control.draw(10));
+            servicedAtNanos = world.now() + world.timers().start(to.config.failoverTime, to.control.draw(10));
             detach();
         } else if (!over() && step != TakeoverStep.PROMOTION) {
             timer.set(LOOK_AGAIN);
@@ -206,7 +206,7 @@ final class Takeover {
     private void detach() {
         to.agent.detach();
         if (planned) {
-            await(TakeoverStep.SERVICE, to.config.switchoverTime.sample(to.control.draw(10)));
+            await(TakeoverStep.SERVICE, world.timers().start(to.config.switchoverTime, to.control.draw(10)));
         } else {
             boolean caughtUp = marker >= 0 && to.volume.installed() >= marker;
             if (!caughtUp

@@ -191,6 +191,13 @@ final class ControlPlane extends DsqlNode {
         awakeAt = world.now();
     }
 
+    /** Returns the time at which a silent peer counts as failed; {@code Long.MAX_VALUE} if none is silent, or if that time has passed. */
+    long detectionDueNanos() {
+        int peer = alone() || !up() || !config.eviction || membership.evicted() >= 0 ? -1 : peers.suspect();
+        long silence = peer < 0 ? 0 : peers.silence(peer);
+        return silence > 2 * config.heartbeat && silence < config.detect ? watch.dueNanos() : Long.MAX_VALUE;
+    }
+
     /** A peer has not been heard for the detection time. */
     private void watch() {
         considerSleep();

@@ -78,6 +78,9 @@ final class DsqlOutlook {
                             due -> all.add(Deadline.at(DeadlineKind.CONNECTION_BURST, name, "router.connect-rate", due)
                                     .threatening(Threat.UNTIL_REPAIR)));
             ControlPlane plane = layout.controlPlanes[region];
+            if (plane != null) {
+                Deadline.addStep(all, name + " detects the failure of its peer", "membership.detect", plane.detectionDueNanos());
+            }
             if (plane != null && plane.up() && plane.readmissionDueNanos() != Outlook.NONE) {
                 all.add(Deadline.at(
                         DeadlineKind.READMISSION,

@@ -1,6 +1,7 @@
 package dsqlsim.architecture.lww;
 
 import dsqlsim.kernel.Distribution;
+import dsqlsim.kernel.internal.TimerSetting;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.ledger.Settings;
 
@@ -23,7 +24,7 @@ final class LwwConfig {
     final long resend;
     final long heartbeat;
     final long takeover;
-    final Distribution rebuildTime;
+    final TimerSetting rebuildTime;
     final double decrements;
 
     LwwConfig(Settings settings) {
@@ -47,7 +48,7 @@ final class LwwConfig {
         resend = settings.nanos("active-active-lww.resend-after");
         heartbeat = settings.nanos("active-active-lww.heartbeat");
         takeover = settings.nanos("active-active-lww.takeover-timeout");
-        rebuildTime = settings.distribution("active-active-lww.rebuild-time");
+        rebuildTime = settings.timer("active-active-lww.rebuild-time");
         decrements = settings.number("active-active-lww.decrements");
     }
 }

@@ -1,6 +1,5 @@
 package dsqlsim.architecture.lww;
 
-import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
 import dsqlsim.architecture.lww.LwwMessages.LwwKinds;
@@ -9,6 +8,7 @@ import dsqlsim.architecture.lww.Store.DottedVersion;
 import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.txn.Incident;
 import dsqlsim.world.Message;
 import dsqlsim.world.Node;
@@ -173,7 +173,7 @@ final class Replica extends Node {
     }
 
     private void beginRebuilding() {
-        rebuilt.set(config.rebuildTime.sample(occurrences.next(randomKey, 7)));
+        rebuilt.set(world.timers().start(config.rebuildTime, occurrences.next(randomKey, 7)));
     }
 
     /** Copies the replica within reach that knows this one's own log best, nearest first. */

@@ -1,6 +1,7 @@
 package dsqlsim.architecture.selfmanaged;
 
 import dsqlsim.kernel.Distribution;
+import dsqlsim.kernel.internal.TimerSetting;
 import dsqlsim.ledger.Settings;
 
 /** The timers of automatic failover: those of the agents and those of the proxy. Durations are in nanoseconds. */
@@ -11,11 +12,11 @@ final class AgentConfig {
     final boolean limitsTimers;
     final long senderTimeout;
     final long startTimeout;
-    final Distribution electionTime;
+    final TimerSetting electionTime;
     final long peerTimeout;
-    final Distribution restartTime;
-    final Distribution promoteTime;
-    final Distribution shutdownTime;
+    final TimerSetting restartTime;
+    final TimerSetting promoteTime;
+    final TimerSetting shutdownTime;
     final long shutdownPoll;
     final double maxLagBytes;
     final double rowBytes;
@@ -37,11 +38,11 @@ final class AgentConfig {
         long senderNanos = settings.nanos("self-managed.sender-timeout");
         senderTimeout = senderNanos == 0 ? Long.MAX_VALUE : senderNanos;
         startTimeout = settings.nanos("self-managed.start-timeout");
-        electionTime = settings.distribution("self-managed.election-time");
+        electionTime = settings.timer("self-managed.election-time");
         peerTimeout = settings.nanos("self-managed.peer-timeout");
-        restartTime = ownOrStated(settings, "self-managed.agent-restart-time", "self-managed.restart-time");
-        promoteTime = ownOrStated(settings, "self-managed.agent-promote-time", "self-managed.promote-time");
-        shutdownTime = settings.distribution("self-managed.shutdown-time");
+        restartTime = settings.timer("self-managed.agent-restart-time", "self-managed.restart-time");
+        promoteTime = settings.timer("self-managed.agent-promote-time", "self-managed.promote-time");
+        shutdownTime = settings.timer("self-managed.shutdown-time");
         shutdownPoll = settings.nanos("self-managed.shutdown-poll");
         maxLagBytes = settings.number("self-managed.max-lag");
         rowBytes = settings.number("limits.row-size");
@@ -51,10 +52,5 @@ final class AgentConfig {
         proxyFall = (int) settings.number("self-managed.proxy-fall");
         proxyRetries = (int) settings.number("self-managed.proxy-retries");
         proxyRetryWait = settings.nanos("self-managed.proxy-retry-wait");
-    }
-
-    /** A scenario that states only the general parameter means it for the agents too. */
-    private static Distribution ownOrStated(Settings settings, String own, String general) {
-        return settings.distribution(settings.overridden(general) && !settings.overridden(own) ? general : own);
     }
 }

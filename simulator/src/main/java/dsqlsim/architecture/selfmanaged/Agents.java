@@ -1,13 +1,13 @@
 package dsqlsim.architecture.selfmanaged;
 
-import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.architecture.selfmanaged.Machine.MachineUse;
 import dsqlsim.architecture.selfmanaged.SelfManagedMessages.SelfManagedKinds;
 import dsqlsim.architecture.selfmanaged.Site.Desk;
 import dsqlsim.event.EventTypes;
-import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Invariant;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.kernel.internal.Occurrences;
+import dsqlsim.kernel.internal.TimerSetting;
 import dsqlsim.ledger.internal.AgentTimers;
 import dsqlsim.txn.internal.Deadline;
 import dsqlsim.txn.internal.Deadline.DeadlineKind;
@@ -398,7 +398,7 @@ final class Agents {
         }
     }
 
-    private long sample(Distribution distribution, String purpose) {
-        return distribution.sample(occurrences.next(Randomness.key(world.seed(), "agent-" + purpose)));
+    private long sample(TimerSetting timer, String purpose) {
+        return world.timers().start(timer, occurrences.next(Randomness.key(world.seed(), "agent-" + purpose)));
     }
 }

@@ -1,6 +1,5 @@
 package dsqlsim.architecture.selfmanaged;
 
-import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.architecture.selfmanaged.BackupStore.Snapshot;
 import dsqlsim.architecture.selfmanaged.SelfManagedMessages.LogReceived;
 import dsqlsim.architecture.selfmanaged.SelfManagedMessages.SelfManagedKinds;
@@ -10,6 +9,7 @@ import dsqlsim.engine.SqlSession;
 import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.kernel.internal.Occurrences;
 import dsqlsim.txn.RowVersions;
 import dsqlsim.txn.Version;
 import dsqlsim.world.Timer;
@@ -354,7 +354,7 @@ final class Machine extends Instance {
 
     /** Starts the database process, which first recovers from its disk. */
     void start() {
-        ready.set(own.restartTime.sample(occurrences.next(randomKey, 9)));
+        ready.set(world.timers().start(own.restartTime, occurrences.next(randomKey, 9)));
     }
 
     /** Returns the time at which a restart completes, or {@code Long.MAX_VALUE} if none is in progress. */

@@ -7,6 +7,7 @@ import dsqlsim.architecture.selfmanaged.Site.Desk;
 import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.kernel.internal.TimerSetting;
 import dsqlsim.txn.internal.Deadline;
 import dsqlsim.world.Timer;
 import java.util.List;
@@ -18,21 +19,19 @@ import java.util.Optional;
  */
 final class Repair {
     private enum RepairStep {
-        NONE("monitoring checks the database", "check-every"),
-        DETECTING("the operators notice the failure", "detect"),
-        DECIDING("the operators decide", "decide"),
-        PROMOTING("the standby is promoted", "promote-time"),
-        PROVISIONING("a new machine is ready", "provision"),
-        RESTORING("the backup is copied", "restore-bandwidth"),
-        VALIDATING("the restored data is validated", "validate"),
-        REPOINTING("clients are repointed", "repoint");
+        NONE("monitoring checks the database"),
+        DETECTING("the operators notice the failure"),
+        DECIDING("the operators decide"),
+        PROMOTING("the standby is promoted"),
+        PROVISIONING("a new machine is ready"),
+        RESTORING("the backup is copied"),
+        VALIDATING("the restored data is validated"),
+        REPOINTING("clients are repointed");
 
         final String outcome;
-        final String setting;
 
-        RepairStep(String outcome, String setting) {
+        RepairStep(String outcome) {
             this.outcome = outcome;
-            this.setting = setting;
         }
     }
 
@@ -45,6 +44,9 @@ final class Repair {
     private final Timer check;
     private final Timer done;
     private RepairStep step = RepairStep.NONE;
+    /** The setting that times the current step. */
+    private String setting;
+
     private Machine replacement;
     private Snapshot snapshot;
     /** How many of the newest backups have turned out to be of no use. */
@@ -77,6 +79,7 @@ final class Repair {
             return Optional.of("a repair is already in progress");
         }
         step = RepairStep.DECIDING;
+        setting = config.decide.id();
         done.set(0);
         return Optional.empty();
     }
@@ -115,7 +118,7 @@ final class Repair {
         Deadline.addStep(
                 all,
                 "the database has restarted",
-                agents == null ? "self-managed.restart-time" : "self-managed.agent-restart-time",
+                config.restartTime.id(),
                 site.primary.readyAtNanos());
         if (agentsRecover() && agents.leaseAtRisk()) {
             Deadline.addStep(
@@ -127,7 +130,7 @@ final class Repair {
             Deadline.addStep(
                     all,
                     step.outcome,
-                    "self-managed." + step.setting,
+                    step == RepairStep.NONE ? "self-managed.check-every" : setting,
                     step == RepairStep.NONE ? check.dueNanos() : done.dueNanos());
         }
     }
@@ -178,10 +181,11 @@ final class Repair {
         }
     }
 
-    private void go(RepairStep next, Distribution takes) {
+    private void go(RepairStep next, TimerSetting takes) {
+        setting = takes.id();
         step = next;
         long key = Randomness.key(desk.world().seed(), "repair");
-        done.set(takes.sample(Randomness.key(Randomness.key(key, incidents), ++steps)));
+        done.set(desk.world().timers().start(takes, Randomness.key(Randomness.key(key, incidents), ++steps)));
     }
 
     private void go(RepairStep next, long takes) {
@@ -253,7 +257,9 @@ final class Repair {
         }
         desk.tell(EventTypes.RESTORE_BEGUN, replacement);
         snapshot = all.get(all.size() - 1 - useless);
-        go(RepairStep.RESTORING, config.copyNanos());
+        setting = "self-managed.restore-bandwidth";
+        TimerSetting copy = new TimerSetting(setting, Distribution.constant(config.copyNanos()));
+        go(RepairStep.RESTORING, desk.world().timers().start(copy, 0));
     }
 
     private void validated() {
@@ -283,7 +289,7 @@ final class Repair {
         long now = desk.world().now();
         if (standbyReadyAt < 0) {
             long key = Randomness.key(Randomness.key(desk.world().seed(), "standby"), ++steps);
-            standbyReadyAt = now + config.provision.sample(key) + config.copyNanos();
+            standbyReadyAt = now + config.provision.length().sample(key) + config.copyNanos();
         } else if (now >= standbyReadyAt) {
             Machine spare = site.spare(desk);
             if (spare != null) {

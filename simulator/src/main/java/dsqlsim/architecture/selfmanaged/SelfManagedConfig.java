@@ -3,6 +3,7 @@ package dsqlsim.architecture.selfmanaged;
 import dsqlsim.architecture.Outlook.BackupAge;
 import dsqlsim.engine.EngineConfig;
 import dsqlsim.kernel.Distribution;
+import dsqlsim.kernel.internal.TimerSetting;
 import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.internal.BackupPeriod;
 
@@ -13,7 +14,7 @@ final class SelfManagedConfig {
 
     final EngineConfig engine;
     final Distribution persist;
-    final Distribution restartTime;
+    final TimerSetting restartTime;
 
     // standby
     final int standbys;
@@ -27,7 +28,7 @@ final class SelfManagedConfig {
     /** Null unless failover is automatic. */
     final AgentConfig agents;
 
-    final Distribution promoteTime;
+    final TimerSetting promoteTime;
 
     // backups
     final long backupEvery;
@@ -40,11 +41,11 @@ final class SelfManagedConfig {
 
     // people
     final long checkEvery;
-    final Distribution detect;
-    final Distribution decide;
-    final Distribution provision;
-    final Distribution validate;
-    final Distribution repoint;
+    final TimerSetting detect;
+    final TimerSetting decide;
+    final TimerSetting provision;
+    final TimerSetting validate;
+    final TimerSetting repoint;
     final double dataSize;
     final double restoreBytesPerSecond;
 
@@ -59,8 +60,8 @@ final class SelfManagedConfig {
         boolean automatic = settings.text("self-managed.failover").equals("automatic") && standby;
         strict = synchronous && (!automatic || settings.on("self-managed.sync-strict"));
         agents = automatic ? new AgentConfig(settings) : null;
-        restartTime = automatic ? agents.restartTime : settings.distribution("self-managed.restart-time");
-        promoteTime = automatic ? agents.promoteTime : settings.distribution("self-managed.promote-time");
+        restartTime = automatic ? agents.restartTime : settings.timer("self-managed.restart-time");
+        promoteTime = automatic ? agents.promoteTime : settings.timer("self-managed.promote-time");
         backupEvery = settings.nanos("self-managed.backup-every");
         backupPhase = settings.distribution("self-managed.backup-phase");
         backupDuration = settings.distribution("self-managed.backup-duration");
@@ -73,13 +74,13 @@ final class SelfManagedConfig {
         boolean stated = settings.overridden("compare.decision-time")
                 && !settings.overridden("self-managed.detect")
                 && !settings.overridden("self-managed.decide");
-        detect = stated ? Distribution.ZERO : settings.distribution("self-managed.detect");
+        detect = stated ? new TimerSetting("self-managed.detect", Distribution.ZERO) : settings.timer("self-managed.detect");
         decide = stated
-                ? Distribution.constant(settings.nanos("compare.decision-time"))
-                : settings.distribution("self-managed.decide");
-        provision = settings.distribution("self-managed.provision");
-        validate = settings.distribution("self-managed.validate");
-        repoint = settings.distribution("self-managed.repoint");
+                ? settings.timer("compare.decision-time")
+                : settings.timer("self-managed.decide");
+        provision = settings.timer("self-managed.provision");
+        validate = settings.timer("self-managed.validate");
+        repoint = settings.timer("self-managed.repoint");
         dataSize = settings.number("self-managed.data-size");
         restoreBytesPerSecond = settings.number("self-managed.restore-bandwidth");
     }

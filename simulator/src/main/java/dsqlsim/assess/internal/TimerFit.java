@@ -5,13 +5,13 @@ import dsqlsim.ledger.Kind;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.internal.Outages;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -94,10 +94,7 @@ final class TimerFit {
             Scenario changed = ScenarioReader.readPoint("cell.yaml", text, overrides);
             RunResult result = Experiment.run(
                     changed.exact(), changed.topology().design(), changed.seed(), Options.STANDARD.withoutChecks());
-            List<RecoveryTime> times = result.faults().get(0).rto();
-            return times.stream().allMatch(RecoveryTime::recovered)
-                    ? times.stream().max(Comparator.comparingDouble(RecoveryTime::seconds))
-                    : Optional.empty();
+            return Outages.longest(result.faults().get(0)).filter(RecoveryTime::recovered);
         } catch (InvalidScenario e) {
             return Optional.empty();
         }

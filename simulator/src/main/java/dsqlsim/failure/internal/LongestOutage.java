@@ -1,18 +1,15 @@
 package dsqlsim.failure.internal;
 
-import dsqlsim.event.EventTypes;
 import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.report.Degradation;
 import dsqlsim.report.Downtime;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
-import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.ServiceReturn;
+import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
-import dsqlsim.txn.internal.Deadline.DeadlineKind;
 import java.util.Comparator;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -35,14 +32,9 @@ public record LongestOutage(
     /** Conflicts that add this much to the usual unserved share do not pause for long enough to end an outage. */
     private static final double PERSISTENT_SHARE = 0.15;
 
-    /** Reads the cause from a result. {@code down} is true if the database was down when the run ended. */
+    /** Reads the cause from a result. */
     public static LongestOutage of(RunResult result, FaultResult fault, boolean down) {
-        RecoveryTime longest = fault.rto().stream()
-                .max(Comparator.comparingDouble((RecoveryTime each) ->
-                                each.seconds() == null ? Double.POSITIVE_INFINITY : each.seconds())
-                        .thenComparing(each -> !each.operation().equals("connect"))
-                        .thenComparing(each -> each.operation().equals("write")))
-                .orElse(null);
+        RecoveryTime longest = Outages.longest(fault).orElse(null);
         ServiceReturn service = ServiceReturn.of(fault);
         Degradation degradation = service.degradation();
         Downtime downtime = longest == null ? null : longest.downtime();
@@ -50,34 +42,11 @@ public record LongestOutage(
                 && service.after() != null
                 && (!degradation.ended() || degradation.seconds() > service.after());
         Optional<RecoveryTime> recurring = recurring(result, fault, degradation == null ? 0 : degradation.seconds());
-        RecoveryTime explained = recurring.orElse(longest);
-        String cause = longestPhase(explained);
-        String subject = null;
-        if (degraded && recurring.isEmpty()) {
-            cause = degradation.cause().kind();
-            subject = degradation.cause().subject();
-        } else if (explained != null
-                && explained.downtime() != null
-                && explained.downtime().evidence() != null) {
-            OutageEvidence evidence = explained.downtime().evidence();
-            cause = cause == null ? evidence.cause() : cause;
-            subject = cause == null ? null : evidence.subjects().get(cause);
-        }
-
-        // Until an outage ends, its phases cannot tell a dead connection from a dead database.
-        if (RecoveryPhase.FAULT.is(cause) && !down && hadDeadConnections(result, fault)) {
-            cause = RecoveryPhase.DEAD_CONNECTION.id();
-        }
+        RecoveryPhase phase = downtime == null ? null : Outages.phase(longest);
         double unserved = downtime == null ? 0 : downtime.unserved();
 
         return new LongestOutage(
-                longest, cause, subject, degraded ? degradation.shares().unserved() : unserved, recurring.isPresent());
-    }
-
-    private static boolean hadDeadConnections(RunResult result, FaultResult fault) {
-        return fault.findings().questions().pending().stream()
-                        .anyMatch(each -> each.kind().equals(DeadlineKind.DEAD_CONNECTION.id()))
-                || result.events().stream().anyMatch(each -> each.type().equals(EventTypes.DEAD_CONNECTION_CLOSED));
+                longest, phase == null ? null : phase.id(), phase == null ? null : Outages.subject(longest, phase), degraded ? degradation.shares().unserved() : unserved, recurring.isPresent());
     }
 
     /** Returns the series with the most downtime if a lasting fault caused several outages, of which none makes up half. */
@@ -92,15 +61,6 @@ public record LongestOutage(
                             : Objects.requireNonNullElse(downtime.longest(), each.seconds());
                     return downtime.count() > 2 && 2 * Math.max(single, degradedSeconds) < downtime.total();
                 });
-    }
-
-    private static String longestPhase(RecoveryTime time) {
-        return time == null
-                ? null
-                : time.parts().entrySet().stream()
-                        .max(Map.Entry.comparingByValue())
-                        .map(Map.Entry::getKey)
-                        .orElse(null);
     }
 
     /** Returns true if waiting cannot end the outage. A queue may still drain, and a small share of conflicts may pause by chance. */

@@ -1,5 +1,6 @@
 package dsqlsim.measure.internal;
 
+import dsqlsim.kernel.internal.TimerLog;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
@@ -14,6 +15,7 @@ import java.util.function.IntPredicate;
  * @param faultPeriods by fault, the nanoseconds between its occurrences, or 0 if it does not repeat
  * @param mildFaults true for the index of a load or a slight degradation
  * @param fluctuatingFaults true for the index of a fault whose outage can pause without a recovery
+ * @param timers the recovery timers that the run starts
  */
 public record ScenarioTraits(
         List<ClientTraits> clients,
@@ -22,9 +24,10 @@ public record ScenarioTraits(
         boolean singleRegion,
         List<Long> faultPeriods,
         IntPredicate mildFaults,
-        IntPredicate fluctuatingFaults) {
+        IntPredicate fluctuatingFaults,
+        TimerLog timers) {
     public static final ScenarioTraits UNKNOWN = new ScenarioTraits(
-            List.of(), List.of(), row -> "row " + row, false, List.of(), fault -> false, fault -> false);
+            List.of(), List.of(), row -> "row " + row, false, List.of(), fault -> false, fault -> false, new TimerLog(() -> 0));
 
     /**
      * The behaviour of a workload's clients.

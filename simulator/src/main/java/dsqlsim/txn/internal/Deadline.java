@@ -27,6 +27,7 @@ public record Deadline(
         READMISSION("%s is readmitted"),
         RECOVERY("the database takes its next recovery step"),
         RECOVERY_STEP("%s"),
+        REBUILD("the cluster in %s is rebuilt"),
         RESTORE("the restore takes its next step"),
         APPLICATION("the application takes its next recovery step"),
         TRAFFIC_SWITCH("the last users of workload %s follow the traffic switch"),
