@@ -160,7 +160,7 @@ final class OutageDetails {
                 events,
                 blocked,
                 evidence.waits(series, outage),
-                evidence.traits().rowNames(),
+                evidence.traits(),
                 outage.period().until(run.runEnd()),
                 outage.ended());
     }

@@ -32,6 +32,7 @@ import dsqlsim.measure.NotedEvents.Mark;
 import dsqlsim.measure.WaitEvidence.WaitSlice;
 import dsqlsim.measure.WaitLog.WaitState;
 import dsqlsim.measure.internal.BlockerLog.BlockedPeriod;
+import dsqlsim.measure.internal.ScenarioTraits;
 import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.internal.ConnectionLimit;
 import dsqlsim.report.internal.OutageCause;
@@ -39,7 +40,6 @@ import dsqlsim.report.internal.RecoveryPhase;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
 
 /**
  * Divides an outage into phases that add up to it. A step of the recovery, such as an election, names the time for which requests waited
@@ -68,7 +68,7 @@ final class RecoveryParts {
 
     private final List<BlockedPeriod> blocked;
     private final WaitEvidence waits;
-    private final IntFunction<String> rowNames;
+    private final ScenarioTraits traits;
     private final OutageMarks all;
     private final long from;
     private final Map<String, Double> parts = new LinkedHashMap<>();
@@ -95,12 +95,12 @@ final class RecoveryParts {
             OutageMarks marks,
             List<BlockedPeriod> blocked,
             WaitEvidence waits,
-            IntFunction<String> rowNames,
+            ScenarioTraits traits,
             Period period,
             boolean ended) {
         this.blocked = blocked;
         this.waits = waits;
-        this.rowNames = rowNames;
+        this.traits = traits;
         this.all = marks;
         this.from = period.from();
         this.reached = from;
@@ -125,7 +125,7 @@ final class RecoveryParts {
 
     /** Divides an open outage again, with the steps that were complete when the run ended. */
     RecoveryParts soFar() {
-        RecoveryParts stepped = new RecoveryParts(all, blocked, waits, rowNames, new Period(from, from), false);
+        RecoveryParts stepped = new RecoveryParts(all, blocked, waits, traits, new Period(from, from), false);
         stepped.open = true;
         stepped.divide(end, true);
         return stepped;
@@ -418,8 +418,9 @@ final class RecoveryParts {
     /** Requests waited for a step that ended at a time, or first for the end of a fault that was in its way. */
     private void step(RecoveryPhase name, long at) {
         if (at > reached) {
-            // DNS follows a failover whether or not the old writer is repaired.
-            untilHealed(name == DNS && latest == ELECT ? NONE : marks.healedUpTo(at), at);
+            // A step whose own timers fill most of its time did not wait for a repair.
+            long timed = traits.timers().dueIn(reached, at, name::isTimedBy).stream().mapToLong(each -> each.nanos()).sum();
+            untilHealed(2 * timed > at - reached ? NONE : marks.healedUpTo(at), at);
             part(name, at);
             explained = true;
         }
@@ -526,7 +527,7 @@ final class RecoveryParts {
     private void note(RecoveryPhase name, String queue, long nanos) {
         if (name == CONTENTION) {
             if (waits.hotRow() >= 0) {
-                subjects.put(name.id(), rowNames.apply(waits.hotRow()));
+                subjects.put(name.id(), traits.rowNames().apply(waits.hotRow()));
             }
         } else if (queue != null && (name == SATURATION || name == CATCH_UP || name == SCALE)) {
             String named = subjects.computeIfAbsent(name.id(), id -> queue);

@@ -2,7 +2,7 @@ package dsqlsim.application.internal;
 
 import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Gateway;
-import dsqlsim.kernel.Distribution;
+import dsqlsim.kernel.internal.TimerSetting;
 import dsqlsim.ledger.Settings;
 import dsqlsim.surroundings.Order;
 import dsqlsim.txn.internal.Deadline;
@@ -68,7 +68,7 @@ public final class ApplicationTier {
                 continue;
             }
             int users = world.geography().regionIndex(spec.region());
-            Distribution healthCheck = settings.timer("application.health-check");
+            TimerSetting healthCheck = settings.timer("application.health-check");
             long zonalShift = settings.nanos("application.zonal-shift");
             List<RegionalFleet> fleets = new ArrayList<>();
             fleets.add(new RegionalFleet(grid, steps, spec, users, healthCheck, zonalShift));
