@@ -18,6 +18,9 @@ final class AssumedParameters {
     private AssumedParameters() {}
 
     static Optional<String> of(RunResult result, RecoveryTime time) {
+        if (time.seconds() == null && RecoveryPhase.lastsWithFault(Outages.phase(time).id())) {
+            return Optional.empty(); // No timer ends this outage.
+        }
         Map<String, Double> parts = Outages.parts(time);
         double seconds = parts.values().stream().mapToDouble(each -> each).sum();
         return of(result, parts, timers(result, time), seconds, time.seconds() == null ? "the outage so far" : "the RTO");

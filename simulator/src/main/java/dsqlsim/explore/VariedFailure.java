@@ -258,7 +258,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
                     + (outcome.shortfall() == null ? "" : " for a rare transaction");
         }
         RecoveryTime longest =
-                LongestOutage.of(outcome.result(), missed.get(), false).longest();
+                LongestOutage.of(outcome.result(), missed.get()).longest();
         if (missed.get().objective().rtoVerdict() == Verdict.MISSED && longest != null && longest.downtime() != null) {
             return OutageCause.withoutSetting(outcome.result(), longest).title();
         }
@@ -352,7 +352,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
     /** Returns the defaults behind the main phases of an outage, and behind a loss.  */
     private static List<String> assumptions(RunResult result, FaultResult fault) {
         Set<String> ids = new TreeSet<>();
-        RecoveryTime longest = LongestOutage.of(result, fault, false).longest();
+        RecoveryTime longest = LongestOutage.of(result, fault).longest();
         if (longest != null
                 && fault.objective().rto() != null
                 && fault.objective().rtoVerdict() != Verdict.MET) {

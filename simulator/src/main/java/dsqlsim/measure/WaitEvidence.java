@@ -1,6 +1,7 @@
 package dsqlsim.measure;
 
 import dsqlsim.measure.WaitLog.WaitState;
+import dsqlsim.report.internal.ConnectionLimit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,11 +90,12 @@ final class WaitEvidence {
             double length = (bounds[i + 1] - bounds[i]) / 1e9;
             boolean moving = successes[i] > 0;
             double inDatabase = seconds[WaitState.SLOW.ordinal()][i];
-            // The share of the pool that is missing, or spare, with the sampling error of the arrivals.
-            double gap = (Math.abs(arrivals[i] - successes[i]) + Math.sqrt(arrivals[i])) / Math.max(1, Math.max(arrivals[i], successes[i]));
+            // The share of the pool that is missing, or half of its spare share, with the sampling error of the arrivals.
+            double gap = (Math.abs(arrivals[i] - successes[i]) + Math.sqrt(arrivals[i])) / Math.max(1, arrivals[i] < successes[i] ? 2 * successes[i] : arrivals[i]);
             WaitState main = main(seconds, i, working[i], gap, moving);
             boolean held = queued[i] >= Math.max(length, QUEUE_SHARE * inDatabase);
-            held &= main != WaitState.POOL || queued[i] >= Math.min(gap, QUEUE_SHARE) * working[i];
+            boolean full = main == WaitState.POOL && ConnectionLimit.ofSubject(busiest[i]).isEmpty();
+            held &= !full || queued[i] >= Math.min(gap, QUEUE_SHARE) * working[i];
             slices.add(new WaitSlice(bounds[i], bounds[i + 1], main, moving, held ? busiest[i] : null));
         }
         return slices;

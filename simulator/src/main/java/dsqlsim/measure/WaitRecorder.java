@@ -42,6 +42,9 @@ final class WaitRecorder {
     /** The queues inside the database by name. */
     final Map<String, Occupancy> queues = new LinkedHashMap<>();
 
+    /** The longest successful attempt. An open attempt of similar age can still be answered. */
+    private long slowestAnswerNanos;
+
     /** A request is late if it takes {@code lateNanos} beyond the client's own work. */
     WaitRecorder(long lateNanos) {
         this.lateNanos = lateNanos;
@@ -101,7 +104,7 @@ final class WaitRecorder {
                 log.of(WaitState.POOL).add(attempt.startedAt, sent);
             }
             if (attempt.endedAt < 0) {
-                long stale = staleFrom(sent, now, false);
+                long stale = now - sent > 2 * slowestAnswerNanos ? staleFrom(sent, now, false) : now;
                 log.of(WaitState.SLOW).add(sent, stale);
                 log.of(WaitState.STALE).add(stale, now);
                 sibling.of(WaitState.STALE).add(stale, now);
@@ -154,6 +157,7 @@ final class WaitRecorder {
             return;
         }
         log.successes().addInstant(attempt.endedAt, WaitLog.COUNT_NANOS);
+        slowestAnswerNanos = Math.max(slowestAnswerNanos, attempt.endedAt - sent);
         log.working().add(sent, attempt.endedAt);
         if (attempt.endedAt - sent - attempt.plan.workNanos > lateNanos / 2) {
             log.of(WaitState.SLOW).add(sent, attempt.endedAt);

@@ -40,10 +40,7 @@ record FindingCause(String kind, String title) {
                     UNCONFIRMED,
                     symptom.effect().rpo() == null ? "The data is not recovered" : "Acknowledged commits can be lost");
         }
-        String phase = symptom.effect().parts().entrySet().stream()
-                .max(Map.Entry.comparingByValue())
-                .map(Map.Entry::getKey)
-                .orElse(symptom.evidence().cause());
+        String phase = symptom.evidence().cause();
         return new FindingCause(
                 UNCONFIRMED,
                 RecoveryPhase.of(phase)

@@ -128,7 +128,7 @@ final class MeasurementReader {
         if (fault.noEffect() != null) {
             return withoutEffect(scenario, result);
         }
-        LongestOutage cause = LongestOutage.of(result, fault, outcome.last().down());
+        LongestOutage cause = LongestOutage.of(result, fault);
         RecoveryTime longest = cause.longest();
         ServiceReturn service = ServiceReturn.of(fault);
         Extent downtime = fault.downtime();

@@ -95,7 +95,7 @@ public record FailureOutcome(
                                 unbounded ? Double.POSITIVE_INFINITY : dataAtRiskSeconds(fault), objective.rpo()));
                 CauseKind own = fault.findings().failingLoad() != null
                         ? CauseKind.QUEUE
-                        : LongestOutage.of(result, fault, last.down()).kind();
+                        : LongestOutage.of(result, fault).kind();
                 // A fold can break a lock order, so deadlocks need the same confirmation as a queue.
                 own = own == CauseKind.CONFLICTS && hasDeadlocks() ? CauseKind.QUEUE : own;
                 cause = cause == CauseKind.QUEUE || own == CauseKind.OTHER ? cause : own;

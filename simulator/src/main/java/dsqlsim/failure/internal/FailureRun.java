@@ -228,7 +228,7 @@ public final class FailureRun {
         }
         boolean contention = watched.result().faults().stream()
                 .anyMatch(each -> RecoveryPhase.CONTENTION.is(
-                        LongestOutage.of(watched.result(), each, false).phase()));
+                        LongestOutage.of(watched.result(), each).phase()));
         return watched.verdict() == Verdict.MISSED && (light || contention)
                 ? new FailureOutcome(
                         first.run(), watched.last(), watched.result(), null, watched.seconds(), false, false, 0)

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param phase the recovery phase that explains most of it; null if there is none
  * @param subject the contended row or saturated resource of that phase; null if there is none
  * @param unserved the share of the worst requests that were not served
- * @param recurs true if the downtime consists of many short outages; the phase then describes their sum
+ * @param recurs true if the downtime consists of many short outages
  */
 public record LongestOutage(
         @Nullable RecoveryTime longest,
@@ -33,7 +33,7 @@ public record LongestOutage(
     private static final double PERSISTENT_SHARE = 0.15;
 
     /** Reads the cause from a result. */
-    public static LongestOutage of(RunResult result, FaultResult fault, boolean down) {
+    public static LongestOutage of(RunResult result, FaultResult fault) {
         RecoveryTime longest = Outages.longest(fault).orElse(null);
         ServiceReturn service = ServiceReturn.of(fault);
         Degradation degradation = service.degradation();

@@ -44,7 +44,7 @@ record Permanence(Scenario scenario, Try tried, long watchedNanos) {
     boolean mayRecur(FaultResult fault) {
         return fault.healed() == null
                 && !RecoveryPhase.CONTENTION.is(
-                        LongestOutage.of(tried.result(), fault, false).phase())
+                        LongestOutage.of(tried.result(), fault).phase())
                 && fault.rtoUnknown() != null
                 && (recurs(fault) || fault.findings().questions().doubt() == RtoDoubt.TOO_SHORT);
     }
@@ -72,7 +72,7 @@ record Permanence(Scenario scenario, Try tried, long watchedNanos) {
         if (tried.run().recovering() || watchedNanos < 0) {
             return false;
         }
-        LongestOutage cause = LongestOutage.of(tried.result(), fault, false);
+        LongestOutage cause = LongestOutage.of(tried.result(), fault);
         return tried.run().down() || (isStill(MIN_WATCH_NANOS) && cause.isPersistent(fault) && !mayBeOver(fault));
     }
 
@@ -82,7 +82,7 @@ record Permanence(Scenario scenario, Try tried, long watchedNanos) {
             return true;
         }
         if (RecoveryPhase.CONTENTION.is(
-                LongestOutage.of(tried.result(), fault, false).phase())) {
+                LongestOutage.of(tried.result(), fault).phase())) {
             Degradation degradation = ServiceReturn.of(fault).degradation();
             return isStill(MIN_WATCH_NANOS) && degradation != null && degradation.commitsAreSlower();
         }
