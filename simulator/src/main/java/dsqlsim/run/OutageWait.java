@@ -2,6 +2,7 @@ package dsqlsim.run;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.event.EventTypes;
+import dsqlsim.kernel.internal.TimerLog.StartedTimer;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OutageEvidence;
@@ -50,7 +51,7 @@ final class OutageWait {
         this.events = all.stream()
                 .filter(each -> time.seconds() == null || each.at() <= time.from() + time.seconds())
                 .toList();
-        this.pending = time.seconds() == null ? pending : List.of();
+        this.pending = pending;
     }
 
     /** Returns a fault whose open outages include the step under way, and in which each outage of a client region names its wait. */
@@ -79,7 +80,13 @@ final class OutageWait {
             Double waited = parts.remove(current.id());
             current = current == RecoveryPhase.LAG_LIMIT ? current : phaseOf(step);
             parts.merge(current.id(), waited == null ? 0 : waited, Double::sum);
-            timers.put(current.id(), timerOf(step, current));
+            Optional<StartedTimer> timer = timerOf(step, current);
+            timers.put(current.id(), timer.map(each -> each.setting().id()).orElse(step.kind() == DeadlineKind.ALARM_ACTION ? "monitoring.period" : step.setting()));
+            // A step that began before the repair did not wait for it.
+            double ran = timer.map(each -> (run.simulation.now() - each.dueNanos() + each.nanos()) / 1e9).orElse(0.0);
+            if (RecoveryPhase.FAULT.isIn(parts) && 2 * (ran - current.secondsIn(parts)) > RecoveryPhase.FAULT.secondsIn(parts)) {
+                parts.merge(current.id(), parts.remove(RecoveryPhase.FAULT.id()), Double::sum);
+            }
             double remaining = (step.dueNanos() - run.simulation.now()) / 1e9;
             Map<String, Double> expected = new LinkedHashMap<>(parts);
             expected.merge(current.id(), remaining, Double::sum);
@@ -87,7 +94,7 @@ final class OutageWait {
         } else if (current != null && !PASSING.contains(current)) {
             phase = isBlocked(current) ? Outages.phase(time) : current;
         } else {
-            phase = current == null ? Outages.phase(time) : RecoveryPhase.longest(parts);
+            phase = current == null ? gradualStep().orElse(Outages.phase(time)) : RecoveryPhase.longest(parts);
         }
         return new OutageEvidence(
                 evidence.subjects(),
@@ -137,17 +144,21 @@ final class OutageWait {
                 && !saw(EventTypes.SCALED_UP);
     }
 
-    /** Returns the longest timer of the phase that a step belongs to. */
-    private String timerOf(Deadline step, RecoveryPhase phase) {
-        return switch (step.kind()) {
-            case ALARM_ACTION -> phase == RecoveryPhase.DECIDE ? "monitoring.reaction" : "monitoring.period";
-            case RECOVERY_STEP, RESTORE, APPLICATION ->
-                run.world.timers().dueIn((long) (time.from() * 1e9), step.dueNanos(), phase::isTimedBy).stream()
-                        .map(each -> each.setting().id())
-                        .findFirst()
-                        .orElse(step.setting());
-            default -> step.setting();
-        };
+    /** Returns the longest timer of the phase that a step belongs to. Users follow a traffic switch after its timers. */
+    private Optional<StartedTimer> timerOf(Deadline step, RecoveryPhase phase) {
+        return run.world.timers().dueIn((long) (time.from() * 1e9), step.dueNanos(), phase::isTimedBy).stream()
+                .filter(each -> step.kind() != DeadlineKind.TRAFFIC_SWITCH)
+                .findFirst();
+    }
+
+    /** Returns the phase of a gradual step that is still under way, if the outage only paused in it just before the run ended. */
+    private Optional<RecoveryPhase> gradualStep() {
+        long now = run.simulation.now();
+        return pending.stream()
+                .filter(each -> each.kind() == DeadlineKind.RECOVERY_STEP && each.dueNanos() == now)
+                .map(this::phaseOf)
+                .filter(each -> each.secondsIn(time.parts()) > now / 1e9 - time.from() - time.seconds())
+                .findFirst();
     }
 
     /** Returns true if a switch to the standby began early in the outage, and some users never followed it. */
