@@ -123,7 +123,6 @@ record RecoveryTimers(RecoveryParts outage, OutageMarks marks, TimerLog log, Mea
             case ELECT -> marks.evicted() != NONE ? election : null;
             case RESUME -> marks.elected() != NONE && marks.evicted() == NONE ? "adjudicator.lease" : null;
             case READMIT -> "membership.stable-time";
-            case REBUILD -> saw(EventTypes.REPLACEMENT_STARTED) ? "storage.replace-after" : null;
             default -> null;
         };
     }

@@ -2,6 +2,7 @@ package dsqlsim.architecture.dsql;
 
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Station;
+import dsqlsim.kernel.internal.TimerSetting;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.ledger.Settings;
 import dsqlsim.world.Clock;
@@ -93,10 +94,10 @@ final class Config {
     final Distribution applyTime;
     final int storageCapacity;
     final long retention;
-    final Distribution replacementTime;
+    final TimerSetting replacementTime;
     final long replaceAfter;
     final long snapshotAge;
-    final Distribution splitRestoreTime;
+    final TimerSetting splitRestoreTime;
     final long splitSnapshotAge;
 
     // membership
@@ -182,9 +183,9 @@ final class Config {
         storageCapacity = servers(settings.number("storage.capacity"));
         retention = settings.nanos("storage.retention");
         replaceAfter = settings.nanos("storage.replace-after");
-        replacementTime = settings.distribution("storage.replacement-time");
+        replacementTime = settings.timer("storage.replacement-time");
         snapshotAge = settings.nanos("storage.snapshot-age");
-        splitRestoreTime = settings.distribution("storage.split-restore-time");
+        splitRestoreTime = settings.timer("storage.split-restore-time");
         splitSnapshotAge = settings.nanos("storage.split-snapshot-age");
         heartbeat = settings.nanos("membership.heartbeat");
         detect = settings.nanos("membership.detect");

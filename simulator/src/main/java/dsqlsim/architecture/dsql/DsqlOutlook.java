@@ -35,7 +35,7 @@ final class DsqlOutlook {
                 sum(eviction, election),
                 sum(config.takeoverTimeout, election),
                 sum(config.lease, election),
-                config.replacementTime.quantile(BOUND),
+                config.replacementTime.length().quantile(BOUND),
                 anyDetectorIsAlert() ? sum(detection(config), sum(eviction, election)) : 0,
                 keepsSuspectedPeer() ? sum(detection(config), ServiceMeter.PERIOD_NANOS) : 0,
                 readmissionPending() ? sum(config.stableTime, eviction) : 0);

@@ -320,7 +320,7 @@ final class Standstill {
     /** Returns true if a storage change that began at a time has taken a second longer than it would without faults. */
     private boolean isOverdue(long beganAt) {
         Config config = layout.config;
-        double usual = config.splitRestoreTime.mean() + config.splitSnapshotAge / config.catchUpRate;
+        double usual = config.splitRestoreTime.length().mean() + config.splitSnapshotAge / config.catchUpRate;
         return now - beganAt > usual + BEHIND;
     }
 

@@ -24,7 +24,7 @@ final class StorageReplacement extends Event {
             replica.world().simulation().cancel(this);
         } else if (!pending() && replica.config().replaceAfter != Long.MAX_VALUE) {
             restoring = false;
-            schedule(replica.config().replaceAfter);
+            schedule(replica.world().timers().start("storage.replace-after", replica.config().replaceAfter));
         }
     }
 
@@ -55,7 +55,7 @@ final class StorageReplacement extends Event {
         restoring = true;
         long now = replica.world().now();
         replica.world().observer().happened(EventTypes.REPLACEMENT_STARTED, replica.id, replica.shard, -1, now);
-        schedule(replica.restoreNanos() + replica.catchUpNanos(now));
+        schedule(replica.restoreNanos() + replica.world().timers().start("journal.catch-up-rate", replica.catchUpNanos(now)));
     }
 
     @Override

@@ -5,7 +5,6 @@ import dsqlsim.architecture.selfmanaged.BackupStore.Snapshot;
 import dsqlsim.architecture.selfmanaged.SelfManagedMessages.SelfManagedKinds;
 import dsqlsim.architecture.selfmanaged.Site.Desk;
 import dsqlsim.event.EventTypes;
-import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.internal.TimerSetting;
 import dsqlsim.txn.internal.Deadline;
@@ -258,8 +257,7 @@ final class Repair {
         desk.tell(EventTypes.RESTORE_BEGUN, replacement);
         snapshot = all.get(all.size() - 1 - useless);
         setting = "self-managed.restore-bandwidth";
-        TimerSetting copy = new TimerSetting(setting, Distribution.constant(config.copyNanos()));
-        go(RepairStep.RESTORING, desk.world().timers().start(copy, 0));
+        go(RepairStep.RESTORING, desk.world().timers().start(setting, config.copyNanos()));
     }
 
     private void validated() {

@@ -119,7 +119,7 @@ final class CloseCalls {
             if (requestSeconds(fault) <= limit && FailureOutcome.downtimeSeconds(fault) > limit) {
                 return BY_CHANCE;
             }
-            LongestOutage outage = LongestOutage.of(sample, fault, false);
+            LongestOutage outage = LongestOutage.of(sample, fault);
             boolean clear = outage.kind() == CauseKind.OTHER || outage.isPersistent(fault) || poolUse() > STEADY_ERROR;
             return clear ? null : "queues or conflicts caused the outage";
         }

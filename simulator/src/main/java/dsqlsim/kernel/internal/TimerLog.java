@@ -1,5 +1,6 @@
 package dsqlsim.kernel.internal;
 
+import dsqlsim.kernel.Distribution;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -31,6 +32,12 @@ public final class TimerLog {
         if (started.size() < KEPT_MAX) {
             started.add(new StartedTimer(setting, nanos, clock.getAsLong() + nanos));
         }
+        return nanos;
+    }
+
+    /** Logs a step of a fixed length that starts now, and returns that length. */
+    public long start(String id, long nanos) {
+        start(new TimerSetting(id, Distribution.constant(nanos)), 0);
         return nanos;
     }
 
