@@ -134,7 +134,7 @@ final class StateTable {
             rows.add(new FigureRow(
                     named ? new ReportText(Tone.STRONG, states.workload()) : new ReportText("State"),
                     states,
-                    each -> new ReportText(isFailing(each) ? Tone.BAD : Tone.PLAIN, status(each))));
+                    each -> new ReportText(isFailing(each) ? Tone.BAD : Tone.PLAIN, periods.size() == 1 ? "" : status(each))));
         }
         rows.add(row("Abort rate (95 % CI)", states, each -> abortRate(each) + (StateCards.isPooled(result, each) ? " pooled" : "")));
         boolean mean = periods.stream().anyMatch(each -> each.commitMean() != null);
