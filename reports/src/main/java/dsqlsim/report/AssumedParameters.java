@@ -53,7 +53,7 @@ final class AssumedParameters {
             for (RunResult.AssumptionUse each : result.assumptions()) {
                 boolean assumed = each.assumed() || (each.confidence().equals("inferred") && !each.overridden());
                 if (assumed && each.id().equals(timers.get(phase.id())) && phase.isTimedBy(each.id())) {
-                    return Optional.of("Assumed, not published: " + each.id() + " = " + each.value() + " (" + phase.label()
+                    return Optional.of(each.id() + " = " + each.value() + " is assumed, not published (" + phase.label()
                             + " is " + Math.round(100 * phase.secondsIn(parts) / seconds) + " % of " + subject + ").");
                 }
             }

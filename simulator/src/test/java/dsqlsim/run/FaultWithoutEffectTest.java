@@ -55,7 +55,7 @@ class FaultWithoutEffectTest {
         String crash = "{at: 2s, crash: {role: writer}}";
         String assumed = Story.certainty(run(scenario("aurora-multi-az", crash, "duration=70s")))
                 .orElseThrow();
-        String id = assumed.substring("Assumed, not published: ".length(), assumed.indexOf(" = "));
+        String id = assumed.substring(0, assumed.indexOf(" = "));
 
         RunResult result = run(scenario("aurora-multi-az", crash, "duration=70s", "settings." + id + "=9s"));
 
