@@ -252,7 +252,7 @@ class CommandFilesTest {
         assertThat(run("run", write("...yaml", unnamed), tiny, "--quiet", "--out", results.toString()))
                 .isZero();
         assertThat(results.getParent().toFile().list()).containsExactly("results");
-        assertThat(results.toFile().list()).containsExactlyInAnyOrder("scenario", "tiny");
+        assertThat(results.toFile().list()).containsExactlyInAnyOrder("scenario", "tiny", "index.html");
     }
 
     @Test
