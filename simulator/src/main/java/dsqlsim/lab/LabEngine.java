@@ -147,11 +147,11 @@ public final class LabEngine {
 
     /** Compares the runs of two scenarios, as {@code diff} compares their results: {@code {answer, report}}. */
     public static String diff(Scenario previous, Scenario current, DoubleConsumer progress) {
-        Diff diff = RunDiff.ofFiles("the previous run", recent(previous, progress), "this run", recent(current, progress))
+        Diff diff = RunDiff.ofFiles("previous run", recent(previous, progress), "this run", recent(current, progress))
                 .diff();
         ComposedReport report = DiffReport.of(diff);
         return new JsonObject()
-                .with("answer", report.head().verdict() + ". " + report.head().answer())
+                .with("answer", report.head().answer())
                 .with("report", ReportPage.render(report, diff.b().version()))
                 .toString();
     }
