@@ -160,7 +160,7 @@ final class LabServer implements AutoCloseable {
             throw e;
         } catch (OutOfMemoryError | StackOverflowError e) {
             return error("The simulator ran out of memory. Reduce the load or the duration of the scenario.");
-        } catch (RuntimeException | AssertionError e) {
+        } catch (RuntimeException | AssertionError | LinkageError e) {
             err.print("internal error in dsqlsim " + ProgramVersion.NUMBER + "\n");
             e.printStackTrace(err);
             err.flush();

@@ -1,0 +1,123 @@
+package dsqlsim.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dsqlsim.kit.Dsqlsim;
+import dsqlsim.kit.RunOutcome;
+import dsqlsim.lab.LabEngine;
+import dsqlsim.report.internal.Summary;
+import dsqlsim.scenario.InvalidScenario;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** The terminal, the page, the web UI and a Java assertion state the same summary. */
+@Tag("slow")
+class OneSummaryTest {
+    private static final String REGIONS = """
+            duration: 25s
+            topology: {regions: [us-east-1, us-east-2], witness: us-west-2, shards: 2, partitions: 1}
+            workload: [{region: us-east-1, arrivals: 10/s, transactions: {reads: 1, writes: 1}}]
+            objectives: {region: {rto: 1s, rpo: 0s}}
+            """;
+
+    /** Each format wraps lines in its own way, and the page draws a sum of phases as a legend. */
+    private static final String LAYOUT = "[\\s\\h+]";
+
+    @TempDir
+    private Path folder;
+
+    private JsonNode web;
+
+    @Test
+    void ofAnOutageWithASettingWithoutEffect() throws IOException, InvalidScenario {
+        Summary summary = statedEverywhere(REGIONS + """
+                faults: [{at: 8s, region-outage: us-east-2}]
+                settings: {rds.promotion-time: 150s}
+                """);
+        assertThat(summary.text()).contains("membership.detect", "rds.promotion-time has no effect");
+        assertThat(web.at("/deciding/0").asText()).isEqualTo("membership.detect");
+    }
+
+    @Test
+    void ofAnOpenOutage() throws IOException, InvalidScenario {
+        Summary summary = statedEverywhere(REGIONS + "faults: [{at: 5s, for: 5s, partition: {isolate: [us-east-1]}}]");
+        assertThat(summary.text()).contains("membership.stable-time");
+        assertThat(web.at("/deciding/0").asText()).isEqualTo("membership.stable-time");
+    }
+
+    @Test
+    void ofReplicationsWithoutAFault() throws IOException, InvalidScenario {
+        Summary summary = statedEverywhere("""
+                duration: 5s
+                repeat: 2
+                workload: [{arrivals: 100/s, transactions: {writes: 1}, keys: {space: 2}}]
+                expect: [abort-rate < 1%]
+                """);
+        assertThat(summary.reasons()).isNotEmpty();
+    }
+
+    @Test
+    void ofAnEstimate() throws IOException, InvalidScenario {
+        Summary summary = statedEverywhere("""
+                duration: 5s
+                workload: [{arrivals: 5000/s, transactions: {writes: 1}, keys: {space: 1000000}}]
+                settings: {measure.estimate: on}
+                expect: [abort-rate > 50%]
+                """);
+        assertThat(summary.subject()).contains("estimate");
+    }
+
+    /** Runs a failing scenario through each interface, checks their outputs, and returns the summary. */
+    private Summary statedEverywhere(String yaml) throws IOException, InvalidScenario {
+        String text = "dsqlsim: 1\n" + yaml;
+        String file = Files.writeString(folder.resolve("mine.yaml"), text).toString();
+        Path html = folder.resolve("mine.html");
+        StringWriter terminal = new StringWriter();
+        new CommandLine(new RunCommand()).setOut(new PrintWriter(terminal)).execute(file, "--html", html.toString());
+        web = new ObjectMapper().readTree(LabEngine.run(file, text, List.of(), share -> {}));
+        RunOutcome outcome = Dsqlsim.scenario(file).run();
+        Summary summary = Summary.of(outcome.result());
+
+        List<String> facts = new ArrayList<>(List.of(summary.status().label(), summary.subject(), summary.headline()));
+        facts.addAll(summary.cause());
+        facts.addAll(summary.warnings());
+        summary.findings().forEach(each -> facts.add(each.text()));
+        assertStates("the assertion", catchThrowable(outcome::meetsExpectations).getMessage(), facts);
+
+        facts.addAll(summary.assumed());
+        summary.inputs().forEach(each -> facts.add(each.text()));
+        assertStates("the terminal", terminal.toString(), facts);
+        String page = Files.readString(html);
+        assertStates("the page", visibleText(page), facts);
+        assertThat(web.get("report").asText().equals(page)).as("the web UI shows that page").isTrue();
+        assertThat(web.get("answer").asText()).isEqualTo(summary.headline());
+        assertThat(web.at("/status/label").asText()).isEqualTo(summary.status().label());
+        return summary;
+    }
+
+    private static void assertStates(String name, String output, List<String> facts) {
+        for (String fact : facts) {
+            assertThat(output.replaceAll(LAYOUT, "")).as(name).containsIgnoringCase(fact.replaceAll(LAYOUT + "|[.]$", ""));
+        }
+    }
+
+    private static String visibleText(String page) {
+        return page.substring(page.indexOf("<body"), page.indexOf("</main>"))
+                .replaceAll("(?s)<details.*?</details>|<[^>]*>", "")
+                .replace("&lt;", "<")
+                .replace("&gt;", ">")
+                .replace("&amp;", "&");
+    }
+}
