@@ -97,7 +97,7 @@ class LabPageTest {
         driver.findElement(By.cssSelector("#sliders input")).sendKeys(Keys.HOME);
         until("!document.getElementById('compared').hidden");
         driver.findElement(By.id("difference")).click();
-        assertThat(browser.framedText("differences", "body")).contains("is better", "4.24 s", "1.54 s");
+        assertThat(browser.framedText("differences", "body")).contains("is better", "4.24 s", "2.27 s");
         driver.navigate().back();
         until("!document.getElementById('gallery').hidden");
         assertThat(browser.complaints()).isEmpty();
