@@ -25,7 +25,7 @@ class ShareOfFailuresTest implements AnswerProperty {
             duration: 65s
             topology: {architecture: dsql-single-region, regions: [eu-west-1]}
             settings: {adjudicator.promise-interval: 200ms}
-            workload: [{name: app, arrivals: 20/s, retry: none, transactions: {writes: 1, work: 20ms}, keys: {space: 80}}]
+            workload: [{name: app, arrivals: 20/s, retry: none, transactions: {writes: 1, work: 20ms}, keys: {space: 260}}]
             faults: [{id: first, at: 5s, conflict: {share: 7%}}]
             objectives: {application: {rto: 10s}}
             """;
