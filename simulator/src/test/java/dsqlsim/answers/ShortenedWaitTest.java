@@ -44,7 +44,7 @@ class ShortenedWaitTest implements AnswerProperty {
             GLOBAL       | aurora-global.failover-time | region-outage: eu-west-1 | aurora-global.failover-time=60s; operations=[{at: 25s, failover: {to: eu-west-2}}]
             GLOBAL       | aurora-global.rebuild-time  | region-outage: eu-west-1 | aurora-global.failover-time=5s; aurora-global.rebuild-time=80s; aurora-global.write-forwarding=session; topology.regions=[eu-west-1, eu-west-2, eu-west-3]; workload.app.region=eu-west-3; operations=[{at: 25s, failover: {to: eu-west-2}}]
             SELF_MANAGED | self-managed.decide         | zone-outage: eu-west-1a  | self-managed.standby=async; self-managed.detect=5s; self-managed.decide=70s; self-managed.promote-time=2s; self-managed.repoint=2s
-            DSQL_PEERS   | membership.detect           | region-outage: eu-west-2 | membership.detect=20s; adjudicator.takeover-timeout=60s; topology.shards=4; workload.app.transactions.writes=8; duration=70s
+            DSQL_PEERS   | membership.detect           | region-outage: eu-west-2 | membership.detect=30s; adjudicator.takeover-timeout=60s; topology.shards=4; workload.app.transactions.writes=8; duration=70s
             DSQL_PEERS   | connections.pool            | region-outage: eu-west-1 | workload.app.routing={failover: [eu-west-2]}; workload.app.connections.pool=1; workload.app.arrivals=11/s
             """)
     void holdsForLongWaits(GridSystem system, String setting, String fault, String override) throws InvalidScenario {
