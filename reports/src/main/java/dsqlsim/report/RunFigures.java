@@ -149,7 +149,7 @@ final class RunFigures {
         }
         boolean unknownElsewhere =
                 !open && Judge.worst(faults, Judge::rtoVerdict) == Verdict.UNKNOWN && FigureOverRuns.isRepeated(result);
-        String bound = (open || unknownElsewhere)
+        String bound = (open || (unknownElsewhere && result.run().estimate() == null))
                         && objective(faults) != null
                         && !Double.isInfinite(worst.get().seconds())
                         && !worst.get().value().startsWith("at least")

@@ -314,11 +314,6 @@ public final class Experiment {
         simulation.stop();
     }
 
-    Trial run() {
-        play(EarlyEnd.NEVER);
-        return new ResultOfRun(this).trial();
-    }
-
     void play(EarlyEnd end) {
         PeriodicChecks checks = new PeriodicChecks(this);
         playUntil(() -> false, () -> {
