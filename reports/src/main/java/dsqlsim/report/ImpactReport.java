@@ -129,7 +129,7 @@ public final class ImpactReport {
 
     /** Draws the changes at both ends in letters, to either side of the baseline. */
     private String bar(Impact.Tornado tornado, Bar bar, double widest) {
-        char[] cells = " ".repeat(2 * HALF_BAR + 1).toCharArray();
+        char[] cells = ".".repeat(2 * HALF_BAR + 1).toCharArray();
         for (Impact.End end : List.of(bar.low(), bar.high())) {
             double length = HALF_BAR * (change(tornado, end) / widest);
             int to = HALF_BAR + (int) (length < 0 ? Math.floor(length) : Math.ceil(length));

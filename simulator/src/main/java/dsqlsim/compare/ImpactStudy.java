@@ -155,7 +155,8 @@ public final class ImpactStudy {
                 double usual = test.a().mean(RTO);
                 boolean cached = use.id().endsWith("ttl") && usual > 0;
                 boolean moved = cached || Math.abs(test.b().mean(RTO) - usual) > 0.1 * usual;
-                if (count > repeat && moved && metrics.contains(RTO) && (runs.size() == 1 || test.trend(RTO) == 0)) {
+                boolean uncertain = cached || runs.size() == 1 || test.trend(RTO) == 0;
+                if (count > repeat && moved && uncertain && metrics.contains(RTO)) {
                     test = new Significance(standard.series(count), series(count));
                 }
             }
