@@ -67,7 +67,7 @@ final class SweepPicture {
     /** Returns the distribution to draw; null if its mean would leave out an open outage. */
     static Scalar drawn(Point point, String metric) {
         Scalar of = point.series().shown(metric);
-        if (of == null || of.mean() == null || of.never() > 0) {
+        if (of == null || of.mean() == null || of.never() > 0 || (of.mean() == 0 && point.isLowerBound(metric))) {
             return null;
         }
         return of.within(point.series().interval(metric));

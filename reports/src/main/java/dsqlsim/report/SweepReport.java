@@ -277,7 +277,7 @@ public final class SweepReport {
             blocks.add(new ReportText("Unchanged: " + String.join(", ", flat) + ".").only(Importance.FULL));
         }
         String bars = sweep.repeat() == 1 ? "" : " (mean with 95 % confidence interval)";
-        return new Section("metrics", "Metrics of the whole run" + bars, blocks);
+        return new Section("metrics", (asked.isEmpty() ? "Metrics of the whole run" : "Metrics") + bars, blocks);
     }
 
     /** Begins a table with a column for each path. Long paths are shortened to their last parts, if those differ. */

@@ -50,6 +50,7 @@ public final class StudyAnswer {
     private int failed;
     private int violated;
     private int violatedPoints;
+    private int openLossPoints;
     private SweepResult result;
 
     private StudyAnswer(Study study, StudyStore store, Scenario base, List<String> shown) {
@@ -109,6 +110,9 @@ public final class StudyAnswer {
         if (violatedPoints > NAMED) {
             warnings.add("a safety check is violated at " + (violatedPoints - NAMED) + " more points");
         }
+        if (openLossPoints > NAMED) {
+            warnings.add(StudyRun.OPEN_LOSS + " at " + (openLossPoints - NAMED) + " more points");
+        }
         List<PathEffect> effects = new ArrayList<>();
         byPoint.forEach((metric, values) ->
                 effects.addAll(SobolIndices.of(metric, List.copyOf(plan.vary().keySet()), values)));
@@ -153,6 +157,9 @@ public final class StudyAnswer {
                 .mapToObj(verdicts::found)
                 .filter(StudyRun.OPEN_LOSS::equals)
                 .count();
+        if (open > 0 && ++openLossPoints <= NAMED) {
+            warnings.add(StudyRun.OPEN_LOSS + " at " + values + ": a run ended before its data loss was final");
+        }
         StudySummary summary = runs.summary(point).pooling(runs.settled(point).values());
         List<Scalar> scalars = new ArrayList<>();
         List<PairedDifference> differences = new ArrayList<>();

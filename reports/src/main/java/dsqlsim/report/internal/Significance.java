@@ -58,7 +58,8 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
         List<Double> openB = open(b.scalar(downtime ? "rto" : name));
         double level = LEVEL * (strict ? 1 : 10) * (downtime ? 5 : 1);
         boolean newlyOpen = !a.isOpen(name) && openB.contains(1.0);
-        if ((newlyOpen && (paired || !openB.contains(0.0))) || passesTest(openA, openB, level)) {
+        boolean unknown = a.isOpen(name) && !openA.contains(1.0);
+        if ((newlyOpen && (paired || !openB.contains(0.0))) || (!unknown && passesTest(openA, openB, level))) {
             return true;
         }
         // Lower bounds can only be compared with a series that has at least as many.
