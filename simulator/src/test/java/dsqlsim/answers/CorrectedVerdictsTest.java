@@ -67,12 +67,12 @@ class CorrectedVerdictsTest {
     }
 
     @Test
-    void aSweepMarksAMeanThatLacksTheLongestOutages() throws Exception {
+    void aSweepCountsOpenOutagesInItsMean() throws Exception {
         String text = AURORA + "faults: [{at: 60s, crash: {role: writer}}]";
         assertThat(CommandAnswer.of(
                                 text, "sweep", "--vary", "aurora.dns-update=2s,32s", "--repeat", "8", "--metric", "rto")
                         .text())
-                .containsPattern("32s +at least [\\d.]+ s \\([1-7] of 8\\)")
+                .containsPattern("32s +at least (3[2-9]|40)[\\d.]* s")
                 .contains("ended before the recovery");
     }
 
