@@ -145,7 +145,10 @@ public record AssessmentAdvice(
     }
 
     /** Lines that take the place of {@code replaces} lines of a file, after its first {@code after} lines. */
-    public record LineEdit(int after, int replaces, @JsonProperty(required = true) List<String> lines) {
+    public record LineEdit(
+            int after,
+            int replaces,
+            @JsonProperty(required = true) List<String> lines) {
 
         /** Returns the lines below a YAML comment that says where they belong. */
         public List<String> printed() {

@@ -776,7 +776,19 @@ public record AssessmentResult(
                 FailureEffect effect,
                 List<TestedRemedy> remedies,
                 String mechanism) {
-            this(number, architecture, failures, objective, kind, title, cause, target, effect, remedies, mechanism, null);
+            this(
+                    number,
+                    architecture,
+                    failures,
+                    objective,
+                    kind,
+                    title,
+                    cause,
+                    target,
+                    effect,
+                    remedies,
+                    mechanism,
+                    null);
         }
         /** Creates a finding that no experiment has confirmed. */
         public AssessmentFinding(

@@ -82,7 +82,8 @@ final class AssessmentSections {
                 .filter(each -> each.annualDowntime() != null)
                 .forEach(each ->
                         end.add(new ReportText("Annual downtime on " + DatabaseName.of(each) + ": " + downtime(each))));
-        StateReport.normalAborts(result.column(result.own().name())).ifPresent(each -> end.add(0, new ReportText(each)));
+        StateReport.normalAborts(result.column(result.own().name()))
+                .ifPresent(each -> end.add(0, new ReportText(each)));
         end.add(new CommandToRepeat(result.reproduce()));
         ComposedReport report = new ComposedReport(
                 head(DatabaseName.of(result.own())),

@@ -90,7 +90,8 @@ final class AssessmentWords {
         }
         RecommendedChanges remedy = recommendation(result);
         if (lacksOnlyApplication(new OptionSections(result).cells())) {
-            return problem + ". With the fix, the database met them in a first test, but a pass needs the key 'application'.";
+            return problem
+                    + ". With the fix, the database met them in a first test, but a pass needs the key 'application'.";
         }
         if (remedy == null) {
             return problem

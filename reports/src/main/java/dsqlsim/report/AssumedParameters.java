@@ -18,12 +18,14 @@ final class AssumedParameters {
     private AssumedParameters() {}
 
     static Optional<String> of(RunResult result, RecoveryTime time) {
-        if (time.seconds() == null && RecoveryPhase.lastsWithFault(Outages.phase(time).id())) {
+        if (time.seconds() == null
+                && RecoveryPhase.lastsWithFault(Outages.phase(time).id())) {
             return Optional.empty(); // No timer ends this outage.
         }
         Map<String, Double> parts = Outages.parts(time);
         double seconds = parts.values().stream().mapToDouble(each -> each).sum();
-        return of(result, parts, timers(result, time), seconds, time.seconds() == null ? "the outage so far" : "the RTO");
+        return of(
+                result, parts, timers(result, time), seconds, time.seconds() == null ? "the outage so far" : "the RTO");
     }
 
     /** Returns the length of an outage's phases that an assumed parameter governs. */
@@ -63,13 +65,15 @@ final class AssumedParameters {
 
     /** Returns the timer that ran in each phase. Clients without a limit of their own wait for the network's timeout. */
     static Map<String, String> timers(RunResult result, RecoveryTime time) {
-        Map<String, String> timers = new LinkedHashMap<>(time.downtime() == null ? Map.of() : time.downtime().timers());
+        Map<String, String> timers = new LinkedHashMap<>(
+                time.downtime() == null ? Map.of() : time.downtime().timers());
         OutageEvidence.DecidingWait wait = Outages.evidence(time).waitedFor();
         if (wait != null && wait.setting() != null) {
             String network = "network.connection-timeout";
             boolean ofNetwork = wait.setting().endsWith(".dead-after")
                     && result.assumptions().stream()
-                            .anyMatch(each -> each.id().equals(network) && each.value().equals(wait.value()));
+                            .anyMatch(each ->
+                                    each.id().equals(network) && each.value().equals(wait.value()));
             timers.putIfAbsent(wait.phase(), ofNetwork ? network : wait.setting());
         }
         return timers;

@@ -151,7 +151,8 @@ final class ComparisonColumns {
         if (failed == null || !design.ran() || !RunFigures.hasBacklog(comparison.hardest(design))) {
             return "";
         }
-        long open = RunFigures.sum(comparison.hardest(design), each -> each.transactions().open());
+        long open = RunFigures.sum(
+                comparison.hardest(design), each -> each.transactions().open());
         return open > failed ? " (" + Figures.count(open) + " unfinished)" : "";
     }
 

@@ -131,7 +131,15 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
 
     /** A piece of a section. */
     public sealed interface ReportBlock
-            permits Section, ReportText, Points, ReportTable, KeyFigures, SharesOverTime, Picture, CommandToRepeat, FileLines {
+            permits Section,
+                    ReportText,
+                    Points,
+                    ReportTable,
+                    KeyFigures,
+                    SharesOverTime,
+                    Picture,
+                    CommandToRepeat,
+                    FileLines {
         default Importance importance() {
             return Importance.FIRST;
         }
@@ -294,7 +302,13 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
                             Headline::value,
                             each -> Tone.STRONG);
             if (figures.stream().anyMatch(each -> each.status() != null)) {
-                table.figure(figures.stream().allMatch(each -> each.objective().isEmpty()) ? "" : "Objective", Headline::objective)
+                table.figure(
+                                figures.stream()
+                                                .allMatch(
+                                                        each -> each.objective().isEmpty())
+                                        ? ""
+                                        : "Objective",
+                                Headline::objective)
                         .name(
                                 "",
                                 each -> each.status() == null

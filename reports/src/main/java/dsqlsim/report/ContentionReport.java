@@ -66,7 +66,8 @@ final class ContentionReport {
 
     /** Returns the hot rows and the worst pair of transaction types, if they explain notable aborts. */
     static List<SummaryLine> findings(RunResult result) {
-        boolean none = result.contention() == null || result.contention().pairs().isEmpty();
+        boolean none =
+                result.contention() == null || result.contention().pairs().isEmpty();
         return none ? List.of() : new ContentionReport(result).findings();
     }
 
@@ -87,7 +88,8 @@ final class ContentionReport {
 
     /** A pair is a finding only among several tables, or among the types of a mix. */
     private boolean hasTypes() {
-        return contention.tables().size() > 1 || contention.transactions().size() > result.workloads().size();
+        return contention.tables().size() > 1
+                || contention.transactions().size() > result.workloads().size();
     }
 
     private Section section() {
@@ -95,7 +97,10 @@ final class ContentionReport {
         List<RowAborts> hot = hotRows();
         boolean pattern = (aborts > BURST || isProminent()) && (hasTypes() || !hot.isEmpty());
         if (!pattern && contention.injected() == 0) {
-            return new Section("contention", title, contention.transactions().size() > 1 ? List.of(matrix().only(FULL)) : List.of());
+            return new Section(
+                    "contention",
+                    title,
+                    contention.transactions().size() > 1 ? List.of(matrix().only(FULL)) : List.of());
         }
         boolean several = contention.transactions().size() > 1;
         boolean hasPairs = several || contention.tables().size() > 1;
@@ -270,7 +275,10 @@ final class ContentionReport {
     private String name(String fullName) {
         String workload = fullName.substring(0, Math.max(0, fullName.indexOf('/')));
         if (fullName.endsWith("/transaction-1")
-                && contention.transactions().stream().filter(each -> each.workload().equals(workload)).count() == 1) {
+                && contention.transactions().stream()
+                                .filter(each -> each.workload().equals(workload))
+                                .count()
+                        == 1) {
             return workload;
         }
         return result.workloads().size() == 1 ? fullName.substring(fullName.indexOf('/') + 1) : fullName;
@@ -282,7 +290,8 @@ final class ContentionReport {
 
     /** Names a row as the result's hot keys and causes do. */
     private String label(RowAborts row) {
-        if (row.key().size() == 1 && result.hotKeys().stream().anyMatch(each -> each.key().startsWith(row.table() + "/"))) {
+        if (row.key().size() == 1
+                && result.hotKeys().stream().anyMatch(each -> each.key().startsWith(row.table() + "/"))) {
             return row.table() + "/" + row.key().get(0);
         }
         List<String> parts = row.key().stream().map(String::valueOf).toList();

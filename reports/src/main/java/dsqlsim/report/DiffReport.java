@@ -39,7 +39,8 @@ public final class DiffReport {
     public static ComposedReport of(Diff diff) {
         DiffReport report = new DiffReport(diff);
         List<Section> sections = new ArrayList<>(diff.outcome() == null ? List.of() : report.summaries());
-        sections.addAll(List.of(report.metrics(), report.transactions(), report.firstEvent(), report.sides(), report.warnings()));
+        sections.addAll(List.of(
+                report.metrics(), report.transactions(), report.firstEvent(), report.sides(), report.warnings()));
         return new ComposedReport(report.head(), sections);
     }
 
@@ -50,7 +51,9 @@ public final class DiffReport {
         }
         List<String> clauses = new ArrayList<>();
         for (ChangeKind kind : List.of(ChangeKind.WORSE, ChangeKind.BETTER)) {
-            List<String> names = distinct(outcome.decisive(kind)).stream().map(JudgedChange::name).toList();
+            List<String> names = distinct(outcome.decisive(kind)).stream()
+                    .map(JudgedChange::name)
+                    .toList();
             String more = names.size() > METRICS_NAMED ? " and " + (names.size() - METRICS_NAMED) + " more" : "";
             if (!names.isEmpty()) {
                 String named = String.join(", ", names.subList(0, Math.min(METRICS_NAMED, names.size())));
@@ -60,7 +63,8 @@ public final class DiffReport {
         String answer = clauses.isEmpty()
                 ? "No measurable change exceeds " + Figures.share(outcome.tolerance()) + "."
                 : "Run b is " + String.join(". It is ", clauses) + ".";
-        return new ReportHead(answer, outcome.change().tone(), verdict(outcome.a()) + " -> " + verdict(outcome.b()), subject, "", "");
+        return new ReportHead(
+                answer, outcome.change().tone(), verdict(outcome.a()) + " -> " + verdict(outcome.b()), subject, "", "");
     }
 
     private static String verdict(StudySummary side) {
@@ -86,7 +90,9 @@ public final class DiffReport {
         Map<String, String> titles = Map.of("verdict", "Verdict", "rto", "RTO (downtime)", "cost", "Monthly cost");
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(new TableOf<>(List.copyOf(rows.keySet()))
-                .name(outcome.a().runs() + outcome.b().runs() > 2 ? "Worst run" : "Result", each -> titles.getOrDefault(each, "RPO (data at risk)"))
+                .name(
+                        outcome.a().runs() + outcome.b().runs() > 2 ? "Worst run" : "Result",
+                        each -> titles.getOrDefault(each, "RPO (data at risk)"))
                 .figure("a", each -> rows.get(each).apply(outcome.a()))
                 .figure("b", each -> rows.get(each).apply(outcome.b()))
                 .column(CellKind.NAME, "", this::judgement)
@@ -136,7 +142,8 @@ public final class DiffReport {
     private String parting() {
         Diff.FirstEvent first = diff.firstEvent();
         if (first == null) {
-            return diff.a().replications() > 1 || !diff.a().fingerprint().equals(diff.b().fingerprint())
+            return diff.a().replications() > 1
+                            || !diff.a().fingerprint().equals(diff.b().fingerprint())
                     ? "The event logs of the first runs agree."
                     : "Both runs have identical events.";
         }
@@ -157,25 +164,41 @@ public final class DiffReport {
                 ? outcome.changes()
                 : diff.metrics().stream()
                         .filter(MetricDifference::real)
-                        .map(each -> new JudgedChange(each.name(), Figures.value(each.a(), each.unit()), Figures.value(each.b(), each.unit()), null, true, false))
+                        .map(each -> new JudgedChange(
+                                each.name(),
+                                Figures.value(each.a(), each.unit()),
+                                Figures.value(each.b(), each.unit()),
+                                null,
+                                true,
+                                false))
                         .toList();
     }
 
     private Section metrics() {
         List<JudgedChange> measurable = new ArrayList<>(changes());
-        measurable.removeIf(each -> !each.decisive() && (each.change() == null || each.change() == ChangeKind.NOT_MEASURABLE));
+        measurable.removeIf(
+                each -> !each.decisive() && (each.change() == null || each.change() == ChangeKind.NOT_MEASURABLE));
         measurable.sort(Comparator.comparing(each -> !each.decisive()));
-        long chance = changes().stream().filter(each -> each.change() == ChangeKind.NOT_MEASURABLE).count();
-        String rest = "The change of " + Figures.counted(chance, "metric") + " is not measurable. More runs (--repeat) can show smaller changes.";
-        ReportTable brief = table(distinct(measurable), "Measurable changes").asRecords().atMost(METRICS_SHOWN);
+        long chance = changes().stream()
+                .filter(each -> each.change() == ChangeKind.NOT_MEASURABLE)
+                .count();
+        String rest = "The change of " + Figures.counted(chance, "metric")
+                + " is not measurable. More runs (--repeat) can show smaller changes.";
+        ReportTable brief =
+                table(distinct(measurable), "Measurable changes").asRecords().atMost(METRICS_SHOWN);
         ReportTable all = table(changes(), "Metrics that differ").only(Importance.FULL);
         ReportText note = new ReportText(changes().isEmpty() ? "No metric differs." : rest);
-        return new Section("metrics", "Metrics", chance > 0 || changes().isEmpty() ? List.of(brief, note, all) : List.of(brief, all));
+        return new Section(
+                "metrics",
+                "Metrics",
+                chance > 0 || changes().isEmpty() ? List.of(brief, note, all) : List.of(brief, all));
     }
 
     private ReportTable table(List<JudgedChange> rows, String title) {
         boolean repeated = diff.a().replications() + diff.b().replications() > 2;
-        return new TableOf<>(rows.stream().filter(each -> !each.name().equals("verdict")).toList())
+        return new TableOf<>(rows.stream()
+                        .filter(each -> !each.name().equals("verdict"))
+                        .toList())
                 .name(repeated ? "mean of the runs" : "whole run", JudgedChange::name)
                 .figure("a", JudgedChange::a)
                 .figure("b", JudgedChange::b)
@@ -187,7 +210,8 @@ public final class DiffReport {
     private String difference(JudgedChange change) {
         for (MetricDifference each : diff.metrics()) {
             if (each.name().equals(change.name()) && each.difference() != null && !change.open()) {
-                return (each.difference() > 0 ? "+" : "") + Figures.value(each.difference(), each.unit())
+                return (each.difference() > 0 ? "+" : "")
+                        + Figures.value(each.difference(), each.unit())
                         + SweepReport.margin(each.interval(), each.unit());
             }
         }

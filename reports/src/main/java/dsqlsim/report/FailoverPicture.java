@@ -46,16 +46,18 @@ final class FailoverPicture {
         List<PeriodCell> with = cells(PeriodKind.WITH_FAULT);
         List<PeriodCell> repaired = cells(PeriodKind.AFTER_REPAIR);
         Scene last = scene(repaired.isEmpty() ? with : repaired);
-        boolean both = !repaired.isEmpty() && with.stream().anyMatch(each -> each.period.status().isSteady());
+        boolean both = !repaired.isEmpty()
+                && with.stream().anyMatch(each -> each.period.status().isSteady());
         this.scenes = List.of(before, both ? scene(with) : during(last.moment.at()), last);
     }
 
     private List<PeriodCell> cells(PeriodKind kind) {
         List<PeriodCell> cells = new ArrayList<>();
-        StateTable.states(result).forEach(states -> states.periods().stream()
-                .filter(each -> each.kind() == kind && states.periods().size() > 1)
-                .filter(each -> kind == PeriodKind.BEFORE || fault.id().equals(each.fault()))
-                .forEach(each -> cells.add(new PeriodCell(states, each))));
+        StateTable.states(result)
+                .forEach(states -> states.periods().stream()
+                        .filter(each -> each.kind() == kind && states.periods().size() > 1)
+                        .filter(each -> kind == PeriodKind.BEFORE || fault.id().equals(each.fault()))
+                        .forEach(each -> cells.add(new PeriodCell(states, each))));
         return cells;
     }
 
@@ -90,16 +92,22 @@ final class FailoverPicture {
         double end = cells.stream().mapToDouble(each -> each.period.to()).max().orElse(0);
         boolean steady = cells.stream().anyMatch(each -> each.period.status().isSteady());
         if ((!steady && end < Math.floor(result.run().simulated())) || cells.isEmpty()) {
-            return new Scene("At the end of the run", List.of(), TopologyMoment.at(result.run().simulated(), result));
+            return new Scene(
+                    "At the end of the run",
+                    List.of(),
+                    TopologyMoment.at(result.run().simulated(), result));
         }
         return new Scene(
-                StateTable.title(result, cells.get(0).period), notes(cells), TopologyMoment.at(end - INSTANT_SECONDS, result));
+                StateTable.title(result, cells.get(0).period),
+                notes(cells),
+                TopologyMoment.at(end - INSTANT_SECONDS, result));
     }
 
     /** Returns a line for each of a few workloads, first for those without a steady state. */
     private List<String> notes(List<PeriodCell> cells) {
         return cells.stream()
-                .sorted(Comparator.comparing(each -> cells.size() > WORKLOADS_SHOWN && each.period.status().isSteady()))
+                .sorted(Comparator.comparing(each ->
+                        cells.size() > WORKLOADS_SHOWN && each.period.status().isSteady()))
                 .limit(WORKLOADS_SHOWN)
                 .map(each -> (cells.size() > 1 ? each.states.workload() + ": " : "") + note(each.period))
                 .toList();
@@ -109,14 +117,19 @@ final class FailoverPicture {
         if (!period.status().isSteady() || period.figures().abortRate() == null) {
             return StateTable.status(period);
         }
-        return (StateCards.isPooled(result, period) ? "pooled aborts " : "aborts ") + StateReport.abortRate(period.figures())
+        return (StateCards.isPooled(result, period) ? "pooled aborts " : "aborts ")
+                + StateReport.abortRate(period.figures())
                 + (period.commitMean() == null ? "" : ", commit " + Figures.duration(period.commitMean()));
     }
 
     /** Returns the markup. A fault that changes no component, such as a load, has no pictures, and may have no steps either. */
     String draw() {
         StringBuilder html = new StringBuilder();
-        if (scenes.stream().map(each -> topology.markings(each.moment)).distinct().count() > 1) {
+        if (scenes.stream()
+                        .map(each -> topology.markings(each.moment))
+                        .distinct()
+                        .count()
+                > 1) {
             for (Scene each : scenes) {
                 html.append("<figure><figcaption>" + Svg.escaped(each.title));
                 each.notes.forEach(note -> html.append("<span>" + Svg.escaped(note) + "</span>"));
@@ -124,7 +137,8 @@ final class FailoverPicture {
             }
             html.append(legend(topology, scenes.stream().map(Scene::moment).toList()));
         }
-        List<List<FailoverStep>> rows = FailoverSteps.of(result, fault, scenes.get(2).moment.at());
+        List<List<FailoverStep>> rows =
+                FailoverSteps.of(result, fault, scenes.get(2).moment.at());
         html.append(sequence(rows.get(0), true)).append(consequence()).append(sequence(rows.get(1), false));
         return html.length() == 0 ? "" : "<div class=\"failover\">" + html + "</div>";
     }
@@ -161,7 +175,9 @@ final class FailoverPicture {
                     && cell.period.status().isSteady()
                     && rises(before.commitP50(), with.commitP50())) {
                 return "<p>While the region is evicted, each commit waits for the witness and is slower."
-                        + (with.compareAborts(before) > 0 ? " Transactions overlap for longer, so more of them conflict." : "")
+                        + (with.compareAborts(before) > 0
+                                ? " Transactions overlap for longer, so more of them conflict."
+                                : "")
                         + "</p>";
             }
         }

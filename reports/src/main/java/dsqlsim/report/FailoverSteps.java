@@ -45,18 +45,22 @@ final class FailoverSteps {
         }
         double healed = fault.healed();
         double end = result.run().simulated();
-        Set<String> evicted = TopologyMoment.at(Math.max(settled, healed), result).evicted();
+        Set<String> evicted =
+                TopologyMoment.at(Math.max(settled, healed), result).evicted();
         evicted.removeAll(TopologyMoment.at(fault.at(), result).evicted());
         Optional<Double> readmitted = result.events().stream()
-                .filter(each -> each.type().equals(EventTypes.READMITTED) && evicted.contains(TopologyMoment.region(each)))
+                .filter(each ->
+                        each.type().equals(EventTypes.READMITTED) && evicted.contains(TopologyMoment.region(each)))
                 .map(SystemEvent::at)
                 .filter(at -> at >= Math.max(settled, healed))
                 .findFirst();
         List<FailoverStep> reaction = between(result, fault, fault.at(), healed, healed);
-        List<FailoverStep> repair = between(result, fault, healed, readmitted.orElse(settled), Double.POSITIVE_INFINITY);
+        List<FailoverStep> repair =
+                between(result, fault, healed, readmitted.orElse(settled), Double.POSITIVE_INFINITY);
         repair.add(0, new FailoverStep(healed, "The fault ends", Tone.STRONG));
         if (readmitted.isEmpty()) {
-            evicted.forEach(each -> repair.add(new FailoverStep(end, "The run ends before " + each + " is readmitted", Tone.UNSURE)));
+            evicted.forEach(each ->
+                    repair.add(new FailoverStep(end, "The run ends before " + each + " is readmitted", Tone.UNSURE)));
         }
         if (reaction.size() == 1 || repair.size() == 1) {
             reaction.addAll(repair);
@@ -66,7 +70,8 @@ final class FailoverSteps {
     }
 
     /** Returns the steps in a period, in order. Recoveries count even after {@code until}, but nothing does from {@code limit} on. */
-    private static List<FailoverStep> between(RunResult result, FaultResult fault, double from, double until, double limit) {
+    private static List<FailoverStep> between(
+            RunResult result, FaultResult fault, double from, double until, double limit) {
         List<FailoverStep> steps = new ArrayList<>();
         for (FaultResult each : result.faults()) {
             if (each.at() >= from && each.at() <= until && !Story.isResponse(each)) {

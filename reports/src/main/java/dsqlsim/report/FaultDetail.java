@@ -173,20 +173,19 @@ public record FaultDetail(
 
         /** Returns this finding with the remedy for its cause, given the pool of its workload. */
         public FailingLoad withRemedy(PoolSize pool) {
-            String change =
-                    switch (String.valueOf(cause)) {
-                        case "pool" ->
-                            pool.limit() != null
-                                    ? "lower the load, or raise " + pool.limit()
-                                    : "increase connections.pool from " + Figures.count(pool.size())
-                                            + (pool.needed() == null || pool.needed() < pool.size()
-                                                    ? ""
-                                                    : " to more than " + Figures.count(pool.needed()));
-                        case "conflicts" -> "spread the writes over more rows";
-                        case "connections" -> "open fewer new connections";
-                        case "capacity" -> "lower the load, or add database capacity";
-                        default -> "check the workload's timeout, retry and connections";
-                    };
+            String change = switch (String.valueOf(cause)) {
+                case "pool" ->
+                    pool.limit() != null
+                            ? "lower the load, or raise " + pool.limit()
+                            : "increase connections.pool from " + Figures.count(pool.size())
+                                    + (pool.needed() == null || pool.needed() < pool.size()
+                                            ? ""
+                                            : " to more than " + Figures.count(pool.needed()));
+                case "conflicts" -> "spread the writes over more rows";
+                case "connections" -> "open fewer new connections";
+                case "capacity" -> "lower the load, or add database capacity";
+                default -> "check the workload's timeout, retry and connections";
+            };
             String accept = queueGrows || unserved > 0.5 ? "" : ", or lower 'served' in the objective";
             return new FailingLoad(unserved, required, workload, operation, queueGrows, cause, change + accept);
         }

@@ -174,7 +174,9 @@ final class FaultReport {
         return table.drawn(
                         "breakdown" + FigureOverRuns.firstRun(result),
                         time -> repeats(time, times) ? "similar to the above" : OutageParts.sum(time),
-                        time -> repeats(time, times) || OutageParts.total(time) == 0 ? "" : OutageParts.bar(time, longest))
+                        time -> repeats(time, times) || OutageParts.total(time) == 0
+                                ? ""
+                                : OutageParts.bar(time, longest))
                 .figure("p95 before / during", Story::slower)
                 .only(FULL)
                 .table("RTO by client region")

@@ -105,7 +105,8 @@ public final class Gist {
                 .map(FaultResult::failingBefore)
                 .filter(Objects::nonNull)
                 .findFirst()
-                .map(share -> Figures.coarseShare(share) + " of a workload's reads or writes were already failing before the fault"
+                .map(share -> Figures.coarseShare(share)
+                        + " of a workload's reads or writes were already failing before the fault"
                         + FigureOverRuns.firstRun(result) + ". ");
         return FailingLoad.of(result)
                 .map(each -> each.sentences() + " " + OutageWithoutFault.sentence(result))
@@ -173,7 +174,8 @@ public final class Gist {
             return "The RTO cannot be verified at this load.";
         }
         if (sentences.isEmpty()) {
-            String none = normalOperation(result).isEmpty() ? "There was no outage" : "No fault caused a further outage";
+            String none =
+                    normalOperation(result).isEmpty() ? "There was no outage" : "No fault caused a further outage";
             return degraded(result)
                             .orElseGet(() -> slowest(result)
                                     .map(time -> none + ", but " + slowdown(result, time))

@@ -73,7 +73,20 @@ public record Impact(
             List<Tornado> metrics,
             List<Refused> refused,
             String reproduce) {
-        this(format, scenario, architecture, seed, version, model, repeat, runs, base, metrics, refused, reproduce, null);
+        this(
+                format,
+                scenario,
+                architecture,
+                seed,
+                version,
+                model,
+                repeat,
+                runs,
+                base,
+                metrics,
+                refused,
+                reproduce,
+                null);
     }
 
     /** Creates one without a model identifier. */

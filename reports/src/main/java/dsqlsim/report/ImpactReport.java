@@ -50,8 +50,9 @@ public final class ImpactReport {
                         summary == null ? "" : report.answer(summary),
                         summary == null ? Tone.PLAIN : summary.badge().tone(),
                         summary == null ? "" : summary.badge().label(),
-                        "Sensitivity of " + impact.scenario().name() + " on " + impact.architecture() + (estimate ? " (estimate), " : ", ")
-                                + impact.runs() + " runs with common random numbers",
+                        "Sensitivity of " + impact.scenario().name() + " on " + impact.architecture()
+                                + (estimate ? " (estimate), " : ", ") + impact.runs()
+                                + " runs with common random numbers",
                         "Each model parameter is set to both ends of its plausible range. Coupled timers move together.",
                         ""),
                 List.of(
@@ -63,11 +64,14 @@ public final class ImpactReport {
 
     private String answer(StudySummary summary) {
         Set<String> deciding = new LinkedHashSet<>();
-        impact.metrics().forEach(tornado -> moving(tornado).stream()
-                .filter(each -> each.low().effect().status() != null || each.high().effect().status() != null)
-                .forEach(each -> deciding.add(each.id())));
+        impact.metrics()
+                .forEach(tornado -> moving(tornado).stream()
+                        .filter(each -> each.low().effect().status() != null
+                                || each.high().effect().status() != null)
+                        .forEach(each -> deciding.add(each.id())));
         return (deciding.isEmpty() ? "" : "The verdict depends on " + Story.listed(List.copyOf(deciding)) + ". ")
-                + "Baseline: RTO " + PeriodTable.text(summary.downtime()) + ", data at risk " + PeriodTable.text(summary.dataAtRisk()) + ", " + Figures.value(summary.cost(), "USD") + " a month"
+                + "Baseline: RTO " + PeriodTable.text(summary.downtime()) + ", data at risk "
+                + PeriodTable.text(summary.dataAtRisk()) + ", " + Figures.value(summary.cost(), "USD") + " a month"
                 + (summary.reason() == null ? "." : "; " + summary.reason() + ".");
     }
 
@@ -112,10 +116,15 @@ public final class ImpactReport {
         String effect = moving.isEmpty()
                 ? "no parameter has a measurable effect"
                 : "sensitive to " + moving.size() + " of " + tornado.entries().size() + " parameters";
-        boolean missing = base == null && tornado.entries().stream().allMatch(each -> figure(each.high(), unit).startsWith("no value"));
+        boolean missing = base == null
+                && tornado.entries().stream()
+                        .allMatch(each -> figure(each.high(), unit).startsWith("no value"));
         return new Section(
                 tornado.metric(),
-                atRisk ? "rpo (data at risk), baseline " + PeriodTable.text(impact.summary().dataAtRisk()) : tornado.metric() + ", baseline " + value,
+                atRisk
+                        ? "rpo (data at risk), baseline "
+                                + PeriodTable.text(impact.summary().dataAtRisk())
+                        : tornado.metric() + ", baseline " + value,
                 missing ? "warning: no run has this metric" : effect,
                 List.of(table));
     }
@@ -124,7 +133,8 @@ public final class ImpactReport {
         if (end.effect() == null) {
             return end.value() == null ? "no value" : Figures.value(end.value(), unit);
         }
-        return end.effect().mean().replace("at least", ">=") + (end.effect().status() == null ? "" : " " + end.effect().status());
+        return end.effect().mean().replace("at least", ">=")
+                + (end.effect().status() == null ? "" : " " + end.effect().status());
     }
 
     /** Draws the changes at both ends in letters, to either side of the baseline. */

@@ -39,7 +39,8 @@ public final class JUnitReport {
         String summary = RunReport.summary(result, requirements).text();
         cases.replaceAll(each -> each.ending != Ending.FAILED
                 ? each
-                : new JUnitCase(each.group, each.name, each.ending, each.message, (each.detail + "\n" + summary).strip()));
+                : new JUnitCase(
+                        each.group, each.name, each.ending, each.message, (each.detail + "\n" + summary).strip()));
         return suite(result.scenario().name(), properties(result), cases);
     }
 
@@ -120,7 +121,8 @@ public final class JUnitReport {
     /** All cases are of the first replication; another may have failed. */
     private static JUnitCase elsewhere(RunResult result) {
         String verdict = result.verdict().name().toLowerCase(Locale.ROOT);
-        return new JUnitCase("run", "overall result", Ending.FAILED, verdict, String.join("\n", Story.failures(result)));
+        return new JUnitCase(
+                "run", "overall result", Ending.FAILED, verdict, String.join("\n", Story.failures(result)));
     }
 
     private static void write(String name, Map<String, String> properties, List<JUnitCase> cases, XMLStreamWriter xml)

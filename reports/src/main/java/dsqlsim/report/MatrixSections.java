@@ -43,10 +43,14 @@ final class MatrixSections {
         List<MatrixCell> now = result.column(result.own().name());
         String rows = fixed.stream()
                 .filter(each -> AssessmentWords.isUnmet(each)
-                        || CellChange.same(each, now).filter(AssessmentWords::isUnmet).isPresent())
-                .map(each -> " " + each.failure() + " " + figures(each).phrases().stream().map(Phrase::text).collect(Collectors.joining(" ")) + ".")
+                        || CellChange.same(each, now)
+                                .filter(AssessmentWords::isUnmet)
+                                .isPresent())
+                .map(each -> " " + each.failure() + " "
+                        + figures(each).phrases().stream().map(Phrase::text).collect(Collectors.joining(" ")) + ".")
                 .collect(Collectors.joining());
-        return new Section("matrix", "", rows.isEmpty() ? List.of() : List.of(new ReportText(titleOf(fixed) + ":" + rows)));
+        return new Section(
+                "matrix", "", rows.isEmpty() ? List.of() : List.of(new ReportText(titleOf(fixed) + ":" + rows)));
     }
 
     /** Returns the runs, ranges, abort rates and transactions behind each row. */
@@ -180,7 +184,9 @@ final class MatrixSections {
             return new ReportText(Tone.SOFT, "no effect");
         }
         String text = AssessmentWords.downtime(cell.effect()).replaceFirst("^none$", "no downtime")
-                + AssessmentWords.atRisk(cell.effect(), true).map(each -> "; " + each).orElse("");
+                + AssessmentWords.atRisk(cell.effect(), true)
+                        .map(each -> "; " + each)
+                        .orElse("");
         return cell.verdict() == null
                 ? new ReportText(text)
                 : new ReportText(

@@ -62,9 +62,14 @@ final class OptionSections {
                     whole && result.advice() != null && option.summary().get(0).startsWith("Migrate")
                             ? " " + result.advice().reason()
                             : "";
-            blocks.add(new ReportText(Tone.STRONG, whole || AssessmentWords.lacksOnlyApplication(cells()) ? "Fix:" : "Incomplete fix:")
+            blocks.add(new ReportText(
+                            Tone.STRONG,
+                            whole || AssessmentWords.lacksOnlyApplication(cells()) ? "Fix:" : "Incomplete fix:")
                     .then(Tone.PLAIN, String.join(". ", option.summary()) + "." + reason));
-            blocks.add(fits(option, room) ? edits(option) : new ReportText(Tone.SOFT, "The document lists the lines to change."));
+            blocks.add(
+                    fits(option, room)
+                            ? edits(option)
+                            : new ReportText(Tone.SOFT, "The document lists the lines to change."));
             if (!option.settings().isEmpty()) {
                 blocks.add(labelled("Where:", String.join(". ", option.settings()) + ".")
                         .only(Importance.DETAIL));
@@ -227,7 +232,8 @@ final class OptionSections {
             blocks.addAll(attainable());
         }
         if (options.size() > 1 && !blocks.isEmpty()) {
-            blocks.add(new ReportText("Further options are in the folder 'remedies', and in the JSON file under advice.options."));
+            blocks.add(new ReportText(
+                    "Further options are in the folder 'remedies', and in the JSON file under advice.options."));
         }
         return new Section("option-details", "The options in detail", blocks);
     }

@@ -1,7 +1,7 @@
 package dsqlsim.report;
 
-import dsqlsim.report.internal.Outages;
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.Locale;
 import java.util.Map;

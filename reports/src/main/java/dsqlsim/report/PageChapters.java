@@ -69,7 +69,9 @@ final class PageChapters {
                 tables.add(table.titled(prefix + table.title()));
             } else if (block instanceof ReportTable table && section.id().equals("states")) {
                 kept.addAll(table.split(COLUMNS_MAX));
-            } else if (block instanceof ReportTable table && table.columns().size() > COLUMNS_MAX && table.rows().size() <= RECORDS_MAX) {
+            } else if (block instanceof ReportTable table
+                    && table.columns().size() > COLUMNS_MAX
+                    && table.rows().size() <= RECORDS_MAX) {
                 kept.add(table.asRecords());
             } else {
                 kept.add(block instanceof Section inner ? withoutTables(inner, inner.title() + ": ") : block);
@@ -81,7 +83,10 @@ final class PageChapters {
 
     /** Returns the ids of the sections that have content but no chapter yet. */
     String[] remaining() {
-        return unplaced.stream().filter(each -> !each.isEmpty()).map(Section::id).toArray(String[]::new);
+        return unplaced.stream()
+                .filter(each -> !each.isEmpty())
+                .map(Section::id)
+                .toArray(String[]::new);
     }
 
     List<Section> all() {

@@ -39,8 +39,10 @@ final class PeriodTable {
             table.name("state", each -> each.after == null ? "" : state(each.after));
         }
         boolean repeated = summaries.values().stream().anyMatch(each -> each.runs() > 1);
-        String heading = (faults ? "Before and after the fault" : "Normal operation") + " (95 % intervals; mean commit time" + (repeated ? " of run 1)" : ")");
-        return new Section("states", heading, "", List.of(table.table(heading).asRecords().atMost(ROWS_SHOWN)));
+        String heading = (faults ? "Before and after the fault" : "Normal operation")
+                + " (95 % intervals; mean commit time" + (repeated ? " of run 1)" : ")");
+        return new Section(
+                "states", heading, "", List.of(table.table(heading).asRecords().atMost(ROWS_SHOWN)));
     }
 
     /** Each workload shows its worst period after a fault. A steady period is preferred, because it excludes the outage. */
@@ -50,16 +52,22 @@ final class PeriodTable {
         for (WorkloadStates each : all) {
             WorkloadPeriod after = each.periods().stream()
                     .skip(1)
-                    .max(Comparator.comparing((WorkloadPeriod period) -> period.status().isSteady())
+                    .max(Comparator.comparing(
+                                    (WorkloadPeriod period) -> period.status().isSteady())
                             .thenComparingDouble(period -> StateReport.orZero(commit(period))))
                     .orElse(null);
-            rows.add(new PeriodRow(label + (all.size() > 1 ? ": " + each.workload() : ""), each.periods().get(0), after));
+            rows.add(new PeriodRow(
+                    label + (all.size() > 1 ? ": " + each.workload() : ""),
+                    each.periods().get(0),
+                    after));
         }
         return rows;
     }
 
     private static String state(WorkloadPeriod period) {
-        return period.kind() == PeriodKind.AFTER_REPAIR && period.status().isSteady() ? "repaired" : StateTable.status(period);
+        return period.kind() == PeriodKind.AFTER_REPAIR && period.status().isSteady()
+                ? "repaired"
+                : StateTable.status(period);
     }
 
     private static Double commit(WorkloadPeriod period) {
@@ -70,11 +78,13 @@ final class PeriodTable {
     static Optional<String> commitChange(StudySummary a, StudySummary b) {
         List<Double> both = Stream.of(a, b)
                 .flatMap(each -> rows("", each).stream().limit(1))
-                .filter(each -> commit(each.after) != null && each.after.status().isSteady())
+                .filter(each ->
+                        commit(each.after) != null && each.after.status().isSteady())
                 .map(each -> commit(each.after))
                 .toList();
         return both.size() == 2 && Collections.max(both) > COMMIT_RATIO * Collections.min(both)
-                ? Optional.of("a commit after the fault goes from " + Figures.duration(both.get(0)) + " to " + Figures.duration(both.get(1)))
+                ? Optional.of("a commit after the fault goes from " + Figures.duration(both.get(0)) + " to "
+                        + Figures.duration(both.get(1)))
                 : Optional.empty();
     }
 

@@ -79,7 +79,8 @@ public record Replications(
     /** The figures in which the runs differ. */
     public List<Scalar> varied() {
         return scalars.stream()
-                .filter(each -> each.count() > 0 && (each.never() > 0 || !each.min().equals(each.max())))
+                .filter(each ->
+                        each.count() > 0 && (each.never() > 0 || !each.min().equals(each.max())))
                 .toList();
     }
 

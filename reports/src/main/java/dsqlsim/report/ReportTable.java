@@ -124,7 +124,8 @@ public record ReportTable(
     List<ReportTable> split(int width) {
         List<ReportTable> parts = new ArrayList<>();
         for (int from = 1; from < columns.size(); from += width) {
-            int[] kept = IntStream.range(from - 1, Math.min(columns.size(), from + width)).toArray();
+            int[] kept = IntStream.range(from - 1, Math.min(columns.size(), from + width))
+                    .toArray();
             kept[0] = 0;
             parts.add(withColumns(kept));
         }

@@ -49,7 +49,8 @@ public record RunEstimate(
 
     /** Returns the sentences that say what was simulated, with the command of the exact run. */
     public String note() {
-        double seconds = shortened.stream().mapToDouble(each -> each.to - each.from).sum();
+        double seconds =
+                shortened.stream().mapToDouble(each -> each.to - each.from).sum();
         return "This is an estimate, so a close call is UNKNOWN."
                 + (unscaled == null ? "" : " The load was not scaled, because " + unscaled + ".")
                 + (seconds == 0 ? "" : " Samples stand for " + Figures.duration(seconds) + " of steady load.")

@@ -237,7 +237,8 @@ final class RunFigures {
         long failed = Math.round(FigureOverRuns.highest(result, "gave-up", (double)
                 sum(result, each -> each.transactions().gaveUp())));
         String note = (FigureOverRuns.isRepeated(result) ? "of about " : "of ")
-                + Figures.count(offered - sum(result, each -> each.transactions().open()))
+                + Figures.count(
+                        offered - sum(result, each -> each.transactions().open()))
                 + ", after retries" + unfinished(result);
         return Optional.of(new Headline("Failed transactions", "transaction", Figures.count(failed), note, Tone.PLAIN));
     }
@@ -245,9 +246,7 @@ final class RunFigures {
     /** A backlog at the end of the run would otherwise hide in a low count of failures. Empty without one. */
     private static String unfinished(RunResult result) {
         long open = sum(result, each -> each.transactions().open());
-        return hasBacklog(result)
-                ? "; " + Figures.count(open) + " unfinished" + FigureOverRuns.firstRun(result)
-                : "";
+        return hasBacklog(result) ? "; " + Figures.count(open) + " unfinished" + FigureOverRuns.firstRun(result) : "";
     }
 
     static boolean hasBacklog(RunResult result) {

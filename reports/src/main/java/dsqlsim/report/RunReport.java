@@ -87,7 +87,9 @@ public final class RunReport {
     /** Returns the summary alone. For one fault and one workload, it fits a screen of 36 lines and 100 columns. */
     public static ComposedReport brief(RunResult result, List<Requirement> requirements) {
         RunReport report = new RunReport(result, requirements);
-        List<ReportBlock> strip = result.faults().isEmpty() || FigureOverRuns.isRepeated(result) ? List.of() : report.availability().blocks();
+        List<ReportBlock> strip = result.faults().isEmpty() || FigureOverRuns.isRepeated(result)
+                ? List.of()
+                : report.availability().blocks();
         return new SummaryScreen(result, report.summary, report.replications()).fitted(strip, report.again());
     }
 
@@ -133,7 +135,8 @@ public final class RunReport {
 
     private List<ReportText> explanation() {
         List<ReportText> blocks = new ArrayList<>(SummaryScreen.blocks(summary.explanation()));
-        summary.warnings().forEach(each -> blocks.add(new ReportText(Tone.UNSURE, SummaryScreen.WARNING).then(Tone.PLAIN, each)));
+        summary.warnings()
+                .forEach(each -> blocks.add(new ReportText(Tone.UNSURE, SummaryScreen.WARNING).then(Tone.PLAIN, each)));
         return blocks;
     }
 
@@ -320,10 +323,15 @@ public final class RunReport {
         rows.sort(Comparator.comparing(each -> -lastFirst.indexOf(each.name())));
         ReportTable table = new TableOf<>(rows.stream().map(Scalar::name).toList())
                 .name(all.count() + " replications", each -> each)
-                .drawn("distribution, min to max", each -> "", each -> runs.isOpen(each) ? "" : ReplicationStrip.draw(runs.shown(each)))
+                .drawn(
+                        "distribution, min to max",
+                        each -> "",
+                        each -> runs.isOpen(each) ? "" : ReplicationStrip.draw(runs.shown(each)))
                 .only(FULL)
                 .figure("mean", runs::text)
-                .figure("95 % confidence", each -> runs.interval(each).text(runs.shown(each).unit()))
+                .figure(
+                        "95 % confidence",
+                        each -> runs.interval(each).text(runs.shown(each).unit()))
                 .figure("sd", each -> runs.isOpen(each) ? "" : runs.text(each, Scalar::sd))
                 .only(FULL)
                 .figure("min", each -> runs.text(each, Scalar::min))

@@ -43,7 +43,12 @@ final class ScalingReport {
         List<ClusterSize> sizes = scaling == null ? List.of() : scaling.sizes();
         return sizes.isEmpty()
                 ? ""
-                : ", " + growth(sizes.get(0).shards(), sizes.get(sizes.size() - 1).shards(), "shard", scaling.autoShards());
+                : ", "
+                        + growth(
+                                sizes.get(0).shards(),
+                                sizes.get(sizes.size() - 1).shards(),
+                                "shard",
+                                scaling.autoShards());
     }
 
     /** For the headline: a space and a sentence on the surge with the longest overload; empty without one. */

@@ -16,14 +16,20 @@ record StateCards(RunResult result, WorkloadStates states, WorkloadPeriod before
         for (WorkloadStates states : StateTable.states(result)) {
             states.periods().stream()
                     .filter(each -> each.figures().abortRate() != null)
-                    .forEach(each -> all.add(new StateCards(result, states, states.periods().get(0), each)));
+                    .forEach(each -> all.add(
+                            new StateCards(result, states, states.periods().get(0), each)));
         }
         if (all.stream().anyMatch(StateCards::followsFault)) {
             all.removeIf(each -> !each.followsFault());
         }
         // A small sample is like every other, so only rates within the highest interval are candidates.
-        double least = all.stream().mapToDouble(each -> each.after.figures().interval().get(0)).max().orElse(0);
-        return all.stream().filter(each -> each.after.figures().abortRate() >= least).reduce((a, b) -> b.isWorse(a) ? b : a);
+        double least = all.stream()
+                .mapToDouble(each -> each.after.figures().interval().get(0))
+                .max()
+                .orElse(0);
+        return all.stream()
+                .filter(each -> each.after.figures().abortRate() >= least)
+                .reduce((a, b) -> b.isWorse(a) ? b : a);
     }
 
     private boolean followsFault() {
@@ -46,11 +52,18 @@ record StateCards(RunResult result, WorkloadStates states, WorkloadPeriod before
     Headline aborts() {
         boolean changed = change().abortTrend() != 0;
         String first = changed ? StateReport.abortRate(before.figures()).replace(" %", " -> ") : "";
-        boolean unchanged = !changed && followsFault() && before.figures().abortRate() != null && after.figures().abortRate() > 0;
+        boolean unchanged = !changed
+                && followsFault()
+                && before.figures().abortRate() != null
+                && after.figures().abortRate() > 0;
         String runs = isPooled(result, after) ? " (runs pooled)" : FigureOverRuns.firstRun(result);
         String note = periods(changed) + runs + (unchanged ? "; no measurable change" : "");
         return new Headline(
-                "Abort rate", "abort-rate", first + StateReport.abortRate(after.figures()), note + wholeRun(), Tone.PLAIN);
+                "Abort rate",
+                "abort-rate",
+                first + StateReport.abortRate(after.figures()),
+                note + wholeRun(),
+                Tone.PLAIN);
     }
 
     /** True if the table replaced the abort rate of the first run by that of all runs. */
@@ -64,7 +77,8 @@ record StateCards(RunResult result, WorkloadStates states, WorkloadPeriod before
     /** Names the rate of the whole run where it matters: an expectation judges it, or another run may be worse. */
     private String wholeRun() {
         boolean repeated = FigureOverRuns.isRepeated(result);
-        boolean judged = result.expectations().stream().anyMatch(each -> each.text().startsWith("abort-rate"));
+        boolean judged =
+                result.expectations().stream().anyMatch(each -> each.text().startsWith("abort-rate"));
         String label = repeated ? "; worst whole run " : "; whole run ";
         return result.workloads().stream()
                 .filter(each -> each.name().equals(states.workload()))
@@ -72,7 +86,8 @@ record StateCards(RunResult result, WorkloadStates states, WorkloadPeriod before
                 .findFirst()
                 .map(each -> label
                         + Figures.share(
-                                FigureOverRuns.highest(result, RunFigures.scalar(result, "abort-rate", each), each.abortRate()),
+                                FigureOverRuns.highest(
+                                        result, RunFigures.scalar(result, "abort-rate", each), each.abortRate()),
                                 each.attempts().total()))
                 .orElse("");
     }

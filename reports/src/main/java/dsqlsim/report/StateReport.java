@@ -157,7 +157,9 @@ final class StateReport {
         return new ReportText(
                 Tone.SOFT,
                 subject + " has no settled state: " + state.status().reason() + "."
-                        + (state.to() > state.from() ? " Its figures cover " + period(state.from(), state.to()) + "." : ""));
+                        + (state.to() > state.from()
+                                ? " Its figures cover " + period(state.from(), state.to()) + "."
+                                : ""));
     }
 
     static String label(SettledState state) {
@@ -251,8 +253,8 @@ final class StateReport {
                 .flatMap(each -> stateOf(each).flatMap(StateReport::rated).stream())
                 .filter(each -> each.before().abortRate() > 0)
                 .findFirst()
-                .map(each -> "In normal operation, " + abortRate(each.before()) + " of the attempts of '" + each.workload()
-                        + "' abort (95 % interval: " + interval(each.before()) + ").");
+                .map(each -> "In normal operation, " + abortRate(each.before()) + " of the attempts of '"
+                        + each.workload() + "' abort (95 % interval: " + interval(each.before()) + ").");
     }
 
     /** Returns the abort rates of a row of an assessment. */
@@ -269,7 +271,8 @@ final class StateReport {
         }
         SettledState state = stateOf(cell).orElseThrow();
         StateChange change = worst(state).orElseThrow();
-        String rest = (hasAborts(change) ? "interval (95 %) " + interval(change.after()) + "; " : "") + label(state) + ": commit p50 "
+        String rest = (hasAborts(change) ? "interval (95 %) " + interval(change.after()) + "; " : "") + label(state)
+                + ": commit p50 "
                 + Figures.duration(change.before().commitP50()) + " -> "
                 + Figures.duration(change.after().commitP50()) + ", needs "
                 + needed(change.after().connections(), change.pool()) + " connections";

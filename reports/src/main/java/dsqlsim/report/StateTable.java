@@ -57,13 +57,18 @@ final class StateTable {
     private static WorkloadPeriod qualified(WorkloadPeriod own, String workload, FaultResult fault) {
         SettledStatus status = own.status();
         FaultDetail.FailingLoad load = fault.findings().failingLoad();
-        if (load != null && load.queueGrows() && workload.equals(load.workload())
+        if (load != null
+                && load.queueGrows()
+                && workload.equals(load.workload())
                 && (own.kind() == PeriodKind.BEFORE || status == SettledStatus.TOO_SHORT)) {
             status = SettledStatus.QUEUE_GROWS;
-        } else if (fault.id().equals(own.fault()) && status.isSteady() && fault.findings().questions().threat().isPresent()) {
+        } else if (fault.id().equals(own.fault())
+                && status.isSteady()
+                && fault.findings().questions().threat().isPresent()) {
             status = SettledStatus.TOO_SHORT;
         }
-        return new WorkloadPeriod(own.kind(), own.fault(), status, own.from(), own.to(), own.commitMean(), own.figures());
+        return new WorkloadPeriod(
+                own.kind(), own.fault(), status, own.from(), own.to(), own.commitMean(), own.figures());
     }
 
     /** A result before 0.7.0 has one state after each fault, with one status for all workloads. */
@@ -80,7 +85,8 @@ final class StateTable {
 
     private static WorkloadPeriod wholeRun(RunResult result, WorkloadResult workload) {
         LatencyStats commit = workload.latency().getOrDefault("commit", LatencyStats.NONE);
-        long attempts = workload.attempts().committed() + workload.attempts().aborted().total();
+        long attempts =
+                workload.attempts().committed() + workload.attempts().aborted().total();
         StateFigures figures = new StateFigures(
                 attempts, workload.abortRate(), commit.p50(), commit.p99(), workload.availability(), null);
         return normal(result.run().simulated(), commit.mean(), figures);
@@ -95,8 +101,10 @@ final class StateTable {
         List<FigureRow> rows = new ArrayList<>();
         states.forEach(each -> rows.addAll(rows(result, each)));
         String subject = states.size() == 1 ? states.get(0).workload() : "Workload";
-        TableOf<FigureRow> table = new TableOf<>(rows).column(CellKind.NAME, subject + FigureOverRuns.firstRun(result), FigureRow::label);
-        List<WorkloadPeriod> periods = states.isEmpty() ? List.of() : states.get(0).periods();
+        TableOf<FigureRow> table =
+                new TableOf<>(rows).column(CellKind.NAME, subject + FigureOverRuns.firstRun(result), FigureRow::label);
+        List<WorkloadPeriod> periods =
+                states.isEmpty() ? List.of() : states.get(0).periods();
         for (int i = 0; i < periods.size(); i++) {
             int index = i;
             table.column(
@@ -104,7 +112,8 @@ final class StateTable {
                     periods.size() == 1 ? "Whole run" : title(result, periods.get(i)),
                     row -> row.cell.apply(row.states.periods().get(index)));
             boolean worst = states.stream()
-                    .anyMatch(each -> worst(each.periods()).equals(each.periods().get(index)));
+                    .anyMatch(
+                            each -> worst(each.periods()).equals(each.periods().get(index)));
             if (periods.size() > PERIODS_SHOWN && i > 0 && i < periods.size() - 1 && !worst) {
                 table.only(Importance.DETAIL);
             }
@@ -117,7 +126,8 @@ final class StateTable {
     }
 
     static String title(RunResult result, WorkloadPeriod period) {
-        List<FaultResult> faults = result.faults().stream().filter(each -> !Story.isResponse(each)).toList();
+        List<FaultResult> faults =
+                result.faults().stream().filter(each -> !Story.isResponse(each)).toList();
         boolean named = faults.size() != 1 || Story.isOperation(faults.get(0)) || Story.isMaintenance(faults.get(0));
         return switch (period.kind()) {
             case BEFORE -> "Before";
@@ -134,16 +144,22 @@ final class StateTable {
             rows.add(new FigureRow(
                     named ? new ReportText(Tone.STRONG, states.workload()) : new ReportText("State"),
                     states,
-                    each -> new ReportText(isFailing(each) ? Tone.BAD : Tone.PLAIN, periods.size() == 1 ? "" : status(each))));
+                    each -> new ReportText(
+                            isFailing(each) ? Tone.BAD : Tone.PLAIN, periods.size() == 1 ? "" : status(each))));
         }
-        rows.add(row("Abort rate (95 % CI)", states, each -> abortRate(each) + (StateCards.isPooled(result, each) ? " pooled" : "")));
+        rows.add(row(
+                "Abort rate (95 % CI)",
+                states, each -> abortRate(each) + (StateCards.isPooled(result, each) ? " pooled" : "")));
         boolean mean = periods.stream().anyMatch(each -> each.commitMean() != null);
         if (periods.stream().anyMatch(each -> each.figures().commitP99() != null)) {
             rows.add(row(mean ? "Commit mean, p99" : "Commit p50, p99", states, each -> commit(each, mean)));
         }
         if (periods.stream().map(each -> each.figures().served()).anyMatch(each -> each != null && each < 1)) {
             rows.add(row(
-                    "Succeeded", states, each -> Figures.share(each.figures().served(), each.figures().attempts())));
+                    "Succeeded",
+                    states,
+                    each -> Figures.share(
+                            each.figures().served(), each.figures().attempts())));
         }
         if (periods.stream().anyMatch(each -> each.figures().connections() != null)) {
             rows.add(new FigureRow(
@@ -166,7 +182,8 @@ final class StateTable {
         StateFigures figures = period.figures();
         return period.kind() == PeriodKind.BEFORE && period.status().isSteady()
                 ? "no fault"
-                : StateReport.label(period.status(), StateReport.orZero(figures.served()) > 0 && figures.commitP50() != null);
+                : StateReport.label(
+                        period.status(), StateReport.orZero(figures.served()) > 0 && figures.commitP50() != null);
     }
 
     static String abortRate(WorkloadPeriod period) {
@@ -177,6 +194,7 @@ final class StateTable {
         Double typical = mean ? period.commitMean() : period.figures().commitP50();
         return typical == null
                 ? Figures.NONE
-                : Figures.duration(typical) + ", " + Figures.duration(period.figures().commitP99());
+                : Figures.duration(typical) + ", "
+                        + Figures.duration(period.figures().commitP99());
     }
 }

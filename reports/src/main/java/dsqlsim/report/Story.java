@@ -347,8 +347,7 @@ public final class Story {
     /** The main unpublished assumption behind the longest outage, with the range of the RTO if {@code --ranges} computed it. */
     public static Optional<String> certainty(RunResult result) {
         return WorstOutage.explained(result)
-                .flatMap(worst -> range(result, worst.fault())
-                        .or(() -> AssumedParameters.of(result, worst.time())));
+                .flatMap(worst -> range(result, worst.fault()).or(() -> AssumedParameters.of(result, worst.time())));
     }
 
     /** One paragraph for each bad write or dropped table, on its restore or the lack of one. */

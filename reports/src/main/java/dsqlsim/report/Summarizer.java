@@ -18,7 +18,8 @@ import java.util.Map;
 /** Computes the {@link Summary} of a result. A fact belongs in it only if it can change the reader's decision. */
 final class Summarizer {
     /** The parameters that say what a database other than DSQL consists of. */
-    private static final List<String> COMPONENTS = List.of("aurora.readers", "self-managed.standby", "self-managed.failover");
+    private static final List<String> COMPONENTS =
+            List.of("aurora.readers", "self-managed.standby", "self-managed.failover");
 
     private final RunResult result;
 
@@ -53,7 +54,8 @@ final class Summarizer {
         RunEstimate estimate = result.run().estimate();
         String statistic = FigureOverRuns.statistic(result);
         return result.scenario().name() + " on " + DatabaseName.of(result) + " ("
-                + (estimate == null ? result.run().origin() : estimate.label()) + (statistic.isEmpty() ? "" : ", " + statistic) + ")";
+                + (estimate == null ? result.run().origin() : estimate.label())
+                + (statistic.isEmpty() ? "" : ", " + statistic) + ")";
     }
 
     private String missingObjective() {
@@ -74,7 +76,8 @@ final class Summarizer {
         });
         for (Replications.WorstRun each : result.replications().worst()) {
             Double seconds = each.rto().seconds();
-            double observed = each.rto().downtime() == null ? 0 : each.rto().downtime().total();
+            double observed =
+                    each.rto().downtime() == null ? 0 : each.rto().downtime().total();
             all.add(Extent.of(seconds == null ? observed : seconds, seconds != null));
         }
         return longest(all, "rto");
@@ -85,26 +88,37 @@ final class Summarizer {
     }
 
     private Extent longest(List<Extent> extents, String metric) {
-        Extent worst = extents.stream().reduce(Extent.of(FigureOverRuns.highest(result, metric, 0.0), true), Extent::worse);
+        Extent worst =
+                extents.stream().reduce(Extent.of(FigureOverRuns.highest(result, metric, 0.0), true), Extent::worse);
         boolean complete = extents.stream().allMatch(each -> each.is(Extent.ExtentKind.MEASURED))
-                && FigureOverRuns.find(result, metric).filter(each -> each.never() > 0).isEmpty();
+                && FigureOverRuns.find(result, metric)
+                        .filter(each -> each.never() > 0)
+                        .isEmpty();
         return worst.is(Extent.ExtentKind.UNTIL_REPAIR) ? worst : Extent.of(worst.seconds(), complete);
     }
 
     private Double cost() {
-        return result.cost() == null ? null : FigureOverRuns.highest(result, "cost", result.cost().total());
+        return result.cost() == null
+                ? null
+                : FigureOverRuns.highest(result, "cost", result.cost().total());
     }
 
     private List<SummaryLine> inputs() {
         List<SummaryLine> lines = new ArrayList<>();
         RunInputs inputs = result.scenario().inputs();
-        String cost = cost() == null ? "" : "about " + Figures.value(cost(), result.cost().currency()) + " a month";
+        String cost = cost() == null
+                ? ""
+                : "about " + Figures.value(cost(), result.cost().currency()) + " a month";
         if (inputs == null) {
             add(lines, "Cost", cost);
         } else {
             add(lines, "System", inputs.system() + components() + (cost.isEmpty() ? "" : "; " + cost));
             inputs.workloads().forEach(each -> add(lines, "Load", each.name() + ": " + each.load()));
-            boolean alike = inputs.workloads().stream().map(Summarizer::clients).distinct().count() == 1;
+            boolean alike = inputs.workloads().stream()
+                            .map(Summarizer::clients)
+                            .distinct()
+                            .count()
+                    == 1;
             inputs.workloads().stream()
                     .limit(alike ? 1 : Integer.MAX_VALUE)
                     .forEach(each -> add(lines, "Clients", (alike ? "" : each.name() + ": ") + clients(each)));
@@ -120,7 +134,8 @@ final class Summarizer {
         StringBuilder text = new StringBuilder(ScalingReport.shards(result.scaling()));
         result.assumptions().stream()
                 .filter(each -> COMPONENTS.contains(each.id()) && result.run().measured() == null)
-                .forEach(each -> text.append(", " + each.id() + " = " + each.value() + (each.overridden() ? "" : " (default)")));
+                .forEach(each ->
+                        text.append(", " + each.id() + " = " + each.value() + (each.overridden() ? "" : " (default)")));
         return text.toString();
     }
 
@@ -150,14 +165,17 @@ final class Summarizer {
                 .filter(each -> each.verdict() != SafetyVerdict.NOT_PROMISED && !each.idle())
                 .toList();
         if (!checks.isEmpty()) {
-            long passed = checks.stream().filter(each -> each.verdict() == SafetyVerdict.OK).count();
+            long passed = checks.stream()
+                    .filter(each -> each.verdict() == SafetyVerdict.OK)
+                    .count();
             long expected = checks.stream().filter(SafetyResult::expected).count();
             String note = expected == 0 ? "" : Figures.counted(expected, "expected violation");
             Verdict verdict = Story.violations(result).isEmpty() ? Verdict.MET : Verdict.MISSED;
             measures.add(judged("Safety checks", "safety", passed + " of " + checks.size(), note, verdict));
         }
         if (!result.expectations().isEmpty()) {
-            String met = Story.expectations(result, Verdict.MET) + " of " + result.expectations().size();
+            String met = Story.expectations(result, Verdict.MET) + " of "
+                    + result.expectations().size();
             Verdict verdict = Verdict.worst(result.expectations().stream().map(ExpectationResult::verdict));
             measures.add(judged("Expectations", "", met, "", verdict));
         }
@@ -165,8 +183,10 @@ final class Summarizer {
                 measures.add(judged("Requirement", "", "", each.name(), each.isMet() ? Verdict.MET : Verdict.MISSED)));
         figures.failed().ifPresent(measures::add);
         // An expectation judges the whole run, which the states of a fault do not cover.
-        Double aborts = FigureOverRuns.highest(result, "abort-rate", result.metrics().get("abort-rate"));
-        boolean limited = result.expectations().stream().anyMatch(each -> each.text().startsWith("abort-rate"));
+        Double aborts =
+                FigureOverRuns.highest(result, "abort-rate", result.metrics().get("abort-rate"));
+        boolean limited =
+                result.expectations().stream().anyMatch(each -> each.text().startsWith("abort-rate"));
         if (aborts != null && (result.faults().isEmpty() ? FigureOverRuns.isRepeated(result) : limited)) {
             String note = "whole run" + (result.faults().isEmpty() ? "" : ", with any outage and backlog");
             measures.add(new Headline("Abort rate", "abort-rate", Figures.share(aborts), note, Tone.PLAIN));
@@ -183,7 +203,8 @@ final class Summarizer {
         List<String> lines = new ArrayList<>();
         if (outage.cause().isPresent()) {
             OutageEvidence.DecidingWait wait = OutageCause.waitOf(outage.time());
-            boolean assumed = wait != null && assumed().stream().anyMatch(each -> each.contains(wait.setting() + " = "));
+            boolean assumed =
+                    wait != null && assumed().stream().anyMatch(each -> each.contains(wait.setting() + " = "));
             OutageCause cause =
                     assumed ? OutageCause.withoutSetting(result, outage.time()) : OutageCause.of(result, outage.time());
             lines.add((hasSeveralFaults() ? outage.fault().id() + ": " + cause.clause() : cause.title()) + "."
@@ -207,9 +228,10 @@ final class Summarizer {
     private List<SummaryLine> findings() {
         List<SummaryLine> lines = new ArrayList<>();
         String end = FigureOverRuns.firstRun(result) + ".";
-        Story.violations(result).forEach(check -> check.evidence().stream()
-                .limit(1)
-                .forEach(each -> add(lines, "Safety", check.check() + ": " + each)));
+        Story.violations(result)
+                .forEach(check -> check.evidence().stream()
+                        .limit(1)
+                        .forEach(each -> add(lines, "Safety", check.check() + ": " + each)));
         if (!Story.incidents(result).isEmpty()) {
             add(lines, "Safety", "Anomalies without a client error: " + Story.incidents(result) + end);
         }
@@ -219,7 +241,10 @@ final class Summarizer {
         SuspectedPart.degraded(result).stream()
                 .filter(each -> each.removed != null)
                 .limit(1)
-                .forEach(each -> add(lines, "Degraded", each.name + (each.isDrained() ? " was drained" : " was evicted") + at(each.removed) + end));
+                .forEach(each -> add(
+                        lines,
+                        "Degraded",
+                        each.name + (each.isDrained() ? " was drained" : " was evicted") + at(each.removed) + end));
         lines.addAll(ContentionReport.findings(result));
         List<String> errors = ErrorTable.errors(result).stream()
                 .filter(each -> each.transactions() > 0)
@@ -227,7 +252,8 @@ final class Summarizer {
                         + (each.sqlstate() == null ? "" : ", SQLSTATE " + ErrorTable.sqlState(each)))
                 .toList();
         add(lines, "Errors", errors.isEmpty() ? "" : String.join("; ", errors) + end);
-        ClockFigure.of(result).ifPresent(each -> add(lines, "Clock", "Error bound " + each.value() + ", " + each.note() + "."));
+        ClockFigure.of(result)
+                .ifPresent(each -> add(lines, "Clock", "Error bound " + each.value() + ", " + each.note() + "."));
         if (result.run().measured() != null) {
             add(lines, "Drill", result.run().measured().sentences());
         }
@@ -243,7 +269,9 @@ final class Summarizer {
             if (event.type().equals(EventTypes.READMITTED)) {
                 regions.put(TopologyMoment.region(event), " was readmitted" + at(event));
             } else if (event.type().equals(EventTypes.EVICTION_DECIDED)) {
-                regions.compute(TopologyMoment.region(event), (region, earlier) -> repaired ? " was still evicted when the run ended" : null);
+                regions.compute(
+                        TopologyMoment.region(event),
+                        (region, earlier) -> repaired ? " was still evicted when the run ended" : null);
             }
         }
         return regions;
@@ -260,7 +288,8 @@ final class Summarizer {
             lines.add("No fault stops the clients, so the figures cover only the database (key 'application').");
         }
         if (DetectorNotes.decidedAny(result.events())
-                && (SuspectedPart.of(result).isEmpty() || !SuspectedPart.degraded(result).isEmpty())) {
+                && (SuspectedPart.of(result).isEmpty()
+                        || !SuspectedPart.degraded(result).isEmpty())) {
             lines.add(Story.capitalized(DetectorNotes.ASSUMPTION) + ".");
         }
         result.warnings().stream().filter(this::isAssumption).forEach(lines::add);
@@ -268,7 +297,8 @@ final class Summarizer {
     }
 
     private boolean isAssumption(String warning) {
-        return result.scenario().inputs() != null && result.scenario().inputs().assumptions().contains(warning);
+        return result.scenario().inputs() != null
+                && result.scenario().inputs().assumptions().contains(warning);
     }
 
     private static void add(List<SummaryLine> lines, String label, String text) {

@@ -35,7 +35,8 @@ final class SummaryScreen {
     private static final List<Integer> GAPS = List.of(3, 4, 0, 2, 1);
 
     /** The labels that stay longest, the most important last. */
-    private static final List<String> PRIORITY = List.of("Load", "System", "Action", "Fault", "Assumed", WARNING, "Cause");
+    private static final List<String> PRIORITY =
+            List.of("Load", "System", "Action", "Fault", "Assumed", WARNING, "Cause");
 
     private final RunResult result;
     private final Summary summary;
@@ -118,10 +119,12 @@ final class SummaryScreen {
         boolean named = result.faults().size() == 1
                 && !FigureOverRuns.isRepeated(result)
                 && summary.downtime() != null
-                && (summary.downtime().seconds() > 0 || WorstOutage.isUnknown(result.faults().get(0)));
+                && (summary.downtime().seconds() > 0
+                        || WorstOutage.isUnknown(result.faults().get(0)));
         return summary.measures().stream()
                 .map(each -> named && each.definition().equals("rto")
-                        ? new Headline(each.label(), "rto", each.value(), "", each.tone(), each.objective(), each.status())
+                        ? new Headline(
+                                each.label(), "rto", each.value(), "", each.tone(), each.objective(), each.status())
                         : each)
                 .toList();
     }
@@ -130,13 +133,20 @@ final class SummaryScreen {
         int limit = LINES
                 + LINES_PER_WORKLOAD * Math.max(0, result.workloads().size() - 1)
                 + LINES_PER_FAULT * Math.max(0, result.faults().size() - 1);
-        return TerminalReport.render(report, false, COLUMNS).chars().filter(each -> each == '\n').count() <= limit;
+        return TerminalReport.render(report, false, COLUMNS)
+                        .chars()
+                        .filter(each -> each == '\n')
+                        .count()
+                <= limit;
     }
 
     private ComposedReport compose(List<ReportBlock> strip, Section footer, int joined) {
         List<ReportBlock> last = new ArrayList<>(blocks(notes));
         if (omitted > 0) {
-            long warnings = summary.warnings().size() - notes.stream().filter(each -> each.label().equals(WARNING)).count();
+            long warnings = summary.warnings().size()
+                    - notes.stream()
+                            .filter(each -> each.label().equals(WARNING))
+                            .count();
             String among = warnings == 0 ? "" : ", including " + Figures.counted(warnings, "warning");
             last.add(new ReportText(Tone.SOFT, "... and " + omitted + " more" + among + ": use --verbose."));
         }
@@ -159,7 +169,8 @@ final class SummaryScreen {
         PassStatus status = summary.status();
         String question = joined < GAPS.size() ? result.scenario().question() : "";
         return new ComposedReport(
-                new ReportHead(summary.headline(), status.tone(), status.label(), summary.subject(), question, "", reasons),
+                new ReportHead(
+                        summary.headline(), status.tone(), status.label(), summary.subject(), question, "", reasons),
                 sections);
     }
 }

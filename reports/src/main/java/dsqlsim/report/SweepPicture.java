@@ -77,9 +77,14 @@ final class SweepPicture {
     Double objective(String metric) {
         Set<Double> limits = new LinkedHashSet<>();
         for (Point each : sweep.points()) {
-            limits.add(metric.matches("rto.*|downtime") ? each.summary().rto() : each.summary().rpo());
+            limits.add(
+                    metric.matches("rto.*|downtime")
+                            ? each.summary().rto()
+                            : each.summary().rpo());
         }
-        return limits.size() == 1 && metric.matches("r[tp]o.*|downtime|data-at-risk") ? limits.iterator().next() : null;
+        return limits.size() == 1 && metric.matches("r[tp]o.*|downtime|data-at-risk")
+                ? limits.iterator().next()
+                : null;
     }
 
     private static String colour(int line) {

@@ -77,7 +77,8 @@ public final class SweepReport {
         this.hasFaults = sweep.points().stream().anyMatch(each -> each.summary().downtime() != null);
         this.brief = new ArrayList<>(this.metrics);
         if (metrics.isEmpty()) {
-            brief.retainAll(hasFaults ? List.of("rto", "availability") : List.of("rto", "abort-rate", "latency.commit.p99"));
+            brief.retainAll(
+                    hasFaults ? List.of("rto", "availability") : List.of("rto", "abort-rate", "latency.commit.p99"));
         }
         this.asked = metrics;
         if (metrics.contains("rpo") && !metrics.contains(StudySummary.DATA_AT_RISK)) {
@@ -98,14 +99,16 @@ public final class SweepReport {
             IntSummaryStatistics each =
                     sweep.points().stream().mapToInt(Point::runs).summaryStatistics();
             runs = each.getMin() + (each.getMin() == each.getMax() ? "" : " to " + each.getMax())
-                    + " replications each, " + (report.imprecise().isEmpty() ? "until" : "short of") + " the requested precision";
+                    + " replications each, " + (report.imprecise().isEmpty() ? "until" : "short of")
+                    + " the requested precision";
         }
         return new ComposedReport(
                 new ReportHead(
                         report.answer(),
                         Tone.PLAIN,
                         "",
-                        sweep.scenario().name() + " on " + sweep.architecture() + (sweep.isEstimate() ? " (estimate), " : ", ")
+                        sweep.scenario().name() + " on " + sweep.architecture()
+                                + (sweep.isEstimate() ? " (estimate), " : ", ")
                                 + sweep.points().size() + " points, " + runs,
                         sweep.scenario().question(),
                         ""),
@@ -144,8 +147,8 @@ public final class SweepReport {
         List<Point> line = pictures.lines().values().iterator().next();
         String others = pictures.lines().keySet().iterator().next();
         Point last = line.get(line.size() - 1);
-        String ends = path + " goes from " + line.get(0).values().get(path) + " to " + last.values().get(path)
-                + (others.isEmpty() ? "" : " with " + others);
+        String ends = path + " goes from " + line.get(0).values().get(path) + " to "
+                + last.values().get(path) + (others.isEmpty() ? "" : " with " + others);
         List<String> moves = new ArrayList<>();
         for (String metric : metrics) {
             if (metric.equals("availability-time") && asked.isEmpty() && hasFaults) {
@@ -155,11 +158,15 @@ public final class SweepReport {
             line.stream()
                     .filter(each -> differs(line.get(0), each, metric))
                     .reduce((earlier, later) -> later)
-                    .ifPresent(each -> moves.add((sweep.repeat() > 1 && hasFaults ? "the mean " : "") + metric + " goes from "
+                    .ifPresent(each -> moves.add((sweep.repeat() > 1 && hasFaults ? "the mean " : "") + metric
+                            + " goes from "
                             + shown(line.get(0), metric) + " to " + shown(each, metric)
                             + (each.equals(last) ? "" : " (at " + each.values().get(path) + ")")));
         }
-        String none = metrics.stream().allMatch(this::isMissing) ? "No run has the requested metrics." : "No metric changes measurably as " + ends + "." + (sweep.repeat() == 1 ? " To find small changes, use --repeat." : "");
+        String none = metrics.stream().allMatch(this::isMissing)
+                ? "No run has the requested metrics."
+                : "No metric changes measurably as " + ends + "."
+                        + (sweep.repeat() == 1 ? " To find small changes, use --repeat." : "");
         return verdicts(path, line) + (moves.isEmpty() ? none : "As " + ends + ", " + moves.get(0) + ".");
     }
 
@@ -174,15 +181,21 @@ public final class SweepReport {
             List<String> ranges = new ArrayList<>();
             for (int from = 0, to = 0; to < points.size(); to++) {
                 if (to + 1 == points.size() || !status(points.get(to + 1)).equals(status(points.get(to)))) {
-                    String start = from == to ? "" : points.get(from).values().get(path) + (to - from > 1 ? " to " : " or ");
-                    ranges.add(status(points.get(to)) + " with " + (from == 0 ? path + " " : "") + start + points.get(to).values().get(path));
+                    String start =
+                            from == to ? "" : points.get(from).values().get(path) + (to - from > 1 ? " to " : " or ");
+                    ranges.add(status(points.get(to)) + " with " + (from == 0 ? path + " " : "") + start
+                            + points.get(to).values().get(path));
                     from = to + 1;
                 }
             }
             sentences.add(String.join("; ", ranges) + (others.isEmpty() ? ". " : " (" + others + "). "));
         });
-        long passed = sweep.points().stream().filter(each -> status(each).equals("PASS")).count();
-        return sentences.size() > NAMED ? "PASS at " + passed + " of " + sweep.points().size() + " points. " : String.join("", sentences);
+        long passed = sweep.points().stream()
+                .filter(each -> status(each).equals("PASS"))
+                .count();
+        return sentences.size() > NAMED
+                ? "PASS at " + passed + " of " + sweep.points().size() + " points. "
+                : String.join("", sentences);
     }
 
     private static String status(Point point) {
@@ -283,13 +296,18 @@ public final class SweepReport {
     /** Begins a table with a column for each path. Long paths are shortened to their last parts, if those differ. */
     private TableOf<Point> byPoint(List<Point> points) {
         TableOf<Point> table = new TableOf<>(first(points));
-        sweep.vary().keySet().forEach(path -> table.name(title(path), point -> point.values().get(path)));
+        sweep.vary()
+                .keySet()
+                .forEach(path -> table.name(title(path), point -> point.values().get(path)));
         return table;
     }
 
     private String title(String path) {
         String end = path.substring(path.lastIndexOf('.') + 1);
-        boolean unique = sweep.vary().keySet().stream().filter(each -> each.endsWith(end)).count() == 1;
+        boolean unique = sweep.vary().keySet().stream()
+                        .filter(each -> each.endsWith(end))
+                        .count()
+                == 1;
         return unique && String.join("", sweep.vary().keySet()).length() > 20 ? end : path;
     }
 
@@ -299,11 +317,17 @@ public final class SweepReport {
 
     private Section table() {
         TableOf<Point> table = byPoint(sweep.points());
-        table.name("verdict", SweepReport::verdict, point -> point.summary().badge().tone());
+        table.name(
+                "verdict",
+                SweepReport::verdict,
+                point -> point.summary().badge().tone());
         boolean repeated = sweep.repeat() > 1;
         if (hasFaults) {
-            table.figure(repeated ? "worst RTO" : "RTO", point -> PeriodTable.text(point.summary().downtime()));
-            table.figure("data at risk", point -> PeriodTable.text(point.summary().dataAtRisk()));
+            table.figure(
+                    repeated ? "worst RTO" : "RTO",
+                    point -> PeriodTable.text(point.summary().downtime()));
+            table.figure(
+                    "data at risk", point -> PeriodTable.text(point.summary().dataAtRisk()));
         }
         if (sweep.points().stream().anyMatch(each -> each.summary().cost() != null)) {
             table.figure("monthly cost", point -> Figures.value(point.summary().cost(), "USD"));
@@ -314,7 +338,8 @@ public final class SweepReport {
                 .filter(metric -> repeated || !hasFaults || !metric.equals("rto"))
                 .forEach(metric -> means.figure((repeated ? "mean " : "") + metric, point -> cell(point, metric)));
         int most = sweep.design() == null ? POINTS_SHOWN : DRAWN_SHOWN;
-        List<ReportBlock> blocks = new ArrayList<>(List.of(table.table("Results").asRecords().atMost(most)));
+        List<ReportBlock> blocks =
+                new ArrayList<>(List.of(table.table("Results").asRecords().atMost(most)));
         grouped(point -> Stream.ofNullable(point.summary().reason()).map(each -> status(point) + ", because " + each))
                 .forEach(each -> blocks.add(new ReportText(each + ".")));
         if (hasFaults && repeated) {
@@ -326,7 +351,8 @@ public final class SweepReport {
             blocks.add(all.table("Metrics of the whole run").only(Importance.FULL));
         }
         if (brief.stream().anyMatch(this::isCutShort)) {
-            blocks.add(new ReportText(Tone.SOFT, "Some runs ended before the recovery, so their figures are lower bounds."));
+            blocks.add(new ReportText(
+                    Tone.SOFT, "Some runs ended before the recovery, so their figures are lower bounds."));
         }
         int left = sweep.points().size() - POINTS_SHOWN;
         if (left > 0) {
@@ -369,7 +395,9 @@ public final class SweepReport {
     }
 
     static String margin(Interval of, String unit) {
-        return of.low() == null || of.low().equals(of.high()) ? "" : " +- " + Figures.value((of.high() - of.low()) / 2, unit);
+        return of.low() == null || of.low().equals(of.high())
+                ? ""
+                : " +- " + Figures.value((of.high() - of.low()) / 2, unit);
     }
 
     private String cell(Point point, String metric) {
@@ -380,12 +408,16 @@ public final class SweepReport {
         Interval ends = scalar.interval();
         boolean aborts = metric.startsWith("abort-rate") && ends.low() != null;
         return shown(point, metric)
-                + (aborts ? " (" + AbortSample.text(List.of(ends.low(), ends.high())) + ")" : margin(ends, unit(metric)))
+                + (aborts
+                        ? " (" + AbortSample.text(List.of(ends.low(), ends.high())) + ")"
+                        : margin(ends, unit(metric)))
                 + (scalar.count() < point.runs() ? " (" + scalar.count() + " of " + point.runs() + ")" : "");
     }
 
     private static String verdict(Point point) {
-        return point.failed() > 0 ? "ERROR (" + point.failed() + " of " + point.runs() + ")" : point.summary().verdict();
+        return point.failed() > 0
+                ? "ERROR (" + point.failed() + " of " + point.runs() + ")"
+                : point.summary().verdict();
     }
 
     private Section states() {
@@ -400,14 +432,19 @@ public final class SweepReport {
     private List<String> grouped(Function<Point, Stream<String>> statements) {
         Map<String, List<String>> places = new LinkedHashMap<>();
         for (Point point : sweep.points()) {
-            statements.apply(point).forEach(each -> places.computeIfAbsent(each, none -> new ArrayList<>()).add(label(point)));
+            statements
+                    .apply(point)
+                    .forEach(each -> places.computeIfAbsent(each, none -> new ArrayList<>())
+                            .add(label(point)));
         }
         Map<String, Integer> alike = new LinkedHashMap<>();
         List<String> lines = new ArrayList<>();
         places.forEach((text, at) -> {
-            String named = String.join(sweep.vary().size() > 1 ? "; " : ", ", at.subList(0, Math.min(NAMED, at.size()))) + (at.size() > NAMED ? " and " + (at.size() - NAMED) + " more" : "");
+            String named = String.join(sweep.vary().size() > 1 ? "; " : ", ", at.subList(0, Math.min(NAMED, at.size())))
+                    + (at.size() > NAMED ? " and " + (at.size() - NAMED) + " more" : "");
             if (alike.merge(text.replaceAll("[\\d.,]+", ""), 1, Integer::sum) <= NAMED) {
-                lines.add((at.size() == sweep.points().size() ? "" : "At " + named + ": ") + text.replaceFirst("\\.$", ""));
+                lines.add((at.size() == sweep.points().size() ? "" : "At " + named + ": ")
+                        + text.replaceFirst("\\.$", ""));
             }
         });
         return lines;
@@ -417,23 +454,33 @@ public final class SweepReport {
         return grouped(point -> sweep.precision().keySet().stream()
                 .filter(metric -> {
                     Interval ends = point.series().interval(metric);
-                    double allowed = 2 * sweep.precision().get(metric) * Math.abs(point.series().mean(metric));
+                    double allowed = 2
+                            * sweep.precision().get(metric)
+                            * Math.abs(point.series().mean(metric));
                     return ends.low() == null || ends.high() - ends.low() > allowed;
                 })
-                .map(metric -> metric + " did not reach the precision of " + Figures.share(sweep.precision().get(metric))));
+                .map(metric -> metric + " did not reach the precision of "
+                        + Figures.share(sweep.precision().get(metric))));
     }
 
     private Section warnings() {
         Set<String> all = new LinkedHashSet<>();
         for (String metric : asked) {
             if (isMissing(metric) && !sweep.points().isEmpty()) {
-                all.add("no run has the metric '" + metric + "'. Check its argument and phase. A folder has only the phases that its first command asked for");
+                all.add(
+                        "no run has the metric '" + metric
+                                + "'. Check its argument and phase. A folder has only the phases that its first command asked for");
             }
         }
         all.addAll(imprecise());
         sweep.warnings().forEach(each -> all.add(each.replaceFirst("\\.$", "")));
         all.addAll(grouped(point -> point.summary().details().warnings().stream()));
-        return new Section("warnings", "Warnings", all.stream().map(each -> new ReportText("Warning: " + each + ".")).toList());
+        return new Section(
+                "warnings",
+                "Warnings",
+                all.stream()
+                        .map(each -> new ReportText("Warning: " + each + "."))
+                        .toList());
     }
 
     private Section again() {

@@ -93,7 +93,8 @@ public final class TerminalReport {
             ComposedReport.Phrase name = line.phrases().get(0);
             String shown = name.text().equals(label) && !label.equals(SummaryScreen.WARNING) ? "" : name.text();
             label = name.text();
-            String start = ink.tone(name.tone(), shown) + LABEL_INDENT.substring(Math.min(shown.length(), LABEL_INDENT.length() - 1));
+            String start = ink.tone(name.tone(), shown)
+                    + LABEL_INDENT.substring(Math.min(shown.length(), LABEL_INDENT.length() - 1));
             screen.wrap(Ink.safe(line.phrases().get(1).text()), start, LABEL_INDENT);
         } else {
             block(block, "");
@@ -200,9 +201,11 @@ public final class TerminalReport {
         int room = Math.min(CURVE, screen.width() - 40);
         TextTable table = new TextTable("lll");
         curves.curves()
-                .forEach(each -> table.row(clip(Ink.safe(each.name()), CURVE_NAME), sparkline.of(each.shares(), room), each.note()));
+                .forEach(each -> table.row(
+                        clip(Ink.safe(each.name()), CURVE_NAME), sparkline.of(each.shares(), room), each.note()));
         curves.marks()
-                .forEach(each -> table.row("", ink.warn(Sparkline.marks(each.ends(), room)), clip(Ink.safe(each.name()), CURVE_NAME + 2)));
+                .forEach(each -> table.row(
+                        "", ink.warn(Sparkline.marks(each.ends(), room)), clip(Ink.safe(each.name()), CURVE_NAME + 2)));
         screen.table(table);
     }
 

@@ -43,7 +43,8 @@ final class TimelinePicture {
     }
 
     private String drawRun(RunResult result) {
-        List<PageChart> charts = ChartData.charts(result).stream().filter(PageChart::main).toList();
+        List<PageChart> charts =
+                ChartData.charts(result).stream().filter(PageChart::main).toList();
         windows(result, TOP + 12 + charts.size() * (PANEL + GAP) - GAP);
         for (PageChart chart : charts) {
             switch (chart.id()) {

@@ -33,7 +33,12 @@ final class VerdictDoubt {
             if (others > 0 && !certain) {
                 return " This run was " + (missed.isEmpty() ? "lucky" : "unlucky") + ": about " + others + " in " + RUNS
                         + " would " + (missed.isEmpty() ? "miss" : "meet") + " the RTO"
-                        + (result.faults().stream().filter(each -> each.objective() != null).count() > 1 ? " of " + fault.id() : "")
+                        + (result.faults().stream()
+                                                .filter(each -> each.objective() != null)
+                                                .count()
+                                        > 1
+                                ? " of " + fault.id()
+                                : "")
                         + ", because recovery times vary. Check with --repeat " + RUNS + ".";
             }
         }
@@ -52,7 +57,11 @@ final class VerdictDoubt {
             List<Double> spread = Outages.evidence(time).spread();
             boolean late = WorstCase.outage(time) > limit;
             exceeded |= late;
-            above = Math.max(above, late && spread.isEmpty() ? RUNS - 1 : spread.stream().filter(each -> each > limit).count());
+            above = Math.max(
+                    above,
+                    late && spread.isEmpty()
+                            ? RUNS - 1
+                            : spread.stream().filter(each -> each > limit).count());
         }
         if (fault.objective().rtoVerdict() != (exceeded ? Verdict.MISSED : Verdict.MET)) {
             return 0;
@@ -68,7 +77,10 @@ final class VerdictDoubt {
                     .map(FaultResult.RecoveryTime::range)
                     .filter(Objects::nonNull)
                     .toList();
-            if (alsoWithoutRange && limit != null && ranges.isEmpty() && missesOnlyByAssumedPhases(result, fault, limit)) {
+            if (alsoWithoutRange
+                    && limit != null
+                    && ranges.isEmpty()
+                    && missesOnlyByAssumedPhases(result, fault, limit)) {
                 return " An assumed parameter may decide the verdict on the RTO: check it with --ranges, or measure '"
                         + fault.id() + "' with 'dsqlsim drill'.";
             }

@@ -1,6 +1,5 @@
 package dsqlsim.report;
 
-import dsqlsim.report.internal.Outages;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -262,7 +261,10 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
 
     /** Returns a space and a sentence on the same fault's longest outage of another operation; empty without one. */
     String other(String operation) {
-        return degraded().map(each -> each.degradation().operation()).orElse(time.operation()).equals(operation)
+        return degraded()
+                        .map(each -> each.degradation().operation())
+                        .orElse(time.operation())
+                        .equals(operation)
                 ? ""
                 : longest(all(result, fault).stream()
                                 .filter(each -> each.time.operation().equals(operation)))
@@ -294,7 +296,8 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
     private String queue() {
         return queuedSeconds() == 0
                 ? ""
-                : " For " + Figures.duration(queuedSeconds()) + " of that time, the database was up and requests queued.";
+                : " For " + Figures.duration(queuedSeconds())
+                        + " of that time, the database was up and requests queued.";
     }
 
     /** The outage in full sentences. */
@@ -341,7 +344,8 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
                     : "were unavailable";
         }
         // An open outage counts the requests that are still in the queue as failed.
-        boolean onlyQueued = queuedSeconds() > 0 && RunFigures.sum(result, each -> each.transactions().gaveUp()) == 0;
+        boolean onlyQueued = queuedSeconds() > 0
+                && RunFigures.sum(result, each -> each.transactions().gaveUp()) == 0;
         double failed = onlyQueued ? 0 : downtime().failed() / downtime().unserved();
         return failed >= MOSTLY ? "failed" : failed <= 1 - MOSTLY ? "stalled" : "failed or stalled";
     }

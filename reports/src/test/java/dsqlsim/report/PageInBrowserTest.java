@@ -124,7 +124,8 @@ class PageInBrowserTest {
                 .isEqualTo("none");
         assertThat(browser.run("return getComputedStyle(document.getElementById('picture')).display"))
                 .isEqualTo("block");
-        assertThat(browser.driver.findElement(By.cssSelector("#commit svg")).isDisplayed()).isTrue();
+        assertThat(browser.driver.findElement(By.cssSelector("#commit svg")).isDisplayed())
+                .isTrue();
         assertThat(browser.run("return getComputedStyle(document.getElementById('lens')).display"))
                 .isEqualTo("none");
     }

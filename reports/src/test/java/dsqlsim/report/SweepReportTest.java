@@ -41,7 +41,8 @@ class SweepReportTest {
                 List.of(),
                 moving.reproduce());
         assertThat(page(still, Map.of("rto", "s"), List.of("rto")))
-                .contains("Unchanged: rto.", "No metric changes measurably as membership.detect goes from 1500ms to 3s.")
+                .contains(
+                        "Unchanged: rto.", "No metric changes measurably as membership.detect goes from 1500ms to 3s.")
                 .doesNotContain("<svg");
     }
 

@@ -60,7 +60,8 @@ final class BaselineOptions {
             throw problem("expected a result of " + scenario.name() + " on " + architecture + ", found one of "
                     + baseline.scenario().name() + " on " + baseline.run().architecture());
         }
-        if ((baseline.run().estimate() != null) != (scenario.isEstimate() && spec.name().equals("run"))) {
+        if ((baseline.run().estimate() != null)
+                != (scenario.isEstimate() && spec.name().equals("run"))) {
             throw problem("an estimate cannot be compared with an exact run; use --estimate for both or for neither");
         }
     }

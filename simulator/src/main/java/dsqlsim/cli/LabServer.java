@@ -221,7 +221,8 @@ final class LabServer implements AutoCloseable {
     }
 
     private static Scenario scenario(JsonNode question) throws InvalidScenario {
-        return ScenarioReader.read(question.path("path").asText(), question.path("text").asText(), overrides(question));
+        return ScenarioReader.read(
+                question.path("path").asText(), question.path("text").asText(), overrides(question));
     }
 
     private static String assess(LabAssessment assessment) throws InterruptedException {

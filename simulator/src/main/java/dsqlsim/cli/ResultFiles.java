@@ -67,7 +67,8 @@ final class ResultFiles {
     /** Tells before anything is run whether all files can be written. */
     void require(List<Scenario> scenarios) throws UnwritableOutputException {
         if (scenarios.size() > 1 && !single().isEmpty()) {
-            throw refusal("several scenarios cannot be written to one file; use --out DIR for one folder per scenario, with an overview");
+            throw refusal(
+                    "several scenarios cannot be written to one file; use --out DIR for one folder per scenario, with an overview");
         }
         TreeSet<Path> taken = new TreeSet<>();
         for (Scenario scenario : scenarios) {
@@ -128,10 +129,12 @@ final class ResultFiles {
         }
         Path index = out.resolve("index.html");
         if (Files.exists(index) && !OutputGuard.asciiHead(index).contains(RunOverview.MARKER)) {
-            Output.error(spec.commandLine().getErr(), "warning: no overview was written, because it would replace " + index);
+            Output.error(
+                    spec.commandLine().getErr(), "warning: no overview was written, because it would replace " + index);
             return;
         }
-        List<String> missing = new ArrayList<>(scenarios.stream().map(Scenario::name).toList());
+        List<String> missing =
+                new ArrayList<>(scenarios.stream().map(Scenario::name).toList());
         overview.forEach(each -> missing.remove(each.name()));
         FileOutput.write(index, HtmlReport.overview(overview, missing).getBytes(StandardCharsets.UTF_8));
         if (!quiet) {

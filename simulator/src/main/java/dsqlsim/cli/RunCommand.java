@@ -157,7 +157,9 @@ public final class RunCommand implements Callable<Integer> {
             description = "Print one line per scenario: the verdict and the command that reproduces it.")
     private boolean quiet;
 
-    @Option(names = "--verbose", description = "Print the full report, the event log and the overridden model parameters.")
+    @Option(
+            names = "--verbose",
+            description = "Print the full report, the event log and the overridden model parameters.")
     private boolean verbose;
 
     /** The command of the program. */
@@ -318,7 +320,9 @@ public final class RunCommand implements Callable<Integer> {
                 new Progress(spec.commandLine().getErr(), scenario.name(), System::nanoTime, Terminal.isWatched());
         Scenario described = without.isEmpty()
                 ? scenario
-                : new RunDiff.SeededScenario("", scenario, seed).control(without, 0).scenario();
+                : new RunDiff.SeededScenario("", scenario, seed)
+                        .control(without, 0)
+                        .scenario();
         Options watched = quiet || !without.isEmpty() ? options : options.reporting(progress);
         List<Tracer> tracers = traces.tracers(described, files.wantsPage());
         Options recorded = transactions.recording(history.recording(watched.tracing(tracers), described), described);

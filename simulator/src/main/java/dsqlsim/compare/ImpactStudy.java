@@ -75,9 +75,11 @@ public final class ImpactStudy {
                 ends.addAll(List.of(end(use, false, standard, refused), end(use, true, standard, refused)));
             }
         }
-        List<Significance> runs = Parallel.map(ends.size(), threads, i -> ends.get(i).confirmed(uses.get(i / 2)), progress);
+        List<Significance> runs =
+                Parallel.map(ends.size(), threads, i -> ends.get(i).confirmed(uses.get(i / 2)), progress);
         Map<String, Double> known = new LinkedHashMap<>();
-        metrics.forEach(each -> known.compute(each, (name, none) -> standard.series(repeat).complete(name)));
+        metrics.forEach(each ->
+                known.compute(each, (name, none) -> standard.series(repeat).complete(name)));
         return new Impact(
                 Impact.FORMAT,
                 result.scenario(),
@@ -86,9 +88,12 @@ public final class ImpactStudy {
                 ProgramVersion.NUMBER,
                 ModelId.current(),
                 repeat,
-                standard.runs.size() + ends.stream().mapToInt(each -> each.runs.size()).sum(),
+                standard.runs.size()
+                        + ends.stream().mapToInt(each -> each.runs.size()).sum(),
                 known,
-                metrics.stream().map(each -> tornado(each, known.get(each), uses, ends, runs)).toList(),
+                metrics.stream()
+                        .map(each -> tornado(each, known.get(each), uses, ends, runs))
+                        .toList(),
                 refused,
                 reproduce(prefix),
                 standard.series(repeat).summary().with(StudySummary.of(result).first()));
@@ -113,7 +118,8 @@ public final class ImpactStudy {
         try {
             return new Variant(values.get(use.id()), Variation.of(base, values).reread(base), standard);
         } catch (InvalidScenario e) {
-            refused.add(new Impact.Refused(use.id(), values.get(use.id()), e.problems().get(0).message()));
+            refused.add(new Impact.Refused(
+                    use.id(), values.get(use.id()), e.problems().get(0).message()));
             return new Variant(use.value(), base, standard);
         }
     }
@@ -135,7 +141,8 @@ public final class ImpactStudy {
         synchronized SampledRuns series(int count) {
             for (int r = runs.size(); r < count; r++) {
                 long its = Experiment.seedOf(seed, r);
-                Trial trial = Experiment.trial(scenario.withFixedDuration(), scenario.topology().design(), its, options);
+                Trial trial = Experiment.trial(
+                        scenario.withFixedDuration(), scenario.topology().design(), its, options);
                 runs.add(trial.figures(metrics));
                 if (trial.summary().leavesOpen(StudySummary.DOWNTIME)) {
                     trial = RecoveryRanges.followed(scenario, its, RunRequest.recovery(ScaleModel.NONE));

@@ -100,9 +100,8 @@ final class Reasons {
         List<String> calm = new ArrayList<>();
         for (DesignRuns each : designs) {
             List<RecoveryTime> times = ComparisonTable.times(each, region, operation);
-            Optional<RecoveryTime> worst = times.stream()
-                    .filter(time -> time.seconds() != null)
-                    .max(Outages.BY_LENGTH);
+            Optional<RecoveryTime> worst =
+                    times.stream().filter(time -> time.seconds() != null).max(Outages.BY_LENGTH);
             if (times.stream().anyMatch(Reasons::away)) {
                 parts.add(each.name() + (isDown(times) ? " had not recovered" : " was still degraded")
                         + " when the run ended");

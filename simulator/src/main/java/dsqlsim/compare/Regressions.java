@@ -69,8 +69,10 @@ public final class Regressions {
     }
 
     DiffOutcome outcome() {
-        Stream<ChangeKind> decisive = changes.stream().filter(JudgedChange::decisive).map(JudgedChange::change);
-        boolean byVerdict = changes.stream().anyMatch(each -> each.decisive() && each.name().equals("verdict"));
+        Stream<ChangeKind> decisive =
+                changes.stream().filter(JudgedChange::decisive).map(JudgedChange::change);
+        boolean byVerdict =
+                changes.stream().anyMatch(each -> each.decisive() && each.name().equals("verdict"));
         ChangeKind all = (byVerdict ? decisive : decisive.sorted()).findFirst().orElse(ChangeKind.NOT_MEASURABLE);
         return new DiffOutcome(all, tolerance, test.a().summary(), test.b().summary(), List.copyOf(changes));
     }
@@ -81,19 +83,25 @@ public final class Regressions {
         List<Map<String, Double>> runs = new ArrayList<>();
         for (Map<String, Double> stored : result.metricsByReplication()) {
             Map<String, Double> run = new LinkedHashMap<>(summary.runs() == 1 ? summary.addedTo(stored) : stored);
-            run.entrySet().removeIf(each -> each.getValue() == null && !each.getKey().matches("(endpoint-)?rto.*|catch-up"));
+            run.entrySet()
+                    .removeIf(each -> each.getValue() == null && !each.getKey().matches("(endpoint-)?rto.*|catch-up"));
             result.replications().scalars().stream()
                     .filter(each -> each.unit() != null && each.never() == 0 && stored.get(each.name()) == null)
                     .forEach(each -> run.remove(each.name()));
             for (FaultResult fault : result.faults()) {
-                run.putIfAbsent(StudySummary.DATA_AT_RISK, summary.dataAtRisk() == null ? 0 : summary.dataAtRisk().seconds());
+                run.putIfAbsent(
+                        StudySummary.DATA_AT_RISK,
+                        summary.dataAtRisk() == null ? 0 : summary.dataAtRisk().seconds());
                 Double lost = run.get("rpo during " + fault.id());
                 if (lost != null) {
                     RpoExposure exposure = fault.findings().exposure();
-                    run.put("data-at-risk during " + fault.id(), Math.max(lost, exposure == null ? 0 : exposure.seconds()));
+                    run.put(
+                            "data-at-risk during " + fault.id(),
+                            Math.max(lost, exposure == null ? 0 : exposure.seconds()));
                 }
             }
-            if (result.faults().stream().allMatch(each -> each.detail() == null) && !Objects.equals(result.run().model(), now.run().model())) {
+            if (result.faults().stream().allMatch(each -> each.detail() == null)
+                    && !Objects.equals(result.run().model(), now.run().model())) {
                 run.keySet().removeIf(each -> each.startsWith(StudySummary.DATA_AT_RISK));
             }
             Map<String, Double> named = new LinkedHashMap<>();
@@ -120,7 +128,9 @@ public final class Regressions {
         Metric metric = MetricCatalog.ofValue(name).orElse(null);
         SampledRuns a = test.a();
         SampledRuns b = test.b();
-        if (metric == null || b.shown(name) == null || (name.equals(StudySummary.DOWNTIME) && a.scalar("rto") != null)) {
+        if (metric == null
+                || b.shown(name) == null
+                || (name.equals(StudySummary.DOWNTIME) && a.scalar("rto") != null)) {
             return;
         }
         boolean directed = metric.better() != Better.NEITHER;
@@ -149,7 +159,8 @@ public final class Regressions {
             boolean known = harm > 0 || (harm < 0 && is == PassStatus.PASS);
             compared++;
             if (was != is) {
-                changes.add(new JudgedChange(name, was.label(), is.label(), ChangeKind.ofHarm(known ? harm : 0), known, false));
+                changes.add(new JudgedChange(
+                        name, was.label(), is.label(), ChangeKind.ofHarm(known ? harm : 0), known, false));
             }
         });
     }
@@ -157,12 +168,16 @@ public final class Regressions {
     private static Map<String, PassStatus> verdicts(RunResult result) {
         Map<String, PassStatus> all = new LinkedHashMap<>(Map.of("verdict", PassStatus.of(result)));
         for (SafetyResult each : result.safety()) {
-            all.put("safety " + each.check(), each.verdict() == SafetyVerdict.VIOLATED ? PassStatus.FAIL : PassStatus.PASS);
+            all.put(
+                    "safety " + each.check(),
+                    each.verdict() == SafetyVerdict.VIOLATED ? PassStatus.FAIL : PassStatus.PASS);
         }
         result.expectations().forEach(each -> all.put("expectation " + each.text(), PassStatus.of(each.verdict())));
         result.faults().stream()
                 .filter(each -> each.objective() != null)
-                .forEach(each -> all.put("objective of " + each.id(), PassStatus.of(each.objective().verdict())));
+                .forEach(each -> all.put(
+                        "objective of " + each.id(),
+                        PassStatus.of(each.objective().verdict())));
         return all;
     }
 }

@@ -142,7 +142,8 @@ public final class RunDiff {
         List<Repetition.Kept> others = Parallel.map(
                 2 * (repeat - 1),
                 threads,
-                i -> Repetition.Kept.of(1 + i / 2, (i % 2 == 0 ? a : second.apply(1 + i / 2)).trial(1 + i / 2, options)),
+                i -> Repetition.Kept.of(
+                        1 + i / 2, (i % 2 == 0 ? a : second.apply(1 + i / 2)).trial(1 + i / 2, options)),
                 progress);
         return new RunDiff(
                 a.side(zero[0], others, 0, fates[0]),

@@ -257,8 +257,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
             return "The run cannot verify the objective"
                     + (outcome.shortfall() == null ? "" : " for a rare transaction");
         }
-        RecoveryTime longest =
-                LongestOutage.of(outcome.result(), missed.get()).longest();
+        RecoveryTime longest = LongestOutage.of(outcome.result(), missed.get()).longest();
         if (missed.get().objective().rtoVerdict() == Verdict.MISSED && longest != null && longest.downtime() != null) {
             return OutageCause.withoutSetting(outcome.result(), longest).title();
         }
@@ -344,7 +343,8 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
         progress.accept("a run at full length");
         RunResult plain = Experiment.run(whole.exact(), whole.topology().design(), whole.seed(), Options.STANDARD);
         return Judge.of(plain).verdict() == tried.verdict()
-                        && Judge.of(plain).violated() == Judge.of(tried.result()).violated()
+                        && Judge.of(plain).violated()
+                                == Judge.of(tried.result()).violated()
                 ? Optional.of(new FailureTry(tried.input(), tried.text(), plain, tried.verdict(), tried.cause(), "run"))
                 : Optional.empty();
     }

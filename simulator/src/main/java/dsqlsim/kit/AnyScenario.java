@@ -23,7 +23,8 @@ public final class AnyScenario {
      * @throws IllegalArgumentException if the system has no objectives, or a kind is unknown or not covered
      */
     public static Arbitrary<Dsqlsim> failuresOf(Dsqlsim system, String... kinds) {
-        return Arbitraries.fromGenerator(new FailureSequence(Exploration.failures(system.readAndWarn(), List.of(kinds))));
+        return Arbitraries.fromGenerator(
+                new FailureSequence(Exploration.failures(system.readAndWarn(), List.of(kinds))));
     }
 
     /** Does the same with all kinds except the given ones, whose risk you accept. */

@@ -87,8 +87,10 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
                     .filter(Objects::nonNull)
                     .findFirst()
                     .map(url -> resource(nameOrPath, url))
-                    .orElseThrow(() -> new IllegalArgumentException(e.getMessage() + "\nLooked for "
-                            + file.getAbsolutePath() + ", among the bundled scenarios, and on the class path.", e));
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            e.getMessage() + "\nLooked for " + file.getAbsolutePath()
+                                    + ", among the bundled scenarios, and on the class path.",
+                            e));
         }
     }
 
@@ -96,7 +98,10 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
     private static Dsqlsim resource(String name, URL url) {
         try (InputStream stream = url.openStream()) {
             return url.getProtocol().equals("file")
-                    ? loaded(Path.of(url.toURI()).toString(), TextInput.read(Path.of(url.toURI()), Document.LENGTH_MAX), true)
+                    ? loaded(
+                            Path.of(url.toURI()).toString(),
+                            TextInput.read(Path.of(url.toURI()), Document.LENGTH_MAX),
+                            true)
                     : loaded(name, TextInput.read(name, stream, Document.LENGTH_MAX), false);
         } catch (IOException | URISyntaxException | TextInput.UnreadableText e) {
             throw new IllegalArgumentException(e.getMessage(), e);

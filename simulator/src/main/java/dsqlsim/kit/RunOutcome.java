@@ -155,7 +155,10 @@ public final class RunOutcome extends Outcome {
     private AssertionError failure(String lead) {
         Summary summary = Summary.of(result);
         List<String> lines = new ArrayList<>(List.of(lead, summary.status().label() + "  " + summary.subject()));
-        summary.reasons().stream().filter(each -> !summary.text().contains(each)).forEach(lines::add);
-        return new AssertionError(String.join("\n", lines).strip() + "\n" + summary.text() + "\nagain: " + command.get());
+        summary.reasons().stream()
+                .filter(each -> !summary.text().contains(each))
+                .forEach(lines::add);
+        return new AssertionError(
+                String.join("\n", lines).strip() + "\n" + summary.text() + "\nagain: " + command.get());
     }
 }

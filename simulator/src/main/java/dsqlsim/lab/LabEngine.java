@@ -162,7 +162,8 @@ public final class LabEngine {
                 return RECENT.get(scenario.source());
             }
         }
-        return result(scenario, new Lens(scenario.warmupNanos(), scenario.faults().size()), progress);
+        return result(
+                scenario, new Lens(scenario.warmupNanos(), scenario.faults().size()), progress);
     }
 
     /** The same as {@code run --ranges}: recovery times have the range that comes of constants that nobody has published. */

@@ -43,7 +43,13 @@ final class ClientCounts implements Observer {
     /** Null at the real load. */
     RealUsage realUsage;
 
-    ClientCounts(MeasurePlan plan, Phases phases, FaultWindows windows, RequestRouter router, TimelineCounts timeline, SampleWeights weights) {
+    ClientCounts(
+            MeasurePlan plan,
+            Phases phases,
+            FaultWindows windows,
+            RequestRouter router,
+            TimelineCounts timeline,
+            SampleWeights weights) {
         this.weights = weights;
         this.plan = plan;
         this.phases = phases;

@@ -89,8 +89,10 @@ record FaultRecovery(
                 && series.profile().down(charged.unfinished()).stream()
                         .anyMatch(each -> each.to() == FaultWindows.NEVER);
         boolean byChance = new OutageDetails(run, fault, Set.of()).endedByChance(charged);
-        boolean overloaded = series.normal().queueGrows() || series.normal().sample().mostlyUnserved();
-        Observation seen = new Observation(exposures, pauses, run.runEnd(), overloaded, anyRecovered, downAtEnd, byChance);
+        boolean overloaded =
+                series.normal().queueGrows() || series.normal().sample().mostlyUnserved();
+        Observation seen =
+                new Observation(exposures, pauses, run.runEnd(), overloaded, anyRecovered, downAtEnd, byChance);
         return DowntimeJudge.judge(charged, seen, entry);
     }
 
@@ -141,7 +143,9 @@ record FaultRecovery(
     Optional<FailingLoad> failingLoad() {
         return clients.stream()
                 .map(each -> run.series(each.series()))
-                .filter(each -> each.id().workload() >= 0 && each.id().carriesTransactions() && each.normal().fails())
+                .filter(each -> each.id().workload() >= 0
+                        && each.id().carriesTransactions()
+                        && each.normal().fails())
                 .max(Comparator.comparingDouble(each -> each.normal().sample().share()))
                 .map(each -> new FailingLoad(
                         each.normal().sample().share(),

@@ -25,12 +25,18 @@ record MeasuredRun(
 
     /** Conflicts that are no more frequent than without faults explain no outage. */
     WaitEvidence waits(MeasuredSeries series, ServiceOutage outage) {
-        double conflicts = series.waits().conflicts(outage.period().until(series.profile().runEnd()));
-        return new WaitEvidence(series.waits(), queues, conflicts < OutageRules.RULES.harderRatio() * series.normal().conflicts());
+        double conflicts =
+                series.waits().conflicts(outage.period().until(series.profile().runEnd()));
+        return new WaitEvidence(
+                series.waits(),
+                queues,
+                conflicts < OutageRules.RULES.harderRatio() * series.normal().conflicts());
     }
 
     /** Returns what most unserved requests of a period met. */
     WaitEvidence.WaitSlice mainWait(WaitLog log, Period period) {
-        return new WaitEvidence(log, queues, /* ignoresConflicts= */ false).slices(period.from(), period.to(), 1, 1).get(0);
+        return new WaitEvidence(log, queues, /* ignoresConflicts= */ false)
+                .slices(period.from(), period.to(), 1, 1)
+                .get(0);
     }
 }

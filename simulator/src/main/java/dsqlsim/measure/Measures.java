@@ -60,7 +60,8 @@ public final class Measures {
         if (metric == null) {
             return null;
         }
-        List<String> arguments = parts.group(2) == null ? List.of() : List.of(parts.group(2).split(", *"));
+        List<String> arguments =
+                parts.group(2) == null ? List.of() : List.of(parts.group(2).split(", *"));
         String phase = parts.group(3) == null ? "whole" : parts.group(3);
         List<String> subjects = new ArrayList<>(recorder.plan.regions());
         subjects.addAll(metric.takes(Argument.EVENT) ? MetricCatalog.EVENTS : contentionArguments(metric));

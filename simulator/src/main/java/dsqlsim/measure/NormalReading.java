@@ -37,7 +37,8 @@ final class NormalReading {
         long recovered = series.outages().stream().mapToLong(ServiceOutage::to).reduce(firstFault, Math::max);
         Sample after = series.grid().sample(new Period(Math.min(recovered, run.runEnd()), run.runEnd()));
         // A closed loop is judged by client time, which a count of requests does not show.
-        return (before.unserved() > 1 && (before.share() > tolerated / 2 || series.id().clients() > 0))
+        return (before.unserved() > 1
+                        && (before.share() > tolerated / 2 || series.id().clients() > 0))
                 || (recovered < run.runEnd() && after.unserved() > 2 && after.share() > tolerated)
                 || series.trend().growsUntil(firstFault)
                 || series.outages().stream().anyMatch(each -> mayNeedNoFault(each, series, run));
@@ -45,14 +46,18 @@ final class NormalReading {
 
     private static boolean mayNeedNoFault(ServiceOutage outage, MeasuredSeries series, RunOutages run) {
         Sample before = series.normal().sample();
-        WaitState state = run.evidence().mainWait(series.waits(), outage.period().until(run.runEnd())).state();
+        WaitState state = run.evidence()
+                .mainWait(series.waits(), outage.period().until(run.runEnd()))
+                .state();
         long firstFault = run.injections().get(0).at();
-        boolean late = outage.from() - Math.max(firstFault, series.profile().windows().last(outage.from()))
-                > series.profile().withinNanos();
+        boolean late =
+                outage.from() - Math.max(firstFault, series.profile().windows().last(outage.from()))
+                        > series.profile().withinNanos();
         boolean queued = state == WaitState.POOL || state == WaitState.SLOW;
         boolean unobserved = !outage.ended() && queued && firstFault < RULES.lastingNanos();
         return state == WaitState.CONFLICT
-                || ((before.unserved() > 0 || !outage.ended()) && !outage.sample().differsFrom(before))
+                || ((before.unserved() > 0 || !outage.ended())
+                        && !outage.sample().differsFrom(before))
                 || unobserved
                 || (late && (state == WaitState.POOL || !outage.ended()));
     }
@@ -63,11 +68,15 @@ final class NormalReading {
         long firstFault = main.injections().get(0).at();
         if (firstFault >= TREND_NANOS
                 && main.ofClients().stream()
-                        .anyMatch(each -> each.normal().sample().requests() >= TREND_REQUESTS && each.trend().growsUntil(firstFault))) {
+                        .anyMatch(each -> each.normal().sample().requests() >= TREND_REQUESTS
+                                && each.trend().growsUntil(firstFault))) {
             return read(own, NormalService::ofOverloaded);
         }
-        long leastNanos = Math.max(firstFault, Math.min(main.runEnd(), main.plan().warmupNanos() + TREND_NANOS));
-        List<?> rules = main.plan().faults().stream().map(MeasurePlan.FaultEntry::servedRules).toList();
+        long leastNanos =
+                Math.max(firstFault, Math.min(main.runEnd(), main.plan().warmupNanos() + TREND_NANOS));
+        List<?> rules = main.plan().faults().stream()
+                .map(MeasurePlan.FaultEntry::servedRules)
+                .toList();
         List<Object> inputs = List.of(normal.inputs(), main.plan().workloads(), rules, leastNanos);
         synchronized (READINGS) {
             if (READINGS.containsKey(inputs)) {
@@ -84,9 +93,12 @@ final class NormalReading {
         return reading;
     }
 
-    private static List<List<NormalService>> read(List<RunOutages> runs, BiFunction<MeasuredSeries, RunOutages, NormalService> reader) {
+    private static List<List<NormalService>> read(
+            List<RunOutages> runs, BiFunction<MeasuredSeries, RunOutages, NormalService> reader) {
         return runs.stream()
-                .map(run -> run.series().stream().map(each -> reader.apply(each, run)).toList())
+                .map(run -> run.series().stream()
+                        .map(each -> reader.apply(each, run))
+                        .toList())
                 .toList();
     }
 }

@@ -15,7 +15,8 @@ import java.util.Arrays;
  * @param conflicts see {@link WaitLog#conflicts}
  * @param waits what its unserved requests met; null without a run that shows it
  */
-record NormalService(Sample sample, boolean fails, boolean queueGrows, double burst, double conflicts, WaitSlice waits) {
+record NormalService(
+        Sample sample, boolean fails, boolean queueGrows, double burst, double conflicts, WaitSlice waits) {
 
     /** Reads the requests before the first fault. Failures that ended before the {@code latest} of them belong to the start of the run. */
     static NormalService before(Sample all, Sample latest, double tolerated) {
@@ -30,14 +31,20 @@ record NormalService(Sample sample, boolean fails, boolean queueGrows, double bu
         boolean grows = queueGrows(series, run, run.runEnd());
         boolean fails = grows || sample.exceeds(series.profile().tolerated());
         return new NormalService(
-                sample, fails, grows, series.grid().burst(judged), series.waits().conflicts(judged), run.evidence().mainWait(series.waits(), judged));
+                sample,
+                fails,
+                grows,
+                series.grid().burst(judged),
+                series.waits().conflicts(judged),
+                run.evidence().mainWait(series.waits(), judged));
     }
 
     /** Reads a series of a run whose queue already grew before its first fault. */
     static NormalService ofOverloaded(MeasuredSeries series, RunOutages run) {
         Period rest = new Period(run.injections().get(0).at(), run.runEnd());
         return queueGrows(series, run, rest.from())
-                ? new NormalService(series.normal().sample, true, true, 1, 0, run.evidence().mainWait(series.waits(), rest))
+                ? new NormalService(
+                        series.normal().sample, true, true, 1, 0, run.evidence().mainWait(series.waits(), rest))
                 : series.normal();
     }
 
@@ -45,8 +52,10 @@ record NormalService(Sample sample, boolean fails, boolean queueGrows, double bu
     private static boolean queueGrows(MeasuredSeries series, RunOutages run, long until) {
         int workload = series.id().workload();
         return run.series().stream()
-                .filter(each -> each.id().equals(series.id()) || (workload >= 0 && each.id().workload() == workload))
-                .anyMatch(each -> each.id().transaction() == null && each.trend().growsUntil(until));
+                .filter(each -> each.id().equals(series.id())
+                        || (workload >= 0 && each.id().workload() == workload))
+                .anyMatch(
+                        each -> each.id().transaction() == null && each.trend().growsUntil(until));
     }
 
     /** Returns true if some unserved requests, which were mostly in one state, need no fault to explain them. */

@@ -67,9 +67,11 @@ final class OutageDetails {
             own.byPhase().forEach(timers::putIfAbsent);
         }
         double sum = parts.values().stream().mapToDouble(each -> each).sum();
-        Invariant.check(!outage.ended() || Math.abs(sum - found.nanos() / 1e9) < 1e-4, "the phases must add up to the RTO");
+        Invariant.check(
+                !outage.ended() || Math.abs(sum - found.nanos() / 1e9) < 1e-4, "the phases must add up to the RTO");
         // Outages that recur count together, because it is chance in which of them the run ends.
-        boolean recurs = found.worst().stream().allMatch(each -> each.outage().nanosUntil(run.runEnd()) / 1e9 < sum / 2);
+        boolean recurs =
+                found.worst().stream().allMatch(each -> each.outage().nanosUntil(run.runEnd()) / 1e9 < sum / 2);
         RecoveryPhase current = recurs ? RecoveryPhase.longest(parts) : phases.current();
         ServiceGrid grid = series.grid();
         Downtime downtime = new Downtime(
@@ -104,7 +106,10 @@ final class OutageDetails {
         OutageMarks marks = marks(series, charge.outage().period(), charge.causes());
         RecoveryParts phases = parts(series, charge.outage(), marks);
         return new RecoveryTimers(
-                charge.outage().ended() ? phases : phases.soFar(), marks, evidence.traits().timers(), plan.engine());
+                charge.outage().ended() ? phases : phases.soFar(),
+                marks,
+                evidence.traits().timers(),
+                plan.engine());
     }
 
     /** The recovery time of a series whose outage began just before the run ended. */

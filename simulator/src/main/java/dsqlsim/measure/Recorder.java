@@ -453,7 +453,8 @@ public final class Recorder implements Observer {
     }
 
     private MeasuredRun evidence() {
-        return new MeasuredRun(marks.all(), blockers.periods(), router.waits.queues, clients, traits, regionOfNode, scale);
+        return new MeasuredRun(
+                marks.all(), blockers.periods(), router.waits.queues, clients, traits, regionOfNode, scale);
     }
 
     /** The times at which an entry of the plan was injected; none for a response to another fault. */

@@ -419,7 +419,9 @@ final class RecoveryParts {
     private void step(RecoveryPhase name, long at) {
         if (at > reached) {
             // A step whose own timers fill most of its time did not wait for a repair.
-            long timed = traits.timers().dueIn(reached, at, name::isTimedBy).stream().mapToLong(each -> each.nanos()).sum();
+            long timed = traits.timers().dueIn(reached, at, name::isTimedBy).stream()
+                    .mapToLong(each -> each.nanos())
+                    .sum();
             untilHealed(2 * timed > at - reached ? NONE : marks.healedUpTo(at), at);
             part(name, at);
             explained = true;

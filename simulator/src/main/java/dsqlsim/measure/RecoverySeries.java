@@ -174,7 +174,12 @@ final class RecoverySeries {
      * @param read the service in the run without faults; null to take it from the time before the first fault
      */
     MeasuredSeries finish(
-            FaultEntry rules, long end, long workingAt, List<SeriesOutages> transactions, NormalService read, MeasuredRun evidence) {
+            FaultEntry rules,
+            long end,
+            long workingAt,
+            List<SeriesOutages> transactions,
+            NormalService read,
+            MeasuredRun evidence) {
         requested(end);
         if (!known()) {
             ServiceProfile none =
@@ -192,9 +197,16 @@ final class RecoverySeries {
                 ? read
                 : NormalService.before(requests.normal(), requests.grid().sample(latest), 1 - rules.servedShare());
         Predicate<ServiceOutage> needsFault = each -> read == null
-                || !read.explains(each.sample(), evidence.mainWait(waits, each.period().until(end)).state());
+                || !read.explains(
+                        each.sample(),
+                        evidence.mainWait(waits, each.period().until(end)).state());
         ServiceProfile profile = new ServiceProfile(
-                requests.grid(), windows, normal.sample(), rules, end, requests.badWindows(normal.sample(), needsFault));
+                requests.grid(),
+                windows,
+                normal.sample(),
+                rules,
+                end,
+                requests.badWindows(normal.sample(), needsFault));
         // A pool decides when it connects, so a share of its attempts means little.
         List<ServiceOutage> shares = id.carriesConnections()
                 ? List.of()

@@ -41,23 +41,33 @@ record RecoveryTimers(RecoveryParts outage, OutageMarks marks, TimerLog log, Mea
         List<StartedTimer> beside = ranIn(RecoveryPhase.TRAFFIC_SWITCH);
         List<StartedTimer> steps = new ArrayList<>();
         for (RecoveryPhase phase : RecoveryPhase.values()) {
-            ranIn(phase).stream().filter(each -> !beside.contains(each) && !steps.contains(each)).forEach(steps::add);
+            ranIn(phase).stream()
+                    .filter(each -> !beside.contains(each) && !steps.contains(each))
+                    .forEach(steps::add);
         }
-        if (Stream.concat(steps.stream(), beside.stream()).allMatch(each -> each.setting().length().isConstant())) {
+        if (Stream.concat(steps.stream(), beside.stream())
+                .allMatch(each -> each.setting().length().isConstant())) {
             return List.of();
         }
-        double slack = RecoveryPhase.OF_CLIENTS.stream().mapToDouble(each -> each.secondsIn(outage.parts())).sum();
+        double slack = RecoveryPhase.OF_CLIENTS.stream()
+                .mapToDouble(each -> each.secondsIn(outage.parts()))
+                .sum();
         double[] lengths = new double[SAMPLES];
-        Arrays.setAll(lengths, i -> Math.max(seconds - slack + change(steps, i), slack > 0 ? seconds + change(beside, i) : 0));
+        Arrays.setAll(
+                lengths,
+                i -> Math.max(seconds - slack + change(steps, i), slack > 0 ? seconds + change(beside, i) : 0));
         Arrays.sort(lengths);
-        return IntStream.range(1, 20).mapToObj(i -> Math.round(1e3 * lengths[i * SAMPLES / 20]) / 1e3).toList();
+        return IntStream.range(1, 20)
+                .mapToObj(i -> Math.round(1e3 * lengths[i * SAMPLES / 20]) / 1e3)
+                .toList();
     }
 
     /** Returns the seconds that another sample of some timers adds to them. */
     private static double change(List<StartedTimer> timers, int sample) {
         double nanos = 0;
         for (int i = 0; i < timers.size(); i++) {
-            nanos += timers.get(i).setting().length().sample(Randomness.key(Randomness.mix(sample + 1L), i)) - timers.get(i).nanos();
+            nanos += timers.get(i).setting().length().sample(Randomness.key(Randomness.mix(sample + 1L), i))
+                    - timers.get(i).nanos();
         }
         return nanos / 1e9;
     }

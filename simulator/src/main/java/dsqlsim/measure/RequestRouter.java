@@ -194,7 +194,14 @@ final class RequestRouter {
             long work = WorkloadProgress.workNanos(transaction);
             RecoverySeries[] own = subsetsOf(transaction);
             for (int i = 0; i < own.length; i++) {
-                own[i].end(inSubset[i].remove(id), kind(transaction), work, offeredAt, now, succeeded, measured(offeredAt));
+                own[i].end(
+                        inSubset[i].remove(id),
+                        kind(transaction),
+                        work,
+                        offeredAt,
+                        now,
+                        succeeded,
+                        measured(offeredAt));
             }
             origins[index(region, transaction)].end(
                     number, kind(transaction), work, offeredAt, now, succeeded, measured(offeredAt));
@@ -255,7 +262,14 @@ final class RequestRouter {
     void connected(int workload, int region, int endpoint, long connection, long from, long now, boolean succeeded) {
         if (!idle()) {
             end(origins[SERIES * region + CONNECT], connects.remove(connection), workload, 0, from, now, succeeded);
-            end(endpoints[SERIES * endpoint + CONNECT], connections.remove(connection), workload, 0, from, now, succeeded);
+            end(
+                    endpoints[SERIES * endpoint + CONNECT],
+                    connections.remove(connection),
+                    workload,
+                    0,
+                    from,
+                    now,
+                    succeeded);
         }
     }
 

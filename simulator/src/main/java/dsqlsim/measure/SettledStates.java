@@ -54,7 +54,10 @@ final class SettledStates {
     private final List<Injection> injections;
 
     SettledStates(Recorder recorder) {
-        this(recorder, AwayPeriods.of(recorder.recoveries.outages()), IntStream.range(0, recorder.plan.workloads().size()).toArray());
+        this(
+                recorder,
+                AwayPeriods.of(recorder.recoveries.outages()),
+                IntStream.range(0, recorder.plan.workloads().size()).toArray());
     }
 
     private SettledStates(Recorder recorder, List<UsersAway> outages, int... workloads) {
@@ -133,12 +136,16 @@ final class SettledStates {
     }
 
     private List<TimeSlice> before() {
-        return within(0, injections.isEmpty() ? recorder.endNanos() : injections.get(0).at());
+        return within(
+                0,
+                injections.isEmpty() ? recorder.endNanos() : injections.get(0).at());
     }
 
     private int realConnections(int workload, int simulated) {
         var scales = slices.scale.workloads();
-        return workload < scales.size() ? (int) Math.round(simulated * scales.get(workload).connections()) : simulated;
+        return workload < scales.size()
+                ? (int) Math.round(simulated * scales.get(workload).connections())
+                : simulated;
     }
 
     /** Returns the most connections that a workload needed before the faults or during one of them; 0 without a measurement. */
@@ -191,7 +198,9 @@ final class SettledStates {
         long repair = own.get(own.size() - 1).healed();
         return repair >= recorder.endNanos()
                 ? null
-                : select(repair, recorder.windows.next(Math.max(repair, own.get(0).at() + 1)));
+                : select(
+                        repair,
+                        recorder.windows.next(Math.max(repair, own.get(0).at() + 1)));
     }
 
     /** Returns the first series of an interval that settles, or else the finding for the last. */
@@ -333,9 +342,13 @@ final class SettledStates {
 
     private StateFigures figures(List<TimeSlice> series, int workload, boolean steady) {
         // A surge adds clients to a closed loop.
-        boolean surged = injections.stream().anyMatch(each -> each.at() < period(series).to()
-                && recorder.plan.faults().get(each.fault()).kind().equals("load"));
-        int clients = surged ? 0 : realConnections(workload, recorder.plan.workloads().get(workload).clients());
+        boolean surged = injections.stream()
+                .anyMatch(each -> each.at() < period(series).to()
+                        && recorder.plan.faults().get(each.fault()).kind().equals("load"));
+        int clients = surged
+                ? 0
+                : realConnections(
+                        workload, recorder.plan.workloads().get(workload).clients());
         // A shortened period can lie between two slices.
         long nanos = series.stream().mapToLong(each -> each.to - each.from).sum();
         return sum(series, workload).figures(nanos, steady, clients);

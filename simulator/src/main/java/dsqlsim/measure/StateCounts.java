@@ -65,7 +65,8 @@ final class StateCounts {
                 Tally.share(served, steady ? finished : offered),
                 released == 0 || committed == 0 || nanos <= 0
                         ? null
-                        : (Double) Math.min(clients > 0 ? clients : Double.MAX_VALUE, heldNanos / released * offered / nanos));
+                        : (Double) Math.min(
+                                clients > 0 ? clients : Double.MAX_VALUE, heldNanos / released * offered / nanos));
         return aborts.sample().map(each -> each.in(figures)).orElse(figures);
     }
 }

@@ -90,11 +90,14 @@ final class WaitEvidence {
             double length = (bounds[i + 1] - bounds[i]) / 1e9;
             boolean moving = successes[i] > 0;
             double inDatabase = seconds[WaitState.SLOW.ordinal()][i];
-            // The share of the pool that is missing, or half of its spare share, with the sampling error of the arrivals.
-            double gap = (Math.abs(arrivals[i] - successes[i]) + Math.sqrt(arrivals[i])) / Math.max(1, arrivals[i] < successes[i] ? 2 * successes[i] : arrivals[i]);
+            // The share of the pool that is missing, or half of its spare share, with the sampling error of the
+            // arrivals.
+            double gap = (Math.abs(arrivals[i] - successes[i]) + Math.sqrt(arrivals[i]))
+                    / Math.max(1, arrivals[i] < successes[i] ? 2 * successes[i] : arrivals[i]);
             WaitState main = main(seconds, i, working[i], gap, moving);
             boolean held = queued[i] >= Math.max(length, QUEUE_SHARE * inDatabase);
-            boolean full = main == WaitState.POOL && ConnectionLimit.ofSubject(busiest[i]).isEmpty();
+            boolean full = main == WaitState.POOL
+                    && ConnectionLimit.ofSubject(busiest[i]).isEmpty();
             held &= !full || queued[i] >= Math.min(gap, QUEUE_SHARE) * working[i];
             slices.add(new WaitSlice(bounds[i], bounds[i + 1], main, moving, held ? busiest[i] : null));
         }
@@ -111,7 +114,8 @@ final class WaitEvidence {
                 main = each;
             }
         }
-        boolean heldByDead = (main == WaitState.STALE || main == WaitState.STALE_RETRIED) && most >= gap * (most + working);
+        boolean heldByDead =
+                (main == WaitState.STALE || main == WaitState.STALE_RETRIED) && most >= gap * (most + working);
         boolean pool = seconds[WaitState.POOL.ordinal()][slice] > most && (main == null || (moving && !heldByDead));
         return pool ? WaitState.POOL : main;
     }

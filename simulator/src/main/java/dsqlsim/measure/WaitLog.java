@@ -59,7 +59,9 @@ final class WaitLog {
 
     /** Returns the mean number of requests that conflicts held up in a period. */
     double conflicts(Period period) {
-        return of(WaitState.CONFLICT).between(new long[] {period.from(), period.to()})[0] * 1e9 / Math.max(1, period.nanos());
+        return of(WaitState.CONFLICT).between(new long[] {period.from(), period.to()})[0]
+                * 1e9
+                / Math.max(1, period.nanos());
     }
 
     Occupancy successes() {

@@ -88,7 +88,8 @@ final class WaitRecorder {
 
     /** Returns the attempts of a transaction that is open at the end of the run. */
     List<Attempt> unfinished(Attempt last) {
-        List<Attempt> attempts = new ArrayList<>(failures.getOrDefault(new TransactionKey(last.plan, last.offeredAt), List.of()));
+        List<Attempt> attempts =
+                new ArrayList<>(failures.getOrDefault(new TransactionKey(last.plan, last.offeredAt), List.of()));
         attempts.add(last);
         return attempts;
     }

@@ -204,7 +204,8 @@ final class BackupPolicy {
 
     /** Samples the time from the start of a restore until the new cluster can serve. */
     long restoreNanos(TimerLog timers, long key, boolean severalRegions) {
-        long nanos = timers.start(copy, key) + (severalRegions ? timers.start(otherRegions, Randomness.key(key, "regions")) : 0);
+        long nanos = timers.start(copy, key)
+                + (severalRegions ? timers.start(otherRegions, Randomness.key(key, "regions")) : 0);
         for (int i = 0; i < steps.size(); i++) {
             nanos += timers.start(steps.get(i), Randomness.key(key, i));
         }

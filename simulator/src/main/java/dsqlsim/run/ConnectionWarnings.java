@@ -37,17 +37,18 @@ record ConnectionWarnings(Experiment run) {
         if (!run.driven && run.deployment instanceof DeadlineSource database) {
             database.addDeadlines(pending);
         }
-        pending.removeIf(each -> each.kind() != DeadlineKind.CONNECTION_BURST || each.dueNanos() <= run.simulation.now());
+        pending.removeIf(
+                each -> each.kind() != DeadlineKind.CONNECTION_BURST || each.dueNanos() <= run.simulation.now());
         return pending;
     }
 
     private void addBurstAllowance(List<String> warnings) {
         for (Deadline each : draining()) {
             warnings.add("Clients connect to " + each.subject() + " faster than " + stated(each.setting())
-                        + ". The burst allowance (" + stated("router.connect-burst") + ") runs out at about "
-                        + Figures.moment(Math.ceil(each.dueNanos() / 1e9))
-                        + ", after the end of this run. Connections then fail with SQLSTATE "
-                        + ConnectionLimit.RATE.sqlState + ".");
+                    + ". The burst allowance (" + stated("router.connect-burst") + ") runs out at about "
+                    + Figures.moment(Math.ceil(each.dueNanos() / 1e9))
+                    + ", after the end of this run. Connections then fail with SQLSTATE "
+                    + ConnectionLimit.RATE.sqlState + ".");
         }
     }
 

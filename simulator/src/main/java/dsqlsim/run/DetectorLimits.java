@@ -118,8 +118,7 @@ final class DetectorLimits {
     /** Returns true if requests queued for the pool, while the degraded database served those with a connection in time. */
     private static boolean lacksOnlyConnections(FaultResult fault, RecoveryTime time, List<PhaseResult> phases) {
         OutageEvidence evidence = Outages.evidence(time);
-        if (time.goodWithin() == null
-                || !evidence.subjects().containsValue(OutageEvidence.POOL)) {
+        if (time.goodWithin() == null || !evidence.subjects().containsValue(OutageEvidence.POOL)) {
             return false;
         }
         return phases.stream()

@@ -26,7 +26,12 @@ import java.util.stream.Stream;
 final class OutageWait {
     /** The waits that end soon after the last step of a recovery, without a further one. */
     private static final List<RecoveryPhase> PASSING = List.of(
-            RecoveryPhase.DNS, RecoveryPhase.RESUME, RecoveryPhase.CATCH_UP, RecoveryPhase.RETRY, RecoveryPhase.IDLE, RecoveryPhase.UNEXPLAINED);
+            RecoveryPhase.DNS,
+            RecoveryPhase.RESUME,
+            RecoveryPhase.CATCH_UP,
+            RecoveryPhase.RETRY,
+            RecoveryPhase.IDLE,
+            RecoveryPhase.UNEXPLAINED);
 
     private final Experiment run;
     private final RecoveryTime time;
@@ -81,10 +86,15 @@ final class OutageWait {
             current = current == RecoveryPhase.LAG_LIMIT ? current : phaseOf(step);
             parts.merge(current.id(), waited == null ? 0 : waited, Double::sum);
             Optional<StartedTimer> timer = timerOf(step, current);
-            timers.put(current.id(), timer.map(each -> each.setting().id()).orElse(step.kind() == DeadlineKind.ALARM_ACTION ? "monitoring.period" : step.setting()));
+            timers.put(
+                    current.id(),
+                    timer.map(each -> each.setting().id())
+                            .orElse(step.kind() == DeadlineKind.ALARM_ACTION ? "monitoring.period" : step.setting()));
             // A step that began before the repair did not wait for it.
-            double ran = timer.map(each -> (run.simulation.now() - each.dueNanos() + each.nanos()) / 1e9).orElse(0.0);
-            if (RecoveryPhase.FAULT.isIn(parts) && 2 * (ran - current.secondsIn(parts)) > RecoveryPhase.FAULT.secondsIn(parts)) {
+            double ran = timer.map(each -> (run.simulation.now() - each.dueNanos() + each.nanos()) / 1e9)
+                    .orElse(0.0);
+            if (RecoveryPhase.FAULT.isIn(parts)
+                    && 2 * (ran - current.secondsIn(parts)) > RecoveryPhase.FAULT.secondsIn(parts)) {
                 parts.merge(current.id(), parts.remove(RecoveryPhase.FAULT.id()), Double::sum);
             }
             double remaining = (step.dueNanos() - run.simulation.now()) / 1e9;
@@ -114,10 +124,12 @@ final class OutageWait {
     }
 
     private DecidingWait describe(RecoveryPhase phase, Map<String, String> timers) {
-        WorkloadSpec stated = run.stated().workloads().get(run.scenario.workloads().indexOf(workload));
+        WorkloadSpec stated =
+                run.stated().workloads().get(run.scenario.workloads().indexOf(workload));
         WaitSettings settings = new WaitSettings(run.stated(), stated, time, events);
         if (isBlocked(phase)) {
-            String condition = eviction().or(this::obstacle).or(this::recurrence).orElse(null);
+            String condition =
+                    eviction().or(this::obstacle).or(this::recurrence).orElse(null);
             return settings.of(condition == null ? phase : RecoveryPhase.FAULT, condition, null);
         }
         boolean away = phase == RecoveryPhase.READMIT || phase == RecoveryPhase.TRAFFIC_SWITCH;
@@ -134,7 +146,9 @@ final class OutageWait {
         boolean heldBack = time.seconds() != null
                 && (phase == RecoveryPhase.FAULT || phase == RecoveryPhase.READMIT)
                 && usersWereMoving();
-        return heldBack ? RecoveryPhase.TRAFFIC_SWITCH : phase == RecoveryPhase.FAULT && isScalingUp() ? RecoveryPhase.SCALE_UP : phase;
+        return heldBack
+                ? RecoveryPhase.TRAFFIC_SWITCH
+                : phase == RecoveryPhase.FAULT && isScalingUp() ? RecoveryPhase.SCALE_UP : phase;
     }
 
     private boolean isScalingUp() {
@@ -241,7 +255,10 @@ final class OutageWait {
 
     private RecoveryPhase phaseOf(Deadline step) {
         return switch (step.kind()) {
-            case RESTORE -> saw(EventTypes.CLUSTER_RESTORED) ? RecoveryPhase.REPOINT : saw(EventTypes.RESTORE_ORDERED) ? RecoveryPhase.RESTORE : RecoveryPhase.DECIDE;
+            case RESTORE ->
+                saw(EventTypes.CLUSTER_RESTORED)
+                        ? RecoveryPhase.REPOINT
+                        : saw(EventTypes.RESTORE_ORDERED) ? RecoveryPhase.RESTORE : RecoveryPhase.DECIDE;
             case TRAFFIC_SWITCH, APPLICATION -> isScalingUp() ? RecoveryPhase.SCALE_UP : RecoveryPhase.TRAFFIC_SWITCH;
             case OPERATION -> RecoveryPhase.DECIDE;
             case ALARM_ACTION -> saw(EventTypes.ALARM_RAISED) ? RecoveryPhase.DECIDE : RecoveryPhase.DETECT;

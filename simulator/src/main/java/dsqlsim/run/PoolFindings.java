@@ -40,7 +40,8 @@ record PoolFindings(Experiment run, ResultBuilder measured) {
     /** Returns a finding with its remedy; null for null. */
     FailingLoad advised(FailingLoad load) {
         for (int i = 0; load != null && i < run.scenario.workloads().size(); i++) {
-            if ((load.workload() + "/").startsWith(run.scenario.workloads().get(i).name() + "/")) {
+            if ((load.workload() + "/")
+                    .startsWith(run.scenario.workloads().get(i).name() + "/")) {
                 return load.withRemedy(size(i));
             }
         }

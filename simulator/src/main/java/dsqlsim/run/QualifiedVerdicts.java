@@ -51,7 +51,9 @@ final class QualifiedVerdicts {
     FaultResult fault(FaultResult measured, PoolFindings pools) {
         int index = run.faults.indexOf(measured.id());
         FaultDetail detail = new FaultDetail(
-                        exposure(index, measured), notCompleted(index, measured), pools.advised(measured.findings().failingLoad()))
+                        exposure(index, measured),
+                        notCompleted(index, measured),
+                        pools.advised(measured.findings().failingLoad()))
                 .withOpen(measured.findings().questions());
         FaultResult fault = measured.toBuilder().detail(detail).build();
         boolean diverges = fault.healed() == null
@@ -134,8 +136,11 @@ final class QualifiedVerdicts {
     }
 
     private String whyUnverified(Expectation expectation, List<FaultResult> faults, boolean failureIntended) {
-        if (faults.isEmpty() && expectation.metric().startsWith("availability") && run.architecture.family() == Family.DSQL) {
-            return new ConnectionWarnings(run).draining().stream().map(Deadline::clause).findFirst().orElse(null);
+        if (faults.isEmpty()
+                && expectation.metric().startsWith("availability")
+                && run.architecture.family() == Family.DSQL) {
+            return new ConnectionWarnings(run)
+                    .draining().stream().map(Deadline::clause).findFirst().orElse(null);
         }
         boolean downtime = DOWNTIME_METRICS.contains(expectation.metric());
         for (FaultResult fault : faults) {

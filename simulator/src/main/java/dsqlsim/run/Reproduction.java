@@ -30,7 +30,8 @@ public final class Reproduction {
     /** Returns the command that runs the scenario of an estimate exactly. */
     public static String exact(Scenario scenario, long seed, boolean checks) {
         String line = line(scenario, seed, checks).replace(" --set " + Scenario.ESTIMATE + "=on", "");
-        boolean stated = line.contains(Scenario.ESTIMATE) || scenario.source().text().contains("estimate");
+        boolean stated =
+                line.contains(Scenario.ESTIMATE) || scenario.source().text().contains("estimate");
         return stated ? line + " --set " + Scenario.ESTIMATE + "=off" : line;
     }
 

@@ -155,8 +155,10 @@ final class ResultOfRun {
                         .build());
         return of.estimate == null
                 ? trial
-                : trial.with(measures::value, of.estimate.mark(
-                        trial.result(), measures, of.listeners.recorder.weighAll(), of.options.checks()));
+                : trial.with(
+                        measures::value,
+                        of.estimate.mark(
+                                trial.result(), measures, of.listeners.recorder.weighAll(), of.options.checks()));
     }
 
     private Integer pool(int workload) {
@@ -198,7 +200,11 @@ final class ResultOfRun {
         List<String> assumed = new ArrayList<>(of.clients.assumptions());
         scenario.nearWitnessNote().ifPresent(assumed::add);
         return new ScenarioSource(
-                scenario.name(), scenario.question(), source.sha256(), Reproduction.path(scenario), ScenarioInputs.of(of.stated(), assumed));
+                scenario.name(),
+                scenario.question(),
+                source.sha256(),
+                Reproduction.path(scenario),
+                ScenarioInputs.of(of.stated(), assumed));
     }
 
     private RunSummary summary() {
@@ -402,7 +408,8 @@ final class ResultOfRun {
                             each.overridden(),
                             each.overridden() ? each.assumption().standard(scenario.preset(), multi) : null,
                             each.overridden()
-                                    && !stated.settings().stated(each.assumption().id())));
+                                    && !stated.settings()
+                                            .stated(each.assumption().id())));
                 }
             }
             return uses;

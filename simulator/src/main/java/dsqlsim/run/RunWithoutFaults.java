@@ -18,7 +18,12 @@ record RunWithoutFaults(Experiment main, Scenario normal) implements NormalRun {
     @Override
     public List<Object> inputs() {
         Scenario system = normal.toBuilder().source(null).settings(null).build();
-        return List.of(main.architecture, main.sampled, system, normal.settings().all(), normal.settings().scale());
+        return List.of(
+                main.architecture,
+                main.sampled,
+                system,
+                normal.settings().all(),
+                normal.settings().scale());
     }
 
     @Override
@@ -28,7 +33,11 @@ record RunWithoutFaults(Experiment main, Scenario normal) implements NormalRun {
         Experiment run = new Experiment(
                 normal.toBuilder().stopAttempts(0).build(), main.architecture, normal.seed(), quiet, main.plan);
         long measuredNanos = normal.durationNanos() - normal.warmupNanos();
-        play(run, normal.stopAttempts() / PARTS, (normal.warmupNanos() + leastNanos) / 2, normal.warmupNanos() + measuredNanos / PARTS);
+        play(
+                run,
+                normal.stopAttempts() / PARTS,
+                (normal.warmupNanos() + leastNanos) / 2,
+                normal.warmupNanos() + measuredNanos / PARTS);
         run.listeners.recorder.injected(0, run.simulation.now());
         play(run, normal.stopAttempts(), leastNanos, normal.durationNanos());
         run.listeners.recorder.finishWithoutFaults(run.simulation.now());
@@ -38,6 +47,8 @@ record RunWithoutFaults(Experiment main, Scenario normal) implements NormalRun {
     /** Plays some further attempts, and ends between two times. */
     private static void play(Experiment run, long attempts, long earliest, long latest) {
         long total = run.clients.attempts() + attempts;
-        run.playUntil(() -> run.simulation.now() >= Math.min(latest, run.clients.attempts() < total ? latest : earliest), () -> {});
+        run.playUntil(
+                () -> run.simulation.now() >= Math.min(latest, run.clients.attempts() < total ? latest : earliest),
+                () -> {});
     }
 }

@@ -109,9 +109,7 @@ final class ServiceFigures {
                         scenario.faults().size() == 1
                                 ? Options.STANDARD.withoutChecks().withoutControlRuns()
                                 : Options.STANDARD.withoutChecks(),
-                        openEnded
-                                ? Shortening.UNTIL_RECOVERED
-                                : run.reducedLoad ? reduced : Shortening.SETTLED)
+                        openEnded ? Shortening.UNTIL_RECOVERED : run.reducedLoad ? reduced : Shortening.SETTLED)
                 .trial()
                 .result()
                 .faults();

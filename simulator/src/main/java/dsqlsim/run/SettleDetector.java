@@ -204,8 +204,8 @@ final class SettleDetector implements Experiment.EarlyEnd {
             long length = Math.min(left, Math.max(2 * MIN_CYCLE_NANOS, endNanos / CYCLES));
             boolean continues = sampling && clients.quietSinceNanos() < cycleStartNanos;
             // The backlog of a failed replica grows with the load, and can decide a later failure.
-            boolean carriesOver = !run.faults.active().isEmpty()
-                    && (deadline < endNanos || conditions.faultBeginsAfter(now));
+            boolean carriesOver =
+                    !run.faults.active().isEmpty() && (deadline < endNanos || conditions.faultBeginsAfter(now));
             boolean begins = length >= MIN_CYCLE_NANOS + 2 * rampNanos
                     && run.restores == null
                     && conditions.canSample(now - quietNanos)

@@ -91,7 +91,8 @@ final class SteadyConditions {
                 .filter(each -> each.atNanos() <= now)
                 .filter(each -> each.lasts()
                         || each.atNanos() + (each.count() - 1L) * each.everyNanos() + each.forNanos() > now)
-                .noneMatch(each -> each.action().effect().canBeHidden() || (expiring && hindersConnecting(each.action())));
+                .noneMatch(
+                        each -> each.action().effect().canBeHidden() || (expiring && hindersConnecting(each.action())));
     }
 
     private boolean hasNoSlowProcess() {

@@ -44,9 +44,7 @@ record WaitSettings(Scenario scenario, WorkloadSpec workload, RecoveryTime time,
             case RESUME -> timer == null ? clientTimer(true).orElse(null) : timer;
             case READ_ONLY_CONNECTION -> "connections.max-age";
             case SATURATION, CATCH_UP ->
-                OutageEvidence.POOL.equals(Outages.subject(time, phase))
-                        ? "connections.pool"
-                        : connectionLimit(phase);
+                OutageEvidence.POOL.equals(Outages.subject(time, phase)) ? "connections.pool" : connectionLimit(phase);
             case SCALE -> scenario.settings().asked("aurora.acu-burst") ? "aurora.acu-range" : timer;
             case SCALE_UP -> "application.scale-up";
             case TRAFFIC_SWITCH -> trafficTimer(timer);

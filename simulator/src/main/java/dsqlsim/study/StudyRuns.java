@@ -115,7 +115,8 @@ final class StudyRuns {
     Map<String, List<SettledState>> settled(int point) throws IOException {
         Map<String, List<SettledState>> all = new LinkedHashMap<>();
         rows(point, (table, row) -> {
-            if (table.metric(row).startsWith(StudyRun.SETTLED) && table.found(row).startsWith("{")) {
+            if (table.metric(row).startsWith(StudyRun.SETTLED)
+                    && table.found(row).startsWith("{")) {
                 all.computeIfAbsent(table.metric(row).substring(StudyRun.SETTLED.length()), none -> new ArrayList<>())
                         .add(ResultJson.readLine(table.found(row), SettledState.class));
             }
@@ -137,8 +138,11 @@ final class StudyRuns {
         });
         RunStatus missed = words.contains("unknown") && !words.contains("missed") ? RunStatus.UNKNOWN : RunStatus.FAIL;
         RunStatus met = words.contains("met") ? RunStatus.PASS : RunStatus.NOTHING_EXPECTED;
-        RunStatus status = words.contains("run violated") ? RunStatus.FAIL : words.contains("run missed") ? missed : met;
-        return merged[0] != null ? merged[0] : StudySummary.of(status, study.plan().seed());
+        RunStatus status =
+                words.contains("run violated") ? RunStatus.FAIL : words.contains("run missed") ? missed : met;
+        return merged[0] != null
+                ? merged[0]
+                : StudySummary.of(status, study.plan().seed());
     }
 
     /** The verdicts on one thing that was judged in all replications of a point. */

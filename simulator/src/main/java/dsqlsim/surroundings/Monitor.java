@@ -163,9 +163,11 @@ public final class Monitor extends Node {
     private void inform() {
         if (spec.order() != null) {
             long key = occurrences.next(Randomness.key(randomKey, "alarm"));
-            long reaction = world.timers().start(new TimerSetting("monitoring.reaction", spec.reaction()), Randomness.mix(key + 1));
-            long notification = world.timers().start(new TimerSetting("monitoring.notification", spec.notification()), key);
-        actsAtNanos = (long) ((double) world.now() + notification + reaction);
+            long reaction = world.timers()
+                    .start(new TimerSetting("monitoring.reaction", spec.reaction()), Randomness.mix(key + 1));
+            long notification =
+                    world.timers().start(new TimerSetting("monitoring.notification", spec.notification()), key);
+            actsAtNanos = (long) ((double) world.now() + notification + reaction);
             new Timer(
                             this,
                             MonitorKinds.NOTIFICATION,

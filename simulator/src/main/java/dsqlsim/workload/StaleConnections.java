@@ -142,7 +142,8 @@ final class StaleConnections {
         List<String> warnings = new ArrayList<>();
         if (refusedWrites > 0) {
             warnings.add(at.spec().name() + ": the pool kept connections to a read-only instance, which refused "
-                    + Math.round(scale * refusedWrites) + " write attempts (SQLSTATE 25006). The attempts used " + Math.round(scale * readOnlyMax) + " of its "
+                    + Math.round(scale * refusedWrites) + " write attempts (SQLSTATE 25006). The attempts used "
+                    + Math.round(scale * readOnlyMax) + " of its "
                     + Math.round(scale * sizeAtReadOnlyMax)
                     + " connections; this share varies with the seed. Set connections.on-read-only to reconnect,"
                     + " lower connections.max-age, or use a topology-aware driver.");

@@ -37,7 +37,8 @@ class HotterKeysTest implements AnswerProperty {
         String load = hangs || random.nextBoolean() ? "clients: {count: 30, think: exponential(1s)}" : "arrivals: 30/s";
         String retry = hangs && random.nextBoolean() ? "" : ", retry: none";
         String fault = hangs
-                ? "for: " + random.nextInt(8, 60) + "s, pause: {role: query-processor, share: " + random.nextInt(3, 40) + "%}"
+                ? "for: " + random.nextInt(8, 60) + "s, pause: {role: query-processor, share: " + random.nextInt(3, 40)
+                        + "%}"
                 : "conflict: {share: " + random.nextInt(2, 12) + "%}";
         String text = SYSTEM.formatted(system.seed, load + retry, random.nextInt(2, 20), fault);
         if (PassStatus.of(new LoggedRun(text).result) == PassStatus.FAIL) {

@@ -53,8 +53,10 @@ class IdleStandbyTest implements AnswerProperty {
         FailingLoad found = FailingLoad.of(result).orElseThrow();
         assertThat(PassStatus.of(result)).isEqualTo(PassStatus.UNKNOWN);
         assertThat(Gist.of(result)).startsWith(found.sentences()).contains("Spread the writes", "lower 'served'");
-        assertThat(run(load, 10, keys, "objectives.application.served=99%").faults()).isEqualTo(result.faults());
-        assertThat(PassStatus.of(run(load, 10, keys, "objectives.application.served=85%"))).isEqualTo(PassStatus.PASS);
+        assertThat(run(load, 10, keys, "objectives.application.served=99%").faults())
+                .isEqualTo(result.faults());
+        assertThat(PassStatus.of(run(load, 10, keys, "objectives.application.served=85%")))
+                .isEqualTo(PassStatus.PASS);
     }
 
     @ParameterizedTest
@@ -65,7 +67,8 @@ class IdleStandbyTest implements AnswerProperty {
         assertThat(PassStatus.of(result)).isEqualTo(PassStatus.UNKNOWN);
         assertThat(FailingLoad.of(result).orElseThrow().queueGrows()).isTrue();
         assertThat(Gist.of(result)).contains("Increase connections.pool");
-        String pause = "faults=[{at: " + at + "s, for: 15s, pause: {role: adjudicator, share: 100%}, disruption: application}]";
+        String pause = "faults=[{at: " + at
+                + "s, for: 15s, pause: {role: adjudicator, share: 100%}, disruption: application}]";
         assertThat(PassStatus.of(run(load, at, pause))).isEqualTo(PassStatus.FAIL);
     }
 
@@ -81,7 +84,8 @@ class IdleStandbyTest implements AnswerProperty {
     @CsvSource({"130/s, UNKNOWN", "50/s, PASS"})
     void aRunWithoutFaultsDoesNotPassOnItsBurstAllowance(String rate, PassStatus status) throws InvalidScenario {
         String load = "arrivals: " + rate + ", connections: {max-age: 0s}";
-        assertThat(PassStatus.of(run(load, 0, "faults=[]", "duration=10s", "expect=[availability > 99%]"))).isEqualTo(status);
+        assertThat(PassStatus.of(run(load, 0, "faults=[]", "duration=10s", "expect=[availability > 99%]")))
+                .isEqualTo(status);
     }
 
     private static RunResult run(String load, int at, String... overrides) throws InvalidScenario {

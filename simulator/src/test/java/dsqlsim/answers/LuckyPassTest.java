@@ -29,14 +29,21 @@ class LuckyPassTest {
         double missed = 0;
         double predicted = 0;
         for (int seed = 1; seed <= SEEDS; seed++) {
-            RunResult result = new GridCell(system, fault).run("seed=" + seed, "duration=110s", "operations=" + operations,
-                    "objectives={zone: {rto: 45s}, region: {rto: 45s}}");
+            RunResult result = new GridCell(system, fault)
+                    .run(
+                            "seed=" + seed,
+                            "duration=110s",
+                            "operations=" + operations,
+                            "objectives={zone: {rto: 45s}, region: {rto: 45s}}");
             RecoveryTime outage = Outages.longest(result.faults().get(0)).orElseThrow();
             boolean passes = outage.recovered() && outage.seconds() <= 45;
             missed += passes ? 0 : 1;
             if (outage.recovered()) {
                 finished++;
-                predicted += Outages.evidence(outage).spread().stream().filter(each -> each > 45).count() / 20.0;
+                predicted += Outages.evidence(outage).spread().stream()
+                                .filter(each -> each > 45)
+                                .count()
+                        / 20.0;
                 assertThat(Gist.of(result)).contains(passes ? "was lucky" : "was unlucky", "--repeat");
             }
         }

@@ -79,7 +79,8 @@ final class UserWorkloads {
             default ->
                 ", connections: {pool: 5" + choices.sometimes("wait: 10s") + choices.sometimes("connect-timeout: 2s")
                         + choices.sometimes("max-age: 30s, max-age-jitter: 20%", "idle-timeout: 5s", "max-age: 0s")
-                        + choices.sometimes("fill: full", "reuse: lifo", "validation-timeout: 1s", "validation-timeout: tcp")
+                        + choices.sometimes(
+                                "fill: full", "reuse: lifo", "validation-timeout: 1s", "validation-timeout: tcp")
                         + choices.sometimes("on-read-only: keep", "dead-after: 20s") + "}";
         };
     }

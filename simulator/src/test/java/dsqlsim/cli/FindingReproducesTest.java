@@ -54,7 +54,8 @@ class FindingReproducesTest {
     void theCommandOfAFailedTryHasItsStatus(
             @ForAll("flaws") List<String> flaw, @ForAll @IntRange(max = 60) int number, @ForAll long seed)
             throws IOException, InvalidScenario {
-        GeneratedFailure failure = Exploration.failures(InputFiles.scenario(SOUND, flaw), List.of()).generate(seed, number);
+        GeneratedFailure failure = Exploration.failures(InputFiles.scenario(SOUND, flaw), List.of())
+                .generate(seed, number);
         FailureTry tried = failure.simulate(List.of());
         Assume.that(tried.cause() != null);
 
@@ -62,12 +63,16 @@ class FindingReproducesTest {
         int status = execute(tried.command(), file.toString());
         Files.delete(file);
 
-        assertThat(status).as("%s%s", tried.file(), printed).isPositive().isEqualTo(Judge.of(tried.result()).exitStatus());
+        assertThat(status)
+                .as("%s%s", tried.file(), printed)
+                .isPositive()
+                .isEqualTo(Judge.of(tried.result()).exitStatus());
     }
 
     @Example
     void aMissingApplicationIsReportedOnceWithoutACommand() {
-        assertThat(execute("explore --objectives --runs 2 --kinds region --set", "workload=" + UNPLACED, SOUND)).isEqualTo(1);
+        assertThat(execute("explore --objectives --runs 2 --kinds region --set", "workload=" + UNPLACED, SOUND))
+                .isEqualTo(1);
         assertThat(printed.toString().replaceAll("\\s+", " "))
                 .containsOnlyOnce("add 'application: external' to the workload 'api'")
                 .doesNotContain("again:", "other seeds", "FAIL");
@@ -85,6 +90,7 @@ class FindingReproducesTest {
         List<String> arguments = new ArrayList<>(List.of(words.split(" ", -1)));
         arguments.addAll(List.of(more));
         printed.getBuffer().setLength(0);
-        return Main.commandLine(new PrintWriter(printed), new PrintWriter(printed)).execute(arguments.toArray(String[]::new));
+        return Main.commandLine(new PrintWriter(printed), new PrintWriter(printed))
+                .execute(arguments.toArray(String[]::new));
     }
 }

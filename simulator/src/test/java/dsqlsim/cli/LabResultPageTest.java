@@ -121,12 +121,15 @@ class LabResultPageTest {
     }
 
     @Test
-    void theDownloadedScenarioIsTheFileThatTheReportNames(@TempDir Path folder) throws IOException, InterruptedException {
+    void theDownloadedScenarioIsTheFileThatTheReportNames(@TempDir Path folder)
+            throws IOException, InterruptedException {
         String text = "dsqlsim: 1\nduration: 2s\nworkload: [{arrivals: 5/s, transactions: {writes: 1}}]\n";
-        driver.executeCdpCommand("Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", folder.toString()));
+        driver.executeCdpCommand(
+                "Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", folder.toString()));
         open("");
         browser.until("!$('gallery').hidden");
-        element("file").sendKeys(Files.writeString(folder.resolve("mine.yaml"), text).toString());
+        element("file")
+                .sendKeys(Files.writeString(folder.resolve("mine.yaml"), text).toString());
         browser.until("$('scenario').value");
         typeAnd("seed: 5", "document.getElementById('run').click()");
         browser.until("$('gist').textContent");
@@ -156,7 +159,9 @@ class LabResultPageTest {
 
     private static List<String> found(String words) {
         type("search", words);
-        return driver.findElements(By.cssSelector("#listed b")).stream().map(WebElement::getText).toList();
+        return driver.findElements(By.cssSelector("#listed b")).stream()
+                .map(WebElement::getText)
+                .toList();
     }
 
     private static String modelWarning(String query) {

@@ -101,7 +101,9 @@ class OneSummaryTest {
         assertStates("the terminal", terminal.toString(), facts);
         String page = Files.readString(html);
         assertStates("the page", visibleText(page), facts);
-        assertThat(web.get("report").asText().equals(page)).as("the web UI shows that page").isTrue();
+        assertThat(web.get("report").asText().equals(page))
+                .as("the web UI shows that page")
+                .isTrue();
         assertThat(web.get("answer").asText()).isEqualTo(summary.headline());
         assertThat(web.at("/status/label").asText()).isEqualTo(summary.status().label());
         return summary;
@@ -109,7 +111,9 @@ class OneSummaryTest {
 
     private static void assertStates(String name, String output, List<String> facts) {
         for (String fact : facts) {
-            assertThat(output.replaceAll(LAYOUT, "")).as(name).containsIgnoringCase(fact.replaceAll(LAYOUT + "|[.]$", ""));
+            assertThat(output.replaceAll(LAYOUT, ""))
+                    .as(name)
+                    .containsIgnoringCase(fact.replaceAll(LAYOUT + "|[.]$", ""));
         }
     }
 

@@ -59,12 +59,18 @@ class RunPagesTest {
         List<String> all = new ArrayList<>(List.of("run", "--out", folder.toString()));
         all.addAll(List.of(arguments));
         PrintWriter out = new PrintWriter(printed);
-        assertThat(Main.commandLine(out, out).execute(all.toArray(String[]::new))).as("%s", printed).isLessThan(2);
+        assertThat(Main.commandLine(out, out).execute(all.toArray(String[]::new)))
+                .as("%s", printed)
+                .isLessThan(2);
         return Files.readString(folder.resolve(page)).replaceAll("(?s)<script.*?</script>", "");
     }
 
     private static List<String> found(String pattern, String page) {
-        return Pattern.compile(pattern).matcher(page).results().map(each -> each.group(1)).toList();
+        return Pattern.compile(pattern)
+                .matcher(page)
+                .results()
+                .map(each -> each.group(1))
+                .toList();
     }
 
     @Test
@@ -85,7 +91,8 @@ class RunPagesTest {
     void theOpenPageHasTheInputsAndTheQuorumAndOneFoldHasTheScenario() throws IOException {
         String page = run("report.html", file("calm", CALM), "--set", "workload.hot.arrivals=21/s");
         assertThat(page.replaceAll("(?s)<details.*?</details>", ""))
-                .contains("witness us-west-2", "21/s", "10 keys", "default", "2 of 3 journal replicas", "quorum reached")
+                .contains(
+                        "witness us-west-2", "21/s", "10 keys", "default", "2 of 3 journal replicas", "quorum reached")
                 .containsPattern("for the replicas in us-east-[12] and us-east-[12]\\.");
         assertThat(found("(?s)id=\"scenario\"(.*?)</details>", page).get(0))
                 .contains("&lt;b&gt;note", "arrivals: 20/s", "workload.hot.arrivals=21/s")
@@ -107,7 +114,9 @@ class RunPagesTest {
     void theOverviewReplacesOnlyAnOverview() throws IOException {
         String first = file("first", CALM);
         run("index.html", first, file("second", CALM));
-        assertThat(run("index.html", first, file("third", CALM))).contains("third/").doesNotContain("second/");
+        assertThat(run("index.html", first, file("third", CALM)))
+                .contains("third/")
+                .doesNotContain("second/");
         Files.writeString(folder.resolve("index.html"), "mine");
         assertThat(run("index.html", first, file("third", CALM))).isEqualTo("mine");
         assertThat(printed.toString()).contains("warning: no overview");

@@ -81,7 +81,8 @@ class StudyPropertiesTest {
             Study study = new Study(Study.plan(scenario(system), Map.of("duration", durations), 3, seed, false));
             StudyStore store = StudyStore.inMemory();
             new StudyWork(study, store, 0, study.batches() - 1, null).run(1);
-            SweepResult sweep = StudyAnswer.of(study, store, scenario(system), List.of()).result();
+            SweepResult sweep =
+                    StudyAnswer.of(study, store, scenario(system), List.of()).result();
             for (SweepResult.Point row : sweep.points()) {
                 RunResult run = run(system, seed, 3, "duration=" + row.values().get("duration"));
                 assertThat(row.summary())
@@ -92,7 +93,8 @@ class StudyPropertiesTest {
                 assertThat(row.summary().status()).isEqualTo(RunStatus.of(run));
                 assertThat(row.scalars()).isEqualTo(run.replications().scalars());
             }
-            assertThat(TerminalReport.render(SweepReport.of(sweep, Metrics.units(sweep), List.of()), false, 100).lines())
+            assertThat(TerminalReport.render(SweepReport.of(sweep, Metrics.units(sweep), List.of()), false, 100)
+                            .lines())
                     .allMatch(line -> line.length() <= 100);
         }
     }

@@ -227,8 +227,7 @@ class JudgedCasesTest {
         assertThat(PassStatus.of(result)).isEqualTo(status);
         assertThat(result.expectations().get(0).verdict())
                 .isEqualTo(result.faults().get(0).objective().verdict());
-        assertThat(Gist.of(result).contains("fails without any fault"))
-                .isEqualTo(status == PassStatus.UNKNOWN);
+        assertThat(Gist.of(result).contains("fails without any fault")).isEqualTo(status == PassStatus.UNKNOWN);
     }
 
     @Test

@@ -93,14 +93,22 @@ class DsqlsimTest {
             Files.copy(file, zip);
         }
         ClassLoader usual = Thread.currentThread().getContextClassLoader();
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {folder.toUri().toURL(), jar.toUri().toURL()}, usual)) {
+        try (URLClassLoader loader = new URLClassLoader(
+                new URL[] {folder.toUri().toURL(), jar.toUri().toURL()}, usual)) {
             Thread.currentThread().setContextClassLoader(loader);
-            assertThat(Dsqlsim.scenario("my system.yaml").run().result().run().reproduce()).contains(file.toString());
-            assertThat(Dsqlsim.scenario("/systems/packed.yaml").run().result().run().reproduce()).contains("| dsqlsim run -");
+            assertThat(Dsqlsim.scenario("my system.yaml").run().result().run().reproduce())
+                    .contains(file.toString());
+            assertThat(Dsqlsim.scenario("/systems/packed.yaml")
+                            .run()
+                            .result()
+                            .run()
+                            .reproduce())
+                    .contains("| dsqlsim run -");
             assertThat(Dsqlsim.scenario("hot-key").toString()).contains("name: hot-key");
             assertThatThrownBy(() -> Dsqlsim.scenario("absent.yaml"))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContainingAll(Path.of("absent.yaml").toAbsolutePath().toString(), "bundled", "class path");
+                    .hasMessageContainingAll(
+                            Path.of("absent.yaml").toAbsolutePath().toString(), "bundled", "class path");
         } finally {
             Thread.currentThread().setContextClassLoader(usual);
         }

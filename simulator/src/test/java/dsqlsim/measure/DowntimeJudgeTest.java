@@ -128,9 +128,7 @@ class DowntimeJudgeTest {
                         .isAtLeast(10, "the outage is shared with 'other', and this fault may not have prolonged it"),
                 new Row("failing before")
                         .normal(new Sample(100, 80))
-                        .isAtLeast(
-                                0,
-                                "the system was failing before the fault"));
+                        .isAtLeast(0, "the system was failing before the fault"));
     }
 
     @ParameterizedTest
@@ -275,7 +273,8 @@ class DowntimeJudgeTest {
                     .toList();
             return DowntimeJudge.judge(
                     new SeriesCharges(new SeriesId(0, SeriesSource.SUBSET, 0, "write", 0, transaction, 0), charges),
-                    new Observation(exposures, List.of(), nanos(end), normal.mostlyUnserved(), anyRecovered, down, false),
+                    new Observation(
+                            exposures, List.of(), nanos(end), normal.mostlyUnserved(), anyRecovered, down, false),
                     new FaultEntry("first", "crash", "a crash", "zone", nanos(1), true, 0.99, nanos(rto), null));
         }
 

@@ -221,7 +221,10 @@ class RecoverySeriesTest {
             long[] number = {-1};
             at(agenda, op.start(), () -> number[0] = series.begin(op.kind(), 0, op.start(), true));
             if (op.end() != NEVER) {
-                at(agenda, op.end(), () -> series.end(number[0], op.kind(), 0, op.start(), op.end(), op.success(), true));
+                at(
+                        agenda,
+                        op.end(),
+                        () -> series.end(number[0], op.kind(), 0, op.start(), op.end(), op.success(), true));
             }
             if (attempts) {
                 Attempt attempt = new Attempt(0, Run.write(1), 1, 0, op.start(), op.start());

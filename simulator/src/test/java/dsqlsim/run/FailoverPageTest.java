@@ -46,8 +46,7 @@ class FailoverPageTest {
         assertThat(scenes.get(2)).contains("With the fault", "place evicted");
         assertThat(scenes.get(3))
                 .containsSubsequence("detects", "evicts", "elects", "recover", "waits for the witness");
-        assertThat(page)
-                .doesNotContain(">Contention<", "Hottest rows", "loses to", "largest share");
+        assertThat(page).doesNotContain(">Contention<", "Hottest rows", "loses to", "largest share");
         assertThat(page.split("<section ", -1)).hasSize(1 + 9);
         for (String anchor : List.of(
                 "answer",

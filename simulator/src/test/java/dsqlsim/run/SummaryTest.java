@@ -84,8 +84,11 @@ class SummaryTest {
                 String words = screen.replaceAll("\\s+", " ");
                 assertThat(words)
                         .startsWith(summary.status().label())
-                        .containsSubsequence(summary.headline(), "RTO (downtime)", "RPO (data loss)", "Abort rate", "again: ");
-                summary.cause().stream().limit(1).forEach(each -> assertThat(words).contains(each));
+                        .containsSubsequence(
+                                summary.headline(), "RTO (downtime)", "RPO (data loss)", "Abort rate", "again: ");
+                summary.cause().stream()
+                        .limit(1)
+                        .forEach(each -> assertThat(words).contains(each));
                 if (!summary.warnings().stream().allMatch(words::contains)) {
                     assertThat(words).containsPattern("including \\d+ warnings?: use --verbose");
                 }
@@ -96,9 +99,14 @@ class SummaryTest {
 
     @Test
     void statesItsInputsAndMarksDefaults() throws InvalidScenario {
-        RunResult result = run("faults=[]", "workload.0.timeout=2s", "workload.0.keys={space: 20, distribution: zipf, skew: 1.5}");
+        RunResult result =
+                run("faults=[]", "workload.0.timeout=2s", "workload.0.keys={space: 20, distribution: zipf, skew: 1.5}");
         assertThat(screen(result))
-                .contains("witness us-west-2", "20/s", "20 keys (Zipf, skew 1.5)", "timeout 2 s; by default: a pool of 100")
+                .contains(
+                        "witness us-west-2",
+                        "20/s",
+                        "20 keys (Zipf, skew 1.5)",
+                        "timeout 2 s; by default: a pool of 100")
                 .contains("Hot rows main/0 causes")
                 .containsPattern("Abort rate .* % \\([\\d.]+-[\\d.]+ %\\)")
                 .containsPattern("(?s)of (\\d+) transactions succeeded.* of \\1, after retries");
@@ -122,7 +130,8 @@ class SummaryTest {
                         summary.text(),
                         JUnitReport.render(result, List.of()),
                         MarkdownReport.render(RunReport.of(result, List.of()))))
-                .allSatisfy(each -> assertThat(each).contains(summary.headline()).contains(summary.cause()));
+                .allSatisfy(
+                        each -> assertThat(each).contains(summary.headline()).contains(summary.cause()));
     }
 
     @Test

@@ -201,7 +201,9 @@ class StudyTest {
         assertThat(doubled.high()).isLessThan(60);
         String report = TerminalReport.render(SweepReport.of(result, Map.of(), List.of("throughput")), false, 200);
         assertThat(report)
-                .contains("Paired differences from membership.detect 2s, workload.orders.arrivals 40/s", "not measurable");
+                .contains(
+                        "Paired differences from membership.detect 2s, workload.orders.arrivals 40/s",
+                        "not measurable");
     }
 
     private static Interval throughput(SweepResult.Point point) {

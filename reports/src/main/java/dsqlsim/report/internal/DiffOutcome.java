@@ -49,6 +49,8 @@ public record DiffOutcome(
 
     /** Returns the decisive changes of one kind. */
     public List<JudgedChange> decisive(ChangeKind kind) {
-        return changes.stream().filter(each -> each.decisive && each.change == kind).toList();
+        return changes.stream()
+                .filter(each -> each.decisive && each.change == kind)
+                .toList();
     }
 }

@@ -7,7 +7,8 @@ import java.util.List;
 /** The part of the difference between the outages of two results that chance explains. */
 public record OutageDrift(RunResult before, RunResult now) {
     /** The phases of an outage whose length depends on when the requests arrive. */
-    private static final List<String> CLIENT_PHASES = List.of("retry", "idle", "catch-up", "contention", "saturation", "unexplained");
+    private static final List<String> CLIENT_PHASES =
+            List.of("retry", "idle", "catch-up", "contention", "saturation", "unexplained");
 
     /** Unless a random timer explains it, chance lengthens an outage by at most this share. A doubled outage thus counts. */
     private static final double DRIFT_MAX = 0.75;
@@ -21,7 +22,9 @@ public record OutageDrift(RunResult before, RunResult now) {
         for (int i = 0; i < Math.min(before.faults().size(), now.faults().size()); i++) {
             RecoveryTime a = Outages.longest(before.faults().get(i)).orElse(null);
             RecoveryTime b = Outages.longest(now.faults().get(i)).orElse(null);
-            double shorter = a == null || b == null || a.seconds() == null || b.seconds() == null ? 0 : Math.min(a.seconds(), b.seconds());
+            double shorter = a == null || b == null || a.seconds() == null || b.seconds() == null
+                    ? 0
+                    : Math.min(a.seconds(), b.seconds());
             if (shorter == 0) {
                 continue;
             }

@@ -40,7 +40,10 @@ public final class Outages {
     /** Returns the main phase of an outage. Drills and older files store no wait, so theirs comes from the phases. */
     public static RecoveryPhase phase(RecoveryTime time) {
         OutageEvidence evidence = evidence(time);
-        return RecoveryPhase.of(evidence.waitedFor() == null ? null : evidence.waitedFor().phase())
+        return RecoveryPhase.of(
+                        evidence.waitedFor() == null
+                                ? null
+                                : evidence.waitedFor().phase())
                 .or(() -> lastingDegradation(time).flatMap(each -> RecoveryPhase.of(each.kind())))
                 .or(() -> RecoveryPhase.of(evidence.cause()))
                 .orElseGet(() -> RecoveryPhase.longest(time.parts()));

@@ -15,7 +15,8 @@ public record ParameterEffect(double change, String mean, int runs, RunStatus st
     public static ParameterEffect of(String metric, Significance test) {
         String name = metric.equals("rpo") ? StudySummary.DATA_AT_RISK : metric;
         StudySummary end = test.b().summary();
-        double change = test.trend(name) * Math.abs(test.b().mean(name) - test.a().mean(name));
+        double change =
+                test.trend(name) * Math.abs(test.b().mean(name) - test.a().mean(name));
         RunStatus status = end.status() == test.a().summary().status() ? null : end.status();
         return new ParameterEffect(change, test.b().text(name), end.runs(), status);
     }

@@ -17,7 +17,10 @@ import java.util.function.Function;
 public record SampledRuns(List<Scalar> scalars, StudySummary summary, Map<String, LatencyStats> waits) {
     /** Returns null if no run has the metric. */
     public Scalar scalar(String name) {
-        return scalars.stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
+        return scalars.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns 0 if the metric has no value. */
@@ -57,7 +60,9 @@ public record SampledRuns(List<Scalar> scalars, StudySummary summary, Map<String
 
     /** Returns the interval of a mean. A lower bound has none. */
     public Interval interval(String name) {
-        return shown(name) == null || isOpen(name) ? new Interval(null, null) : shown(name).interval();
+        return shown(name) == null || isOpen(name)
+                ? new Interval(null, null)
+                : shown(name).interval();
     }
 
     /** Returns the mean of a metric; null unless every run has a value. */

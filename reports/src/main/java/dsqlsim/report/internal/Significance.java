@@ -44,7 +44,9 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
 
     /** Returns 1 if a metric is measurably higher in b, -1 if it is lower, and otherwise 0. */
     public int trend(String metric) {
-        boolean proven = metric.equals("rto") && a.scalar(StudySummary.DOWNTIME) != null && b.scalar(StudySummary.DOWNTIME) != null;
+        boolean proven = metric.equals("rto")
+                && a.scalar(StudySummary.DOWNTIME) != null
+                && b.scalar(StudySummary.DOWNTIME) != null;
         String name = proven ? StudySummary.DOWNTIME : metric;
         if (a.scalar(name) == null || b.scalar(name) == null) {
             return 0;
@@ -76,13 +78,17 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
     private static List<Double> open(Scalar of) {
         return of == null
                 ? List.of()
-                : of.values().stream().map(each -> each == null && of.never() > 0 ? 1.0 : 0.0).toList();
+                : of.values().stream()
+                        .map(each -> each == null && of.never() > 0 ? 1.0 : 0.0)
+                        .toList();
     }
 
     // ---- the spread between runs
 
     private boolean agree(List<Double> low, List<Double> high) {
-        return paired ? statistics(differences(low, high)).getMin() > 0 : statistics(high).getMin() > statistics(low).getMax();
+        return paired
+                ? statistics(differences(low, high)).getMin() > 0
+                : statistics(high).getMin() > statistics(low).getMax();
     }
 
     private boolean passesTest(List<Double> low, List<Double> high, double level) {
@@ -131,21 +137,27 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
         return switch (name.replaceFirst("(\\(| ).*", "")) {
             case "violations", "shards", "partitions" -> true;
             case "cost" -> countRises(sample, sample * high / Math.max(low, 0.01), 0);
-            case StudySummary.DATA_AT_RISK -> high > b.mean("rpo") ? high > 1.02 * low : low == 0 || timeRises(low, high);
+            case StudySummary.DATA_AT_RISK ->
+                high > b.mean("rpo") ? high > 1.02 * low : low == 0 || timeRises(low, high);
             // The commits that one run loses are a random sample of the data at risk. A long span has many.
             case "rpo" -> isFirstLoss(name) || (high > a.mean(risk) && timeRises(a.mean(risk), high));
             case "lost", "unavailable", "overwritten" ->
-                isFirstLoss(name) || ((a.mean("rpo") > UNNOTICED_SECONDS || exceedsError("rpo")) && countRises(low, high, drift));
+                isFirstLoss(name)
+                        || ((a.mean("rpo") > UNNOTICED_SECONDS || exceedsError("rpo")) && countRises(low, high, drift));
             case "availability", "availability-time", "cache-hit-ratio" ->
                 countRises((1 - high) * sample, (1 - low) * sample, 2 * drift);
             case "abort-rate", "stale-read-rate", "versions-behind" -> countRises(low * sample, high * sample, drift);
-            case "retry-amplification" -> countRises((low - 1) * sample / CLUSTER, (high - 1) * sample / CLUSTER, drift);
-            case "throughput" -> countRises(sample, sample * high / Math.max(low, 1e-9), drift * (1 - b.mean("availability-time")));
+            case "retry-amplification" ->
+                countRises((low - 1) * sample / CLUSTER, (high - 1) * sample / CLUSTER, drift);
+            case "throughput" ->
+                countRises(sample, sample * high / Math.max(low, 1e-9), drift * (1 - b.mean("availability-time")));
             // Connections are rare, so they can miss an outage altogether.
-            case "rto", "endpoint-rto" -> timeRises(name.contains("connect)") ? Math.max(low, a.mean("rto")) : low, high);
-            default -> "s".equals(a.scalar(name).unit())
-                    ? timeRises(low, high)
-                    : countRises(low / weight(), high / weight(), 2 * drift);
+            case "rto", "endpoint-rto" ->
+                timeRises(name.contains("connect)") ? Math.max(low, a.mean("rto")) : low, high);
+            default ->
+                "s".equals(a.scalar(name).unit())
+                        ? timeRises(low, high)
+                        : countRises(low / weight(), high / weight(), 2 * drift);
         };
     }
 
@@ -162,14 +174,17 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
     /** Returns the simulated attempts of one run, or those of the workload in a metric's name. */
     private double sample(String name) {
         double own = a.mean(name.replaceFirst("^[^( ]*", "throughput"));
-        double attempts = Math.min(a.summary().sample() / a.summary().runs(), b.summary().sample() / b.summary().runs());
+        double attempts = Math.min(
+                a.summary().sample() / a.summary().runs(),
+                b.summary().sample() / b.summary().runs());
         boolean part = name.contains("/") || name.contains(" during ");
         return Math.max(1, attempts * (own > 0 && !part ? own / a.mean("throughput") : part ? 1 / CLUSTER : 1));
     }
 
     /** Returns the standard errors that the means must lie apart, in units of one run's error. */
     private double errors() {
-        return (strict ? 4.5 : 3) / Math.sqrt(Math.min(a.summary().runs(), b.summary().runs()));
+        return (strict ? 4.5 : 3)
+                / Math.sqrt(Math.min(a.summary().runs(), b.summary().runs()));
     }
 
     /** The square root of a Poisson count has the variance 1/4. */
@@ -185,8 +200,12 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
     }
 
     private boolean latencyRises(String series, String statistic, String scope) {
-        double[] low = QUANTILES.stream().mapToDouble(each -> a.mean(series + "." + each + scope)).toArray();
-        double[] high = QUANTILES.stream().mapToDouble(each -> b.mean(series + "." + each + scope)).toArray();
+        double[] low = QUANTILES.stream()
+                .mapToDouble(each -> a.mean(series + "." + each + scope))
+                .toArray();
+        double[] high = QUANTILES.stream()
+                .mapToDouble(each -> b.mean(series + "." + each + scope))
+                .toArray();
         LatencyStats wait = a.waits().get(series);
         double count = Math.min(sample(series + scope), wait == null ? Double.MAX_VALUE : wait.count() / weight());
         double error = errors() / Math.sqrt(Math.max(1, count / CLUSTER));

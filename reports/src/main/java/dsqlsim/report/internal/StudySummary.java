@@ -85,7 +85,8 @@ public record StudySummary(
         Map<Verdict, String> reasons = new LinkedHashMap<>();
         safety.stream()
                 .filter(each -> each.verdict() == SafetyVerdict.VIOLATED && !each.expected())
-                .forEach(each -> reasons.putIfAbsent(Verdict.MISSED, "the safety check " + each.check() + " is violated"));
+                .forEach(each ->
+                        reasons.putIfAbsent(Verdict.MISSED, "the safety check " + each.check() + " is violated"));
         Extent down = null;
         Extent loss = null;
         for (FaultResult each : faults) {
@@ -104,10 +105,13 @@ public record StudySummary(
         expectations.forEach(each -> reasons.putIfAbsent(each.verdict(), "'" + each.text() + "' is not met"));
         Verdict verdict = Judge.worst(reasons.keySet());
         long attempts = workloads.stream()
-                .mapToLong(each -> each.attempts().committed() + each.attempts().aborted().total())
+                .mapToLong(each ->
+                        each.attempts().committed() + each.attempts().aborted().total())
                 .sum();
         String why = verdict == null || verdict == Verdict.MET ? null : reasons.get(verdict);
-        RunStatus status = verdict == null ? RunStatus.NOTHING_EXPECTED : RunStatus.valueOf(PassStatus.of(verdict).name());
+        RunStatus status = verdict == null
+                ? RunStatus.NOTHING_EXPECTED
+                : RunStatus.valueOf(PassStatus.of(verdict).name());
         Double rto = limit(faults, ObjectiveResult::rto);
         Double rpo = limit(faults, ObjectiveResult::rpo);
         return new StudySummary(status, 1, 1, seed, why, down, loss, rto, rpo, metrics.get("cost"), attempts, null);
@@ -137,7 +141,10 @@ public record StudySummary(
         }
         if (Judge.rtoVerdict(objective) == Verdict.MISSED) {
             return "the downtime exceeds " + Figures.duration(objective.rto())
-                    + Outages.longest(fault).map(OutageCause::waitOf).map(StudySummary::cause).orElse("");
+                    + Outages.longest(fault)
+                            .map(OutageCause::waitOf)
+                            .map(StudySummary::cause)
+                            .orElse("");
         }
         if (Judge.rpoVerdict(objective) == Verdict.MISSED) {
             return "the data at risk exceeds " + Figures.duration(objective.rpo());
@@ -145,9 +152,11 @@ public record StudySummary(
         return Stream.of(fault.findings().whyUnverified(), fault.rtoUnknown(), fault.noEffect())
                 .filter(Objects::nonNull)
                 .findFirst()
-                .orElse(fault.downtime().is(ExtentKind.MEASURED) && fault.dataLoss().is(ExtentKind.MEASURED)
-                        ? "the result is too close to call"
-                        : "the run ended before the recovery; raise 'duration'");
+                .orElse(
+                        fault.downtime().is(ExtentKind.MEASURED)
+                                        && fault.dataLoss().is(ExtentKind.MEASURED)
+                                ? "the result is too close to call"
+                                : "the run ended before the recovery; raise 'duration'");
     }
 
     private static String cause(DecidingWait wait) {
@@ -156,7 +165,9 @@ public record StudySummary(
 
     private static Double limit(List<FaultResult> faults, Function<ObjectiveResult, Double> half) {
         Set<Double> limits = new LinkedHashSet<>();
-        faults.stream().filter(each -> each.objective() != null).forEach(each -> limits.add(half.apply(each.objective())));
+        faults.stream()
+                .filter(each -> each.objective() != null)
+                .forEach(each -> limits.add(half.apply(each.objective())));
         return limits.size() == 1 ? limits.iterator().next() : null;
     }
 
@@ -177,7 +188,8 @@ public record StudySummary(
         Extent loss = worse(dataAtRisk, later.dataAtRisk);
         Double most = cost == null || (later.cost != null && later.cost > cost) ? later.cost : cost;
         long sum = attempts + later.attempts;
-        return new StudySummary(worst.status, all, same, worst.seed, worst.reason, down, loss, rto, rpo, most, sum, first);
+        return new StudySummary(
+                worst.status, all, same, worst.seed, worst.reason, down, loss, rto, rpo, most, sum, first);
     }
 
     /** Returns 2 for FAIL, 1 for UNKNOWN, and otherwise 0. */
@@ -242,7 +254,9 @@ public record StudySummary(
             return of;
         }
         List<Double> ends = new ArrayList<>(new AbortSample(attempts, of.mean(), sample()).interval());
-        Stream.of(of.interval().low(), of.interval().high()).filter(Objects::nonNull).forEach(ends::add);
+        Stream.of(of.interval().low(), of.interval().high())
+                .filter(Objects::nonNull)
+                .forEach(ends::add);
         return of.within(new Interval(Collections.min(ends), Collections.max(ends)));
     }
 

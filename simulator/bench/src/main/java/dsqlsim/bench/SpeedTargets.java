@@ -32,7 +32,17 @@ import picocli.CommandLine.Parameters;
 public final class SpeedTargets implements Callable<Integer> {
     private static final String DECIDE = "decide --regions us-east-1,us-east-2 --rto 60s --rpo 0s --load ";
     private static final List<String> SCENARIOS = List.of(
-            "plain", "speed", "plain-steps", "inserts", "corrected-shop", "distant-probe", "ledger", "slow-alarm", "quickstart", "two-hours", "twenty-thousand");
+            "plain",
+            "speed",
+            "plain-steps",
+            "inserts",
+            "corrected-shop",
+            "distant-probe",
+            "ledger",
+            "slow-alarm",
+            "quickstart",
+            "two-hours",
+            "twenty-thousand");
 
     /** A large system took at least this many times as long as the shop in release 0.3.0. The baseline does not run it. */
     private static final double LARGE_SHOPS = 6.3;

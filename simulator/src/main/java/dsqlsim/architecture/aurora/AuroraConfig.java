@@ -167,7 +167,9 @@ final class AuroraConfig {
         forwarding = settings.text("aurora-global.write-forwarding");
         forwardingIdle = settings.nanos("aurora-global.forwarding-idle");
         forwardingShare = forwards() ? settings.number("aurora-global.forwarding-share") : 0;
-        repoint = forwards() && regionalEndpoints ? settings.timer("aurora-global.repoint") : new TimerSetting("", Distribution.ZERO);
+        repoint = forwards() && regionalEndpoints
+                ? settings.timer("aurora-global.repoint")
+                : new TimerSetting("", Distribution.ZERO);
     }
 
     /** True if secondaries forward writes. */

@@ -138,7 +138,11 @@ final class AuroraControlPlane extends Node {
     }
 
     void addDeadlines(List<Deadline> all) {
-        Deadline.addStep(all, "DNS names the new writer", dnsUpdate(changesRegion, planned).id(), naming.dueNanos());
+        Deadline.addStep(
+                all,
+                "DNS names the new writer",
+                dnsUpdate(changesRegion, planned).id(),
+                naming.dueNanos());
         Deadline.addStep(all, "the new instance is ready", config.instanceCreation.id(), additions.creation.dueNanos());
         if (promoting != null) {
             Deadline.addStep(all, "the standby is promoted", config.promotionTime.id(), promoting.bootsAtNanos());
@@ -183,7 +187,9 @@ final class AuroraControlPlane extends Node {
         if (promoting != null) {
             // The crash recovery of an RDS standby has a long tail, and no other instance would be faster.
             boolean recovers = config.deployment.isInstance() && promoting.bootsAtNanos() != Long.MAX_VALUE;
-            boolean late = !recovers && world.now() - promotingSince > PATIENCE + config.promotionTime.length().median();
+            boolean late = !recovers
+                    && world.now() - promotingSince
+                            > PATIENCE + config.promotionTime.length().median();
             if (late || !hears(promoting) && world.now() - promotingSince > config.detect) {
                 promoting = null;
                 planned = false;
@@ -469,8 +475,9 @@ final class AuroraControlPlane extends Node {
         }
 
         private void set() {
-            creation.set(
-                    self.world.timers().start(self.config().instanceCreation, Randomness.key(Randomness.key(self.randomKey, 3), created)));
+            creation.set(self.world
+                    .timers()
+                    .start(self.config().instanceCreation, Randomness.key(Randomness.key(self.randomKey, 3), created)));
         }
 
         private void done() {

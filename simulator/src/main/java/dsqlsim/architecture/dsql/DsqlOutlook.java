@@ -79,7 +79,8 @@ final class DsqlOutlook {
                                     .threatening(Threat.UNTIL_REPAIR)));
             ControlPlane plane = layout.controlPlanes[region];
             if (plane != null) {
-                Deadline.addStep(all, name + " detects the failure of its peer", "membership.detect", plane.detectionDueNanos());
+                Deadline.addStep(
+                        all, name + " detects the failure of its peer", "membership.detect", plane.detectionDueNanos());
             }
             if (plane != null && plane.up() && plane.readmissionDueNanos() != Outlook.NONE) {
                 all.add(Deadline.at(

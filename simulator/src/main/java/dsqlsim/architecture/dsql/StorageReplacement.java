@@ -55,7 +55,8 @@ final class StorageReplacement extends Event {
         restoring = true;
         long now = replica.world().now();
         replica.world().observer().happened(EventTypes.REPLACEMENT_STARTED, replica.id, replica.shard, -1, now);
-        schedule(replica.restoreNanos() + replica.world().timers().start("journal.catch-up-rate", replica.catchUpNanos(now)));
+        schedule(replica.restoreNanos()
+                + replica.world().timers().start("journal.catch-up-rate", replica.catchUpNanos(now)));
     }
 
     @Override

@@ -389,7 +389,8 @@ final class StorageReplica extends DsqlNode implements Subscriber, MapHolder, Su
     }
 
     long restoreNanos() {
-        return world.timers().start(hasServed ? config.replacementTime : config.splitRestoreTime, draw(4, incarnation()));
+        return world.timers()
+                .start(hasServed ? config.replacementTime : config.splitRestoreTime, draw(4, incarnation()));
     }
 
     /** The time to replay the journals since the snapshot. A planned replica starts from a more recent snapshot than a replacement. */

@@ -114,11 +114,7 @@ final class Repair {
     }
 
     void addDeadlines(List<Deadline> all) {
-        Deadline.addStep(
-                all,
-                "the database has restarted",
-                config.restartTime.id(),
-                site.primary.readyAtNanos());
+        Deadline.addStep(all, "the database has restarted", config.restartTime.id(), site.primary.readyAtNanos());
         if (agentsRecover() && agents.leaseAtRisk()) {
             Deadline.addStep(
                     all,

@@ -74,10 +74,10 @@ final class SelfManagedConfig {
         boolean stated = settings.overridden("compare.decision-time")
                 && !settings.overridden("self-managed.detect")
                 && !settings.overridden("self-managed.decide");
-        detect = stated ? new TimerSetting("self-managed.detect", Distribution.ZERO) : settings.timer("self-managed.detect");
-        decide = stated
-                ? settings.timer("compare.decision-time")
-                : settings.timer("self-managed.decide");
+        detect = stated
+                ? new TimerSetting("self-managed.detect", Distribution.ZERO)
+                : settings.timer("self-managed.detect");
+        decide = stated ? settings.timer("compare.decision-time") : settings.timer("self-managed.decide");
         provision = settings.timer("self-managed.provision");
         validate = settings.timer("self-managed.validate");
         repoint = settings.timer("self-managed.repoint");

@@ -138,7 +138,9 @@ final class AssessmentDraft {
                     group.worst().effect(),
                     remedies,
                     group.mechanism(tried.get(i)),
-                    group.experiments().isEmpty() ? null : group.experiments().get(0).evidence().strip()));
+                    group.experiments().isEmpty()
+                            ? null
+                            : group.experiments().get(0).evidence().strip()));
         }
     }
 
@@ -241,7 +243,9 @@ final class AssessmentDraft {
             file.map("settings").remove(id);
         }
         List<String> consequences = new ArrayList<>(caveats(own, set.changes(), set.system()));
-        if (fails && Symptom.ofColumn(column).stream().allMatch(each -> each.trial().databasePasses())) {
+        if (fails
+                && Symptom.ofColumn(column).stream()
+                        .allMatch(each -> each.trial().databasePasses())) {
             consequences.add(0, FailureCell.applicationRequest(set.system().scenario()) + ".");
             file.footer(consequences.get(0));
         } else if (fails || screened) {
@@ -269,7 +273,10 @@ final class AssessmentDraft {
                 screened,
                 RealSetting.names(own, set.changes()),
                 worse,
-                LineEdits.of(request.scenario().source().text(), own.file(), set.system().file())));
+                LineEdits.of(
+                        request.scenario().source().text(),
+                        own.file(),
+                        set.system().file())));
         if (first && !fails) {
             recommendation = changes;
             recommendedText = set.system().text();

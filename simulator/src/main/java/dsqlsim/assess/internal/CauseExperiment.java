@@ -113,8 +113,9 @@ record CauseExperiment(
             return start + "the data at risk falls"
                     + (removesSymptom() ? " to within the objective." : ", but is still too much.");
         }
-        String effect =
-                removesSymptom() ? "service is back in time." : "the harm falls by half or more, but is still too much.";
+        String effect = removesSymptom()
+                ? "service is back in time."
+                : "the harm falls by half or more, but is still too much.";
         String wait = changes.size() > 1 ? share("nearly all", "").strip() : "";
         return start + effect + (wait.isEmpty() ? "" : " Without the first change, " + wait);
     }

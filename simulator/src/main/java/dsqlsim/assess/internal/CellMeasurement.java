@@ -163,7 +163,10 @@ public record CellMeasurement(
             }
             List<StateChange> changes = state.workloads().stream()
                     .map(each -> new StateChange(
-                            each.workload(), each.pool(), states.getOrDefault(each.workload(), each.before()), each.after()))
+                            each.workload(),
+                            each.pool(),
+                            states.getOrDefault(each.workload(), each.before()),
+                            each.after()))
                     .toList();
             return new SettledState(state.status(), state.from(), state.to(), changes, state.runs());
         }

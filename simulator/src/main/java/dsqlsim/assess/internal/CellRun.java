@@ -55,7 +55,8 @@ public record CellRun(String text, long seed, RunStyle style, RunRequest request
             if (brief.normal().types().stream().noneMatch(each -> each.failed() != null && each.failed() > 0)
                     && brief.normal().aborts().stream()
                             .filter(each -> each != null && each.rate() > 0)
-                            .allMatch(each -> each.interval().get(1) - each.interval().get(0) < ABORT_INTERVAL)) {
+                            .allMatch(each ->
+                                    each.interval().get(1) - each.interval().get(0) < ABORT_INTERVAL)) {
                 return brief;
             }
             Scenario normal = NormalScenario.of(scaled);

@@ -47,7 +47,10 @@ final class LineEdits {
             is.keys().forEach(key -> map.put(key, merged(map.get(key), was.get(key), is.get(key))));
             return map;
         }
-        if (written instanceof YamlList own && after instanceof YamlList && keys(own).equals(keys(before)) && keys(own).equals(keys(after))) {
+        if (written instanceof YamlList own
+                && after instanceof YamlList
+                && keys(own).equals(keys(before))
+                && keys(own).equals(keys(after))) {
             YamlList list = own.copy();
             list.elements().clear();
             keys(own).forEach(key -> list.add(merged(child(own, key), child(before, key), child(after, key))));
@@ -69,7 +72,8 @@ final class LineEdits {
         }
         // The first key of a list's element follows its dash.
         String first = lines.get(content.get(0));
-        int column = first.length() - first.replaceFirst(list ? "^ *" : "^ *(- +)?", "").length();
+        int column = first.length()
+                - first.replaceFirst(list ? "^ *" : "^ *(- +)?", "").length();
         String head = "[ -]{" + column + "}" + (list ? "-( .*)?" : "[\\w'\"].*");
         List<Integer> starts =
                 content.stream().filter(i -> lines.get(i).matches(head)).toList();
@@ -78,7 +82,9 @@ final class LineEdits {
         }
         int end = content.get(content.size() - 1) + 1;
         List<String> added = new ArrayList<>();
-        keys(is).stream().filter(key -> child(was, key) == null).forEach(key -> added.addAll(entry(is, key, " ".repeat(column))));
+        keys(is).stream()
+                .filter(key -> child(was, key) == null)
+                .forEach(key -> added.addAll(entry(is, key, " ".repeat(column))));
         if (!added.isEmpty()) {
             edits.add(new LineEdit(end, 0, added));
         }
@@ -87,8 +93,11 @@ final class LineEdits {
             String key = keys(was).get(i);
             boolean opens = lines.get(start).matches(list ? " *- +[\\w'\"].*" : "[^{\\[]*: *(#.*)?");
             if (!same(child(was, key), child(is, key))
-                    && !(nested && opens && block(child(was, key), child(is, key), list ? start : start + 1, end, true))) {
-                edits.add(new LineEdit(start, end - start, entry(is, key, lines.get(start).substring(0, column))));
+                    && !(nested
+                            && opens
+                            && block(child(was, key), child(is, key), list ? start : start + 1, end, true))) {
+                edits.add(new LineEdit(
+                        start, end - start, entry(is, key, lines.get(start).substring(0, column))));
             }
             end = content.get(Math.max(0, content.indexOf(start) - 1)) + 1;
         }
@@ -126,7 +135,9 @@ final class LineEdits {
     /** Returns the keys of a map, or the indexes of a list. */
     private static List<String> keys(YamlNode node) {
         int size = node instanceof YamlList list ? list.elements().size() : 0;
-        return node instanceof YamlMap map ? map.keys() : IntStream.range(0, size).mapToObj(Integer::toString).toList();
+        return node instanceof YamlMap map
+                ? map.keys()
+                : IntStream.range(0, size).mapToObj(Integer::toString).toList();
     }
 
     private static YamlNode child(YamlNode node, String key) {

@@ -182,7 +182,9 @@ final class OptionSearch {
         system.judgedFailures().forEach(row -> unknown.add(row.name() + "/" + ObjectivePart.PLACEMENT));
         return SystemChange.changed(system, confirmed)
                 .filter(each -> each.hasUnplacedClients() && !wasRefuted(each))
-                .filter(each -> new Retest(screening, each).firstSymptom(symptoms, unknown).isEmpty())
+                .filter(each -> new Retest(screening, each)
+                        .firstSymptom(symptoms, unknown)
+                        .isEmpty())
                 .filter(each -> !passedByLuck(each))
                 .map(each -> new OptionCandidate(new ChangeSet(confirmed, each, unknown), cost(each), Map.of(), false));
     }

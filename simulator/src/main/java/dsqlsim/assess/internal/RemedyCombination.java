@@ -215,7 +215,9 @@ final class RemedyCombination {
             SystemFile narrow = SystemChange.changed(original, changes).orElse(best.system);
             if (!missing.isEmpty()
                     && !narrow.text().equals(best.system.text())
-                    && new Retest(trials, narrow).firstSymptom(symptoms, whole.remaining).isEmpty()) {
+                    && new Retest(trials, narrow)
+                            .firstSymptom(symptoms, whole.remaining)
+                            .isEmpty()) {
                 best = new ChangeSet(changes, narrow, whole.remaining);
             }
         }

@@ -177,7 +177,8 @@ final class CloseCalls {
         double notable = NOTABLE_PART
                 * (1 - Objects.requireNonNullElse(required, scenario.settings().number("measure.served-share")));
         for (WorkloadSpec workload : scenario.workloads()) {
-            int attempts = Math.min(TypeEvidence.TIMELY_ATTEMPTS, workload.retry().attempts());
+            int attempts =
+                    Math.min(TypeEvidence.TIMELY_ATTEMPTS, workload.retry().attempts());
             for (TransactionAborts type : sample.contention().transactions()) {
                 if (type.workload().equals(workload.name())
                         && type.abortRate() != null
@@ -221,7 +222,9 @@ final class CloseCalls {
                 downtime(value);
             case "violations" -> MeasuredRange.exactly(value);
             case "events", "election-terms", "shards", "partitions" -> around(value, ERROR, 0);
-            case "rpo" -> new MeasuredRange(value / ERROR, loss(Math.max(value, secondsAtRisk())).most());
+            case "rpo" ->
+                new MeasuredRange(
+                        value / ERROR, loss(Math.max(value, secondsAtRisk())).most());
             case "lost", "unavailable", "overwritten" -> secondsAtRisk() > 0 ? count(value) : around(value, ERROR, 0);
             case "cost" -> around(value, STEADY_ERROR, 0);
             case "throughput" -> around(value, STEADY_ERROR, value * (ERROR - 1) * (1 - value("availability", of)));
@@ -265,7 +268,9 @@ final class CloseCalls {
     }
 
     private double secondsAtRisk() {
-        return sample.faults().stream().mapToDouble(each -> each.dataLoss().seconds()).reduce(0, Math::max);
+        return sample.faults().stream()
+                .mapToDouble(each -> each.dataLoss().seconds())
+                .reduce(0, Math::max);
     }
 
     private MeasuredRange share(double value, Expectation of) {
@@ -276,7 +281,9 @@ final class CloseCalls {
 
     private MeasuredRange failures(double count, Expectation of) {
         boolean steady = of.phase().equals("before") || of.phase().startsWith("settled ");
-        double seconds = sample.faults().stream().mapToDouble(each -> each.downtime().seconds()).sum();
+        double seconds = sample.faults().stream()
+                .mapToDouble(each -> each.downtime().seconds())
+                .sum();
         double stalled = offered(of, Expectation.WHOLE) * seconds / sample.run().simulated();
         MeasuredRange range = count(count);
         return new MeasuredRange(range.least(), range.most() + (steady ? 0 : STALLED_ERROR * stalled));

@@ -86,7 +86,7 @@ public final class EstimatedRun {
                 periods,
                 sparse ? LoadScale.READ_CHECKS : List.of(),
                 Reproduction.exact(stated, sample.run().seed(), checks),
-                model.scalesLoad() ? null : obstacle().orElse( "it is already small"),
+                model.scalesLoad() ? null : obstacle().orElse("it is already small"),
                 calls.reasons());
         List<String> warnings = new ArrayList<>(List.of(estimate.note()));
         warnings.addAll(sample.warnings());

@@ -46,7 +46,11 @@ public record LongestOutage(
         double unserved = downtime == null ? 0 : downtime.unserved();
 
         return new LongestOutage(
-                longest, phase == null ? null : phase.id(), phase == null ? null : Outages.subject(longest, phase), degraded ? degradation.shares().unserved() : unserved, recurring.isPresent());
+                longest,
+                phase == null ? null : phase.id(),
+                phase == null ? null : Outages.subject(longest, phase),
+                degraded ? degradation.shares().unserved() : unserved,
+                recurring.isPresent());
     }
 
     /** Returns the series with the most downtime if a lasting fault caused several outages, of which none makes up half. */

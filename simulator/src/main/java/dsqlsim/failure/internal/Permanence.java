@@ -81,8 +81,7 @@ record Permanence(Scenario scenario, Try tried, long watchedNanos) {
         if (missesEveryLimit(fault)) {
             return true;
         }
-        if (RecoveryPhase.CONTENTION.is(
-                LongestOutage.of(tried.result(), fault).phase())) {
+        if (RecoveryPhase.CONTENTION.is(LongestOutage.of(tried.result(), fault).phase())) {
             Degradation degradation = ServiceReturn.of(fault).degradation();
             return isStill(MIN_WATCH_NANOS) && degradation != null && degradation.commitsAreSlower();
         }

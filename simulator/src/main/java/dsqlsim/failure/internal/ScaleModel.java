@@ -148,7 +148,8 @@ public record ScaleModel(
         double pools = scenario.workloads().stream()
                 .mapToDouble(each -> each.connections().pool())
                 .sum();
-        double share = Math.max(dsql && pools > burst ? SCALED_BURST / burst : 0, pools > limit ? SCALED_LIMIT / limit : 0);
+        double share =
+                Math.max(dsql && pools > burst ? SCALED_BURST / burst : 0, pools > limit ? SCALED_LIMIT / limit : 0);
         return Math.max(SCALED_RATE, Math.min(HEAVY_RATE, LoadEstimate.rate(scenario) * share));
     }
 
@@ -185,7 +186,8 @@ public record ScaleModel(
         if (scaled.scale().isReal() && rate >= heavy) {
             obstacle = light.scale().isReal()
                     ? "most of its transactions contend for rows that a smaller load would leave idle"
-                    : (estimate ? "its pools, connection limits" : "its pools") + ", token buckets or contended rows are too few to shrink";
+                    : (estimate ? "its pools, connection limits" : "its pools")
+                            + ", token buckets or contended rows are too few to shrink";
         }
         if (estimate || grows || light.factor() < scaled.factor()) {
             return new ScaleModel(scaled, scaled, scaled, heartbeatNanos, slowLeaders, obstacle);

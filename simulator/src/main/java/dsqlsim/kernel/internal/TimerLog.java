@@ -45,7 +45,9 @@ public final class TimerLog {
     public List<StartedTimer> dueIn(long fromNanos, long toNanos, Predicate<String> ids) {
         Map<String, StartedTimer> last = new LinkedHashMap<>();
         for (StartedTimer each : started) {
-            if (each.dueNanos >= fromNanos && each.dueNanos - TOLERANCE_NANOS <= toNanos && ids.test(each.setting.id())) {
+            if (each.dueNanos >= fromNanos
+                    && each.dueNanos - TOLERANCE_NANOS <= toNanos
+                    && ids.test(each.setting.id())) {
                 last.merge(each.setting.id(), each, (one, other) -> one.dueNanos > other.dueNanos ? one : other);
             }
         }

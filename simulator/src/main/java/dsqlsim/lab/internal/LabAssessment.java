@@ -169,7 +169,11 @@ public final class LabAssessment implements AssessmentListener {
                 .with("title", AssessmentReport.title(files.result(), option))
                 .with("facts", facts)
                 .with("edits", new JsonArray(option.edits()))
-                .with("patch", new JsonArray(option.patch().stream().flatMap(each -> each.printed().stream()).toList()))
+                .with(
+                        "patch",
+                        new JsonArray(option.patch().stream()
+                                .flatMap(each -> each.printed().stream())
+                                .toList()))
                 .with("file", path.substring(path.lastIndexOf('/') + 1));
     }
 

@@ -97,7 +97,8 @@ public final class SampleWeights {
         for (Cycle each : cycles) {
             boolean continues = each.from - lastEnd < SAMPLE_NANOS;
             lastEnd = each.to();
-            all.add(new ShortenedPeriod(continues ? all.remove(all.size() - 1).from() : each.from / 1e9, lastEnd / 1e9));
+            all.add(new ShortenedPeriod(
+                    continues ? all.remove(all.size() - 1).from() : each.from / 1e9, lastEnd / 1e9));
         }
         return all;
     }

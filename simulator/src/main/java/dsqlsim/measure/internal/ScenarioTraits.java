@@ -27,7 +27,14 @@ public record ScenarioTraits(
         IntPredicate fluctuatingFaults,
         TimerLog timers) {
     public static final ScenarioTraits UNKNOWN = new ScenarioTraits(
-            List.of(), List.of(), row -> "row " + row, false, List.of(), fault -> false, fault -> false, new TimerLog(() -> 0));
+            List.of(),
+            List.of(),
+            row -> "row " + row,
+            false,
+            List.of(),
+            fault -> false,
+            fault -> false,
+            new TimerLog(() -> 0));
 
     /**
      * The behaviour of a workload's clients.

@@ -24,16 +24,19 @@ public final class ScenarioInputs {
     /** {@code assumptions} are those warnings of the run that ask for no correction. */
     public static RunInputs of(Scenario scenario, List<String> assumptions) {
         Geography places = scenario.topology().places();
-        boolean spread = places.fullRegions() > 1 && scenario.topology().design().span().several();
+        boolean spread =
+                places.fullRegions() > 1 && scenario.topology().design().span().several();
         String system = spread
-                ? String.join(places.fullRegions() == 2 ? " and " : ", ", places.fullRegionNames()) + (places.witness() < 0 ? "" : ", witness " + places.witnessName())
+                ? String.join(places.fullRegions() == 2 ? " and " : ", ", places.fullRegionNames())
+                        + (places.witness() < 0 ? "" : ", witness " + places.witnessName())
                 : places.regionName(0) + " (" + Figures.counted(places.zones(0), "zone") + ")";
         boolean scaled = scenario.settings().scale().workloads().stream()
                 .anyMatch(load -> load.types().stream().anyMatch(type -> type.weight() > 1));
         List<WorkloadInputs> workloads = scenario.workloads().stream()
                 .map(each -> workload(each, load(each) + (scaled ? ", as a scale model of the real load" : "")))
                 .toList();
-        return new RunInputs(system, workloads, scenario.source().text(), scenario.source().overrides(), assumptions);
+        return new RunInputs(
+                system, workloads, scenario.source().text(), scenario.source().overrides(), assumptions);
     }
 
     private static String load(WorkloadSpec load) {
@@ -42,7 +45,9 @@ public final class ScenarioInputs {
             arrivals = Figures.rate(open.ratePerSecond());
         } else if (load.arrivals() instanceof ArrivalsSpec.Closed closed) {
             arrivals = Figures.counted(closed.count(), "client")
-                    + (closed.think().isZero() ? "" : " (think time " + Figures.duration(closed.think().mean() / 1e9) + ")");
+                    + (closed.think().isZero()
+                            ? ""
+                            : " (think time " + Figures.duration(closed.think().mean() / 1e9) + ")");
         }
         boolean usesKeys = load.transactions().stream().anyMatch(each -> each.script() == null);
         return arrivals + " from " + (load.zone() == null ? load.region() : load.zone()) + ", "
@@ -60,7 +65,8 @@ public final class ScenarioInputs {
                 .limit(TRANSACTIONS_NAMED)
                 .map(each -> Figures.share(each.weight() / total) + " " + each.name() + " (" + rows(each) + ")")
                 .toList();
-        return String.join(", ", named) + (mix.size() > named.size() ? " and " + (mix.size() - named.size()) + " more" : "");
+        return String.join(", ", named)
+                + (mix.size() > named.size() ? " and " + (mix.size() - named.size()) + " more" : "");
     }
 
     private static String rows(TransactionSpec type) {
@@ -74,7 +80,8 @@ public final class ScenarioInputs {
         String skew = switch (keys.kind()) {
             case UNIFORM -> keys.equals(KeysSpec.DEFAULT) ? " (default)" : "";
             case ZIPF -> " (Zipf, skew " + Figures.digits(keys.skew()) + ")";
-            case HOTSPOT -> " (" + Figures.share(keys.hotShare()) + " on " + Figures.counted(keys.hotKeys(), "hot key") + ")";
+            case HOTSPOT ->
+                " (" + Figures.share(keys.hotShare()) + " on " + Figures.counted(keys.hotKeys(), "hot key") + ")";
         };
         return Figures.counted(keys.space(), "key") + skew;
     }
@@ -85,10 +92,13 @@ public final class ScenarioInputs {
         int pool = load.connections().pool();
         PoolSource source = load.client().poolOrigin().source();
         (source == PoolSource.FITTED ? defaults : stated)
-                .add(pool == WorkloadSpec.ConnectionsSpec.POOL_MAX
-                        ? "an unlimited pool"
-                        : "a pool of " + Figures.count(pool)
-                                + (source == PoolSource.LIBRARY ? " (the library's default for one process)" : ""));
+                .add(
+                        pool == WorkloadSpec.ConnectionsSpec.POOL_MAX
+                                ? "an unlimited pool"
+                                : "a pool of " + Figures.count(pool)
+                                        + (source == PoolSource.LIBRARY
+                                                ? " (the library's default for one process)"
+                                                : ""));
         (load.retry().equals(RetrySpec.DEFAULT) ? defaults : stated).add(retries(load.retry()));
         if (load.timeoutNanos() == WorkloadSpec.NONE) {
             defaults.add("no timeout");

@@ -43,7 +43,8 @@ public final class AdviceChecks {
                     .noneMatch(
                             each -> unmet.contains(each.failure()) && each.effect() != null && each.verdict() == null);
             SystemFile pasted = Assessments.system(PastedFixTest.pasted(text, option.patch()), Assessments.FEW_RUNS);
-            assertThat(FileEdits.between(Assessments.system(text, Assessments.FEW_RUNS).file(), pasted.file()))
+            assertThat(FileEdits.between(
+                            Assessments.system(text, Assessments.FEW_RUNS).file(), pasted.file()))
                     .as("the printed lines make the edits")
                     .containsExactlyInAnyOrderElementsOf(option.edits());
             if (option.screened()) {

@@ -28,7 +28,8 @@ final class AnswerChecks {
                         "again",
                         "not-tested"))
                 .allMatch(id -> html.contains("id=\"" + id + "\""));
-        assertThat(html.contains("id=\"margins\"") || result.stage() != AssessmentStage.END).isTrue();
+        assertThat(html.contains("id=\"margins\"") || result.stage() != AssessmentStage.END)
+                .isTrue();
         if (result.findings().size() <= 2) {
             assertThat(List.of(html.substring(html.indexOf("<body>")), markdown))
                     .allSatisfy(each ->

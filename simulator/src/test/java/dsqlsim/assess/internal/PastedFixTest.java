@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
 /** The fix follows from the finding, and its printed lines give the changed system. */
 class PastedFixTest {
 
-    private static final Pattern PLACE =
-            Pattern.compile("# (Add after|Replace|Delete) lines? (\\d+)(?: to (\\d+))?.*");
+    private static final Pattern PLACE = Pattern.compile("# (Add after|Replace|Delete) lines? (\\d+)(?: to (\\d+))?.*");
 
     private static final String BLOCK = """
             # The shop.
@@ -55,7 +54,9 @@ class PastedFixTest {
 
     private static final List<Consumer<YamlMap>> CHANGES = List.of(
             file -> file.list("workload").maps().get(0).put("timeout", "2s"),
-            file -> file.list("workload").maps().forEach(each -> each.map("connections").put("pool", 40)),
+            file -> file.list("workload")
+                    .maps()
+                    .forEach(each -> each.map("connections").put("pool", 40)),
             file -> file.list("workload").maps().forEach(each -> each.remove("client")),
             file -> file.map("settings").put("backup.point-in-time", "on"),
             file -> file.map("settings").remove("backup.every"),
@@ -65,7 +66,8 @@ class PastedFixTest {
     static String pasted(String text, List<LineEdit> patch) {
         List<String> lines = new ArrayList<>(text.lines().toList());
         int at = 0;
-        for (String printed : patch.stream().flatMap(each -> each.printed().stream()).toList()) {
+        for (String printed :
+                patch.stream().flatMap(each -> each.printed().stream()).toList()) {
             Matcher place = PLACE.matcher(printed);
             if (place.matches()) {
                 int last = Integer.parseInt(place.group(place.group(3) == null ? 2 : 3));
@@ -91,7 +93,9 @@ class PastedFixTest {
                 }
                 List<LineEdit> patch = LineEdits.of(text, Document.editable(text), after);
 
-                assertThat(FileEdits.between(after, Document.editable(pasted(text, patch)))).as(text).isEmpty();
+                assertThat(FileEdits.between(after, Document.editable(pasted(text, patch))))
+                        .as(text)
+                        .isEmpty();
                 if (!text.startsWith("{")) {
                     String untouched = text.contains("jobs") ? "name: jobs" : "dsqlsim";
                     assertThat(patch.toString()).as(text).doesNotContain(untouched);
@@ -107,7 +111,8 @@ class PastedFixTest {
         YamlMap after = before.copy();
         after.map("settings").put("backup.every", "1h");
 
-        assertThat(LineEdits.of(BLOCK, before, after)).containsExactly(new LineEdit(12, 1, List.of("  backup.every: 1h")));
+        assertThat(LineEdits.of(BLOCK, before, after))
+                .containsExactly(new LineEdit(12, 1, List.of("  backup.every: 1h")));
     }
 
     @Test
@@ -127,7 +132,8 @@ class PastedFixTest {
         AssessmentResult result = AdviceChecks.check(text, List.of("f"), AssessmentStage.ADVICE);
 
         assertThat(result.advice().options().get(0).edits()).containsExactly("workload.jobs.timeout: 2s");
-        assertThat(terminal(result)).contains("only for 'jobs'", "\n" + text.lines().toList().get(5).replace("}}", "}, timeout: 2s}\n"));
+        assertThat(terminal(result))
+                .contains("only for 'jobs'", "\n" + text.lines().toList().get(5).replace("}}", "}, timeout: 2s}\n"));
     }
 
     @Test

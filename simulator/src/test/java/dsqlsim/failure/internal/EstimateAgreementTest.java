@@ -133,8 +133,15 @@ class EstimateAgreementTest {
         boolean global = topology.contains("global");
         boolean dsql = topology.startsWith("dsql");
         String fault = multi
-                ? oneOf(random, "region-outage: us-east-1", "region-outage: us-east-2", "partition: {isolate: [us-east-2]}")
-                : oneOf(random, "zone-outage: us-east-1a", "crash: {role: " + (dsql ? "adjudicator-leader}" : "writer}"));
+                ? oneOf(
+                        random,
+                        "region-outage: us-east-1",
+                        "region-outage: us-east-2",
+                        "partition: {isolate: [us-east-2]}")
+                : oneOf(
+                        random,
+                        "zone-outage: us-east-1a",
+                        "crash: {role: " + (dsql ? "adjudicator-leader}" : "writer}"));
         if (global) {
             fault = "region-outage: us-east-1";
         } else if (random.nextInt(4) == 0) {
@@ -150,7 +157,10 @@ class EstimateAgreementTest {
         String limit = dsql
                 ? oneOf(random, "router.max-connections: " + quota, "router.connect-burst: " + quota)
                 : "engine.max-connections: " + quota;
-        String keys = oneOf(random, "space: " + random.nextInt(500, 20_000), "space: 100000, distribution: hotspot, hot-share: 20%, hot-keys: 200");
+        String keys = oneOf(
+                random,
+                "space: " + random.nextInt(500, 20_000),
+                "space: 100000, distribution: hotspot, hot-share: 20%, hot-keys: 200");
         return String.join(
                 "\n",
                 "dsqlsim: 1",
@@ -169,7 +179,9 @@ class EstimateAgreementTest {
                 "    timeout: " + oneOf(random, "1s", "2s", "5s"),
                 "    retry: {attempts: " + random.nextInt(1, 6) + "}",
                 "    connections: {pool: " + pool
-                        + (trait.equals("expiry") ? ", max-age: " + random.nextInt(seconds / 8, 3 * seconds / 4) + "s}" : "}"),
+                        + (trait.equals("expiry")
+                                ? ", max-age: " + random.nextInt(seconds / 8, 3 * seconds / 4) + "s}"
+                                : "}"),
                 multi ? "    routing: {failover: [us-east-2]}" : "",
                 "faults: [{at: " + at + "s" + repair + ", " + fault + "}]",
                 global ? "operations: [{at: " + (at + 2) + "s, failover: {to: us-east-2}}]" : "",
@@ -189,7 +201,9 @@ class EstimateAgreementTest {
             if (value != null && Double.isFinite(value)) {
                 // The rounded limit must stay on the side that the exact run misses.
                 double limit = each.contains("<") ? Math.floor(value * 1e6) / 1e6 : Math.ceil(value * 1e6) / 1e6;
-                text.append("  - ").append(String.format(Locale.ROOT, each, limit)).append('\n');
+                text.append("  - ")
+                        .append(String.format(Locale.ROOT, each, limit))
+                        .append('\n');
             }
         }
         return text.toString();
@@ -211,7 +225,8 @@ class EstimateAgreementTest {
 
     private static RunResult run(String text, List<String> overrides) throws InvalidScenario {
         Scenario scenario = ScenarioReader.read("system.yaml", text, overrides);
-        return Experiment.run(scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD.withoutChecks());
+        return Experiment.run(
+                scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD.withoutChecks());
     }
 
     private static Verdict verdict(RunResult result) {

@@ -61,30 +61,37 @@ class EstimatedRunTest {
         assertThat(sampled.workloads().get(0).pool().needed())
                 .isCloseTo(brief.workloads().get(0).pool().needed(), withinPercentage(15));
         assertThat(sampled.cost().total()).isCloseTo(brief.cost().total(), withinPercentage(10));
-        assertThat(sampled.metrics().get("abort-rate")).isCloseTo(brief.metrics().get("abort-rate"), withinPercentage(40));
+        assertThat(sampled.metrics().get("abort-rate"))
+                .isCloseTo(brief.metrics().get("abort-rate"), withinPercentage(40));
         List<Double> committed = sampled.timeline().series().stream()
                 .filter(each -> each.name().equals("committed"))
                 .findFirst()
                 .orElseThrow()
                 .values();
         for (int from = 0; from < committed.size(); from += 50) {
-            assertThat(committed.subList(from, from + 50).stream().mapToDouble(each -> each / 50).sum())
+            assertThat(committed.subList(from, from + 50).stream()
+                            .mapToDouble(each -> each / 50)
+                            .sum())
                     .isCloseTo(2_000, withinPercentage(20));
         }
     }
 
     @Test
     void onlyClearCallsGetAVerdict() throws InvalidScenario {
-        RunResult result = run(scenario(
-                "objectives={rto: 5s, rpo: 0s}",
-                "expect=[lost == 0, throughput > 1000/s, throughput < 1000/s, throughput > 1950/s, aborts-on(main) > 0, duplicates == 0]"));
+        RunResult result = run(
+                scenario(
+                        "objectives={rto: 5s, rpo: 0s}",
+                        "expect=[lost == 0, throughput > 1000/s, throughput < 1000/s, throughput > 1950/s, aborts-on(main) > 0, duplicates == 0]"));
 
         assertThat(result.expectations())
                 .extracting(ExpectationResult::verdict)
-                .containsExactly(Verdict.MET, Verdict.MET, Verdict.MISSED, Verdict.UNKNOWN, Verdict.MET, Verdict.UNKNOWN);
+                .containsExactly(
+                        Verdict.MET, Verdict.MET, Verdict.MISSED, Verdict.UNKNOWN, Verdict.MET, Verdict.UNKNOWN);
         assertThat(Judge.objectives(result.faults(), result.workloads())).isEqualTo(Verdict.UNKNOWN);
         assertThat(result.run().estimate().closeCalls()).containsExactly("the RTO is close to its limit");
-        assertThat(result.run().estimate().exact()).startsWith("dsqlsim run system.yaml").doesNotContain("estimate");
+        assertThat(result.run().estimate().exact())
+                .startsWith("dsqlsim run system.yaml")
+                .doesNotContain("estimate");
         assertThat(result.safety())
                 .extracting(SafetyResult::check)
                 .doesNotContainAnyElementsOf(result.run().estimate().omittedChecks());
@@ -113,7 +120,8 @@ class EstimatedRunTest {
             Architecture design = scenario.topology().design();
             Scenario sparse = new EstimatedRun(scenario, design).simulated();
 
-            assertThat(ShortRun.of(sparse, design, 1, Options.STANDARD, Shortening.SETTLED).settled())
+            assertThat(ShortRun.of(sparse, design, 1, Options.STANDARD, Shortening.SETTLED)
+                            .settled())
                     .isEqualTo(pool == 100);
         }
     }
