@@ -16,5 +16,8 @@ addEventListener('fetch', event => {
     } catch (offline) {
       return await cache.match(event.request, {ignoreSearch: true}) ?? Response.error();
     }
-  }));
+  }).then(response => response.ok && event.request.url.endsWith('/frame.html') ? sandboxed(response) : response));
 });
+
+/** The frame of a report shows nothing unless it is in a sandbox. */
+const sandboxed = ({body}) => new Response(body, {headers: {'Content-Type': 'text/html', 'Content-Security-Policy': 'sandbox allow-scripts'}});

@@ -45,7 +45,8 @@ export function markStale(run, comparison, assessment) {
 export function showReport(id, title, report, file) {
   const frame = make('iframe');
   frame.title = title;
-  frame.setAttribute('sandbox', 'allow-scripts');
+  // A frame with this attribute bypasses the offline cache, so offline.js sets the same sandbox in a header.
+  if (navigator.serviceWorker?.controller?.scriptURL !== new URL('offline.js', location.href).href) frame.setAttribute('sandbox', 'allow-scripts');
   frame.addEventListener('load', () => frame.contentWindow.postMessage(report, '*'), {once: true});
   frame.src = 'frame.html';
   $(id).replaceChildren(frame);
