@@ -206,8 +206,8 @@ public final class SweepReport {
     private boolean differs(Point a, Point b, String metric) {
         double before = a.series().mean(metric);
         boolean large = Math.abs(b.series().mean(metric) - before) > (asked.isEmpty() ? NOTABLE : FLAT) * before;
-        return (large || a.isLowerBound(metric) != b.isLowerBound(metric))
-                && (a.summary().attempts() == 0 || new Significance(a.series(), b.series()).trend(metric) != 0);
+        boolean measurable = a.summary().attempts() == 0 || new Significance(a.series(), b.series()).trend(metric) != 0;
+        return (large && measurable) || a.isLowerBound(metric) != b.isLowerBound(metric);
     }
 
     private boolean isMissing(String metric) {

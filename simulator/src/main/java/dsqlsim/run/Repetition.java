@@ -107,14 +107,11 @@ public final class Repetition {
             if (replication == 0) {
                 whole.result();
             }
-            return new Kept(
-                    replication == 0 ? whole : null,
-                    whole.scalars(),
-                    whole.judged(),
-                    whole.seed(),
-                    replication < Replications.SAMPLES_MAX ? whole.longestOutages() : Map.of(),
-                    replication < Replications.SAMPLES_MAX ? whole.settledStates() : Map.of(),
-                    whole.summary());
+            boolean listed = replication < Replications.SAMPLES_MAX;
+            Map<String, RecoveryTime> outages = listed ? whole.longestOutages() : Map.of();
+            Map<String, SettledState> states = listed ? whole.settledStates() : Map.of();
+            Trial first = replication == 0 ? whole : null;
+            return new Kept(first, whole.scalars(), whole.judged(), whole.seed(), outages, states, whole.summary());
         }
 
         public RunVerdict verdict() {
@@ -283,11 +280,8 @@ public final class Repetition {
                 worst = r;
             }
         }
-        if (worst == 0) {
-            return first;
-        }
-        SafetyResult its = all.evidence(which, worst);
-        return its.verdict() == SafetyVerdict.OK
+        SafetyResult its = worst == 0 ? first : all.evidence(which, worst);
+        return worst == 0 || its.verdict() == SafetyVerdict.OK
                 ? its
                 : its.found("in replication " + worst + ", which has the seed " + all.seed(worst));
     }
