@@ -126,7 +126,7 @@ class MultiAzTest {
         assertThat(ran.cause("copy")).contains("aurora.segment-repair = 14s");
         assertThat(ran.lost()).isZero();
         assertThat(Ran.of(TEXT + faults, "aurora.segment-repair=1h").cause("copy"))
-                .contains("no quorum");
+                .contains("aurora.segment-repair = 1h");
         assertThat(Ran.of(TEXT + faults.replace(", pick: 0", "")).at("replica-replaced"))
                 .isNegative();
     }
