@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Lists the faults that can have caused an outage. Timing only rules faults out; {@link FaultExperiments} decides among the rest. */
-final class Attribution {
-    private final List<Injection> injections;
-    private final long withinNanos;
+record Attribution(List<Injection> injections, long withinNanos) {
 
     /**
      * An outage as it is charged to one fault.
@@ -19,11 +17,6 @@ final class Attribution {
      * @param certainUntil the fault certainly caused the outage up to this time; another fault may explain the rest
      */
     record Charge(ServiceOutage outage, List<Injection> causes, long certainUntil) {}
-
-    Attribution(List<Injection> injections, long withinNanos) {
-        this.injections = injections;
-        this.withinNanos = withinNanos;
-    }
 
     /**
      * The injections that can have caused or prolonged an outage, at most one per fault and in the order of time. An outage that starts

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
 
 /**
@@ -27,7 +28,7 @@ final class AvailabilityByTime {
     private long cellNanos = 100_000_000L;
     private int cells = 16;
     private long runEnd;
-    private IntFunction<List<List<ServiceOutage>>> outagesOf = workload -> List.of();
+    private IntFunction<List<ServiceOutage>> outagesOf = workload -> List.of();
 
     AvailabilityByTime(MeasurePlan plan) {
         this.plan = plan;
@@ -45,8 +46,8 @@ final class AvailabilityByTime {
         failed[workload][cell] += succeeded ? 0 : weight;
     }
 
-    /** Ends the run. {@code outages} gives, for a workload, one ordered list of outages per series. */
-    void finish(long end, IntFunction<List<List<ServiceOutage>>> outages) {
+    /** Ends the run. {@code outages} gives the outages of all series of a workload. */
+    void finish(long end, IntFunction<List<ServiceOutage>> outages) {
         runEnd = end;
         outagesOf = outages;
     }
@@ -81,7 +82,7 @@ final class AvailabilityByTime {
     }
 
     private DowntimeCurve curve(Scope scope) {
-        List<List<DownPeriod>> layers = new ArrayList<>();
+        List<DownPeriod> spans = new ArrayList<>();
         long[] total = new long[cells];
         long[] bad = new long[cells];
         boolean[] inOutage = new boolean[cells];
@@ -93,18 +94,14 @@ final class AvailabilityByTime {
                 total[cell] += finished[w][cell];
                 bad[cell] += failed[w][cell];
             }
-            for (List<ServiceOutage> series : outagesOf.apply(w)) {
-                List<DownPeriod> layer = new ArrayList<>();
-                for (ServiceOutage each : series) {
-                    long to = Math.min(each.to(), runEnd);
-                    layer.add(new DownPeriod(each.from(), to, each.unserved()));
-                    Arrays.fill(inOutage, cell(each.from()), Math.min(cells, cell(to) + 1), true);
-                }
-                layers.add(layer);
+            for (ServiceOutage each : outagesOf.apply(w)) {
+                long to = Math.min(each.to(), runEnd);
+                spans.add(new DownPeriod(each.from(), to, each.unserved()));
+                Arrays.fill(inOutage, cell(each.from()), Math.min(cells, cell(to) + 1), true);
             }
         }
-        layers.add(failures(total, bad, inOutage));
-        return new DowntimeCurve(layers);
+        spans.addAll(failures(total, bad, inOutage));
+        return new DowntimeCurve(spans);
     }
 
     private int cell(long time) {
@@ -135,33 +132,21 @@ final class AvailabilityByTime {
 
         private final double[] before;
 
-        DowntimeCurve(List<List<DownPeriod>> layers) {
-            long[] ends = new long[2 * layers.stream().mapToInt(List::size).sum()];
-            int count = 0;
-            for (List<DownPeriod> layer : layers) {
-                for (DownPeriod span : layer) {
-                    ends[count++] = span.from;
-                    ends[count++] = span.to;
+        DowntimeCurve(List<DownPeriod> spans) {
+            TreeSet<Long> ends = new TreeSet<>();
+            for (DownPeriod span : spans) {
+                ends.add(span.from);
+                ends.add(span.to);
+            }
+            times = ends.stream().mapToLong(Long::longValue).toArray();
+            shares = new double[times.length];
+            before = new double[times.length];
+            for (DownPeriod span : spans) {
+                for (int i = Arrays.binarySearch(times, span.from); times[i] < span.to; i++) {
+                    shares[i] = Math.max(shares[i], span.share);
                 }
             }
-            Arrays.sort(ends);
-            count = 0;
-            for (long time : ends) {
-                if (count == 0 || ends[count - 1] != time) {
-                    ends[count++] = time;
-                }
-            }
-            times = Arrays.copyOf(ends, count);
-            shares = new double[count];
-            before = new double[count];
-            for (List<DownPeriod> layer : layers) {
-                for (DownPeriod span : layer) {
-                    for (int i = Arrays.binarySearch(times, span.from); times[i] < span.to; i++) {
-                        shares[i] = Math.max(shares[i], span.share);
-                    }
-                }
-            }
-            for (int i = 1; i < count; i++) {
+            for (int i = 1; i < times.length; i++) {
                 before[i] = before[i - 1] + shares[i - 1] * (times[i] - times[i - 1]);
             }
         }

@@ -191,16 +191,17 @@ final class ClientCounts implements Observer {
         return withoutFault[workload];
     }
 
-    private List<List<ServiceOutage>> outagesOf(int workload, RunOutages outages) {
-        List<List<ServiceOutage>> all = new ArrayList<>();
+    private List<ServiceOutage> outagesOf(int workload, RunOutages outages) {
+        List<ServiceOutage> all = new ArrayList<>();
         for (MeasuredSeries each : outages.ofClients()) {
             if (each.id().carriesMix() && each.id().workload() == workload) {
-                all.addAll(List.of(each.outages(), each.tolerated()));
+                all.addAll(each.outages());
+                all.addAll(each.tolerated());
             }
         }
         ServiceOutage own = withoutFault[workload];
         if (own != null) {
-            all.add(List.of(own.endingAt(own.lastEvidence())));
+            all.add(own.endingAt(own.lastEvidence()));
         }
         return all;
     }
@@ -235,8 +236,8 @@ final class ClientCounts implements Observer {
     /** The share of a phase for which some clients were served; null if they neither sent a request nor had an outage in it. */
     Double availabilityByTime(Scope scope, int phase) {
         double downtime = 0;
-        for (long[] period : phases.periods(phase, runEnd)) {
-            downtime += byTime.downtime(scope, period[0], period[1]);
+        for (Period period : phases.periods(phase, runEnd)) {
+            downtime += byTime.downtime(scope, period.from(), period.to());
         }
         long offered = 0;
         for (int w = 0; w < tallies.size(); w++) {

@@ -81,7 +81,7 @@ final class ClientMetrics {
                 of("duplicates", Unit.COUNT, "transactions that took effect more than once", tally ->
                         (double) tally.duplicates)));
         for (Operation operation : Operation.values()) {
-            all.addAll(StatisticMetrics.of(
+            all.addAll(statistics(
                     "latency." + operation.label(),
                     operation.label() + " latency at the client"
                             + (operation == Operation.COMMIT ? ", for transactions that write or lock" : ""),
@@ -122,23 +122,19 @@ final class ClientMetrics {
     }
 
     /** The metrics of a series of times, one for each of its statistics. */
-    static final class StatisticMetrics {
-        private StatisticMetrics() {}
-
-        static List<Metric> of(
-                String name, String description, Function<RunPart, Latency> series, Argument... arguments) {
-            List<Metric> all = new ArrayList<>();
-            for (String statistic : Latency.STATISTICS) {
-                boolean chance = statistic.equals("max") || statistic.equals("p99.9");
-                all.add(Metric.of(
-                                name + "." + statistic,
-                                Unit.DURATION,
-                                description + ", " + statistic,
-                                part -> series.apply(part).statistic(statistic, part.measures.tail))
-                        .by(arguments)
-                        .better(chance ? Better.NEITHER : Better.LOWER));
-            }
-            return all;
+    static List<Metric> statistics(
+            String name, String description, Function<RunPart, Latency> series, Argument... arguments) {
+        List<Metric> all = new ArrayList<>();
+        for (String statistic : Latency.STATISTICS) {
+            boolean chance = statistic.equals("max") || statistic.equals("p99.9");
+            all.add(Metric.of(
+                            name + "." + statistic,
+                            Unit.DURATION,
+                            description + ", " + statistic,
+                            part -> series.apply(part).statistic(statistic, part.measures.tail))
+                    .by(arguments)
+                    .better(chance ? Better.NEITHER : Better.LOWER));
         }
+        return all;
     }
 }

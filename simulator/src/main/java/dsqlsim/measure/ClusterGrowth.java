@@ -204,14 +204,11 @@ final class ClusterGrowth {
 
     /** The longest catch-up with the surges among some faults, in seconds. It is infinite if one never came, and null without a surge. */
     Double catchUp(List<Integer> faults) {
-        Double longest = null;
-        for (int fault : faults) {
-            for (SurgeResponse each : surges(fault)) {
-                double seconds = each.catchUp() == null ? Double.POSITIVE_INFINITY : each.catchUp();
-                longest = longest == null ? seconds : Math.max(longest, seconds);
-            }
-        }
-        return longest;
+        return faults.stream()
+                .flatMap(fault -> surges(fault).stream())
+                .map(each -> each.catchUp() == null ? Double.POSITIVE_INFINITY : each.catchUp())
+                .max(Double::compare)
+                .orElse(null);
     }
 
     private List<SurgeResponse> surges(int fault) {

@@ -175,9 +175,11 @@ final class ContentionCounts {
                 nameIn(tables, blame.table),
                 count[0])));
         pairs.sort((a, b) -> Long.compare(b.aborts(), a.aborts()));
-        List<RowAborts> rows = new ArrayList<>();
-        hotRows.forEachBlamed((row, aborts) ->
-                rows.add(new RowAborts(tables.get(subjects.tableOf(row)), subjects.keyOf(row), aborts)));
+        List<RowAborts> rows = hotRows.hottest().stream()
+                .filter(each -> each.aborts() > 0)
+                .map(each -> new RowAborts(
+                        tables.get(subjects.tableOf(each.row())), subjects.keyOf(each.row()), each.aborts()))
+                .toList();
         return new Contention(names.stream().map(this::transaction).toList(), tables(pairs), rows, pairs, injected);
     }
 

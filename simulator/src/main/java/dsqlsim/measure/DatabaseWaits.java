@@ -8,20 +8,18 @@ import java.util.List;
 final class DatabaseWaits {
     /** The series, in the order of results. */
     enum WaitKind {
-        READ("read-wait", true, 0),
-        LOCK("lock-wait", true, 1),
-        COMMIT("commit-wait", false, 2),
-        QUORUM("quorum-wait", false, 3),
-        REPLICATION("replication-lag", true, 4);
+        READ("read-wait", true),
+        LOCK("lock-wait", true),
+        COMMIT("commit-wait", false),
+        QUORUM("quorum-wait", false),
+        REPLICATION("replication-lag", true);
 
         final String label;
         final boolean regional;
-        final int index;
 
-        WaitKind(String label, boolean regional, int index) {
+        WaitKind(String label, boolean regional) {
             this.label = label;
             this.regional = regional;
-            this.index = index;
         }
     }
 
@@ -48,11 +46,7 @@ final class DatabaseWaits {
 
     /** The run is over. */
     void finish() {
-        for (WaitKind kind : WaitKind.values()) {
-            for (int region = 0; region < regions; region++) {
-                latency(Phases.WHOLE, kind, region).add(latency(Phases.BEFORE, kind, region));
-            }
-        }
+        waits.forEach(each -> each.add(Phases.WHOLE, Phases.BEFORE));
     }
 
     /** Of one region, or of all when it is -1. */
@@ -68,6 +62,6 @@ final class DatabaseWaits {
     }
 
     private Latency latency(int phase, WaitKind kind, int region) {
-        return waits.get(kind.index * regions + region).get(phase);
+        return waits.get(kind.ordinal() * regions + region).get(phase);
     }
 }

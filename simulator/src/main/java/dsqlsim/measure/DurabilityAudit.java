@@ -61,10 +61,7 @@ public final class DurabilityAudit {
 
     /** Makes each commit count as so many real ones. */
     void weighWith(double commits) {
-        unexplained.weight = commits;
-        for (Loss each : byFault) {
-            each.weight = commits;
-        }
+        losses().forEach(each -> each.weight = commits);
     }
 
     /** Sets the listener that is told of each lost commit. */
@@ -177,11 +174,7 @@ public final class DurabilityAudit {
 
     /** Commits lost by any fault or none, apart from those that a restore was meant to discard. */
     public long lost() {
-        long sum = unexplained.unintended();
-        for (Loss loss : byFault) {
-            sum += loss.unintended();
-        }
-        return sum;
+        return losses().stream().mapToLong(Loss::unintended).sum();
     }
 
     /** Recent acknowledged commits that no working component could produce at the end of the run. */

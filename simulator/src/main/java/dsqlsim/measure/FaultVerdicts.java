@@ -11,14 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Hands the measurements of each fault to {@link Judge}, and finds outages that no objective covers. */
-final class FaultVerdicts {
-    private final MeasurePlan plan;
-    private final List<ObjectiveTarget> objectives;
-
-    FaultVerdicts(MeasurePlan plan, List<ObjectiveTarget> objectives) {
-        this.plan = plan;
-        this.objectives = objectives;
-    }
+record FaultVerdicts(MeasurePlan plan, List<ObjectiveTarget> objectives) {
 
     /** The verdict by the objective for the fault's type of disruption; null if there is no such objective. */
     ObjectiveResult judge(int fault, FaultRecovery recovery, Loss loss) {

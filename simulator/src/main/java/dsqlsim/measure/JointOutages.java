@@ -2,6 +2,8 @@ package dsqlsim.measure;
 
 import dsqlsim.report.Figures;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -44,15 +46,11 @@ final class JointOutages {
 
     /** Returns a warning about the longest joint outage; none without one. */
     static List<String> warnings(FaultExperiments recoveries) {
-        JointOutage longest = null;
-        for (JointOutage each : of(recoveries)) {
-            if (longest == null || each.seconds() > longest.seconds()) {
-                longest = each;
-            }
-        }
-        if (longest == null) {
+        List<JointOutage> all = of(recoveries);
+        if (all.isEmpty()) {
             return List.of();
         }
+        JointOutage longest = Collections.max(all, Comparator.comparingDouble(JointOutage::seconds));
         String faults = longest.faults.stream().map(each -> "'" + each + "'").collect(Collectors.joining(", "));
         return List.of("The faults " + faults + " overlap. Together they caused an outage of "
                 + Figures.duration(longest.seconds()) + " in "

@@ -54,7 +54,7 @@ final class LeaderChanges implements Observer {
     @Override
     public void happened(String type, int node, int shard, long epoch, long now) {
         if (type.equals(EventTypes.ELECTED)) {
-            elected(shard, epoch, now);
+            leads(shard, node, epoch, now);
         } else if ((type.startsWith(EventTypes.LEADER_LOST) || type.equals(EventTypes.HAND_OVER))
                 && find(shard) == null) {
             Change change = new Change(shard, now, epoch, cause(type));
@@ -66,17 +66,13 @@ final class LeaderChanges implements Observer {
     }
 
     /** The successor's own word, and for designs that elect and lead in one step its leadership. */
-    private void elected(int shard, long epoch, long now) {
+    @Override
+    public void leads(int shard, int node, long epoch, long now) {
         Change change = find(shard);
         if (change != null && epoch > change.lostEpoch && epoch > change.epoch) {
             change.epoch = epoch;
             change.electedAt = now;
         }
-    }
-
-    @Override
-    public void leads(int shard, int node, long epoch, long now) {
-        elected(shard, epoch, now);
     }
 
     @Override

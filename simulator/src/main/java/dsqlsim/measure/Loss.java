@@ -6,6 +6,7 @@ import dsqlsim.report.FaultResult.LostTransaction;
 import dsqlsim.report.FaultResult.RecoveryPoint;
 import dsqlsim.txn.RestoredCluster.Damage;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleUnaryOperator;
@@ -17,19 +18,7 @@ final class Loss {
     private static final long NEVER = -1;
 
     /** An acknowledged commit that is gone. */
-    private static final class Lost {
-        final long attempt;
-        final long acknowledgedAt;
-        final int workload;
-        final int[] rows;
-
-        Lost(long attempt, long acknowledgedAt, int workload, int[] rows) {
-            this.attempt = attempt;
-            this.acknowledgedAt = acknowledgedAt;
-            this.workload = workload;
-            this.rows = rows;
-        }
-    }
+    private record Lost(long attempt, long acknowledgedAt, int workload, List<Integer> rows) {}
 
     private final List<Lost> shown = new ArrayList<>();
     private long lost;
@@ -87,7 +76,7 @@ final class Loss {
 
     void lost(long attempt, long acknowledgedAt, int workload, int[] rows) {
         if (unintended++ == 0) {
-            firstUnintended = new Lost(attempt, acknowledgedAt, workload, rows);
+            firstUnintended = new Lost(attempt, acknowledgedAt, workload, List.of());
         }
         rolledBack(attempt, acknowledgedAt, workload, rows);
     }
@@ -99,7 +88,8 @@ final class Loss {
         latestLost = Math.max(latestLost, Math.max(interruptedAt, acknowledgedAt));
         gone(acknowledgedAt);
         if (shown.size() < SHOWN) {
-            shown.add(new Lost(attempt, acknowledgedAt, workload, rows));
+            List<Integer> written = Arrays.stream(rows).boxed().toList();
+            shown.add(new Lost(attempt, acknowledgedAt, workload, written));
         }
     }
 
@@ -241,14 +231,10 @@ final class Loss {
     }
 
     private static LostTransaction transaction(Lost lost, MeasurePlan plan, IntFunction<String> keys) {
-        List<String> written = new ArrayList<>();
-        for (int row : lost.rows) {
-            written.add(keys.apply(row));
-        }
         return new LostTransaction(
                 Long.toString(lost.attempt),
                 plan.workloads().get(lost.workload).name(),
                 lost.acknowledgedAt / 1e9,
-                written);
+                lost.rows.stream().map(keys::apply).toList());
     }
 }

@@ -20,8 +20,10 @@ public final class Measures {
     private static final Pattern NAME = Pattern.compile("([^( ]+)(?:\\((.+)\\))?(?: during (.+))?");
 
     private final Recorder recorder;
-    private final List<SafetyResult> safety;
-    private final Double cost;
+    final List<SafetyResult> safety;
+    /** US dollars a month; null if the run gives no estimate. */
+    final Double cost;
+
     private final Map<PhaseClients, Tally> tallies = new HashMap<>(); // Looked up, never iterated.
 
     /** The factor on the tail of each percentile. */
@@ -101,10 +103,8 @@ public final class Measures {
 
     /** The verdict of a safety check as results write it. */
     public String verdict(String check) {
-        return safety.stream()
-                .filter(result -> result.check().equals(check))
+        return check(check)
                 .map(result -> result.verdict().name().toLowerCase(Locale.ROOT).replace('_', '-'))
-                .findFirst()
                 .orElse("unknown");
     }
 
@@ -142,12 +142,9 @@ public final class Measures {
         return ids;
     }
 
-    List<SafetyResult> safety() {
-        return safety;
-    }
-
-    Double cost() {
-        return cost;
+    /** The findings of a safety check; empty if it did not run. */
+    Optional<SafetyResult> check(String id) {
+        return safety.stream().filter(result -> result.check().equals(id)).findFirst();
     }
 
     /** Sums over workloads merge histograms: once is enough. */

@@ -97,14 +97,8 @@ final class Occupancy {
             high = low - 1;
             low = Math.max(0, high - step);
         }
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (cells[middle] < cell) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
+        int found = Arrays.binarySearch(cells, low, high, cell);
+        low = found >= 0 ? found : -found - 1;
         if (low == size || cells[low] != cell) {
             cells = inserted(cells, low, cell);
             requests = inserted(requests, low, 0);

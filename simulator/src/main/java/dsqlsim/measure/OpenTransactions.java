@@ -63,10 +63,6 @@ final class OpenTransactions {
         return operation[slot];
     }
 
-    int size() {
-        return slots.size();
-    }
-
     /** When the oldest open transaction of a workload was offered; {@link Long#MAX_VALUE} without one. */
     long oldest(int workload) {
         return oldest[workload] == NONE ? Long.MAX_VALUE : offeredAt[oldest[workload]];

@@ -5,16 +5,7 @@ import dsqlsim.measure.FaultWindows.Injection;
 import java.util.function.LongPredicate;
 
 /** Applies the {@link ResponseRule} during a run. An operator's action that responds to no fault is a disruption of its own. */
-final class OperatorActions {
-    private final MeasurePlan plan;
-    private final FaultWindows windows;
-    private final LongPredicate clientsAreFailing;
-
-    OperatorActions(MeasurePlan plan, FaultWindows windows, LongPredicate clientsAreFailing) {
-        this.plan = plan;
-        this.windows = windows;
-        this.clientsAreFailing = clientsAreFailing;
-    }
+record OperatorActions(MeasurePlan plan, FaultWindows windows, LongPredicate clientsAreFailing) {
 
     /** The index of the plan's entry under which an order is measured; -1 if it is harmless or responds to a fault. */
     int disruption(String order, long now) {

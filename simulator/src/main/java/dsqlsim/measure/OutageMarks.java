@@ -129,11 +129,11 @@ final class OutageMarks {
 
     /** The first of some types. */
     long first(String... types) {
-        return marks.stream()
-                .filter(mark -> Arrays.asList(types).contains(mark.type()))
-                .findFirst()
-                .map(this::at)
-                .orElse(NONE);
+        return first(mark -> Arrays.asList(types).contains(mark.type()));
+    }
+
+    private long first(Predicate<Mark> which) {
+        return marks.stream().filter(which).findFirst().map(this::at).orElse(NONE);
     }
 
     /** The last of some types up to a time. */
@@ -142,8 +142,18 @@ final class OutageMarks {
     }
 
     private long last(Predicate<Mark> which) {
+        return last(marks, which);
+    }
+
+    /** The last event from the start of the outage until some time after its end. */
+    private long lastWithin(long afterNanos, Predicate<Mark> which) {
+        return last(
+                all, mark -> mark.at() >= outage.from() && mark.at() - outage.to() <= afterNanos && which.test(mark));
+    }
+
+    private long last(List<Mark> among, Predicate<Mark> which) {
         long at = NONE;
-        for (Mark mark : marks) {
+        for (Mark mark : among) {
             at = which.test(mark) ? at(mark) : at;
         }
         return at;
@@ -223,13 +233,8 @@ final class OutageMarks {
             return first(EventTypes.CANDIDACY, EventTypes.FAILURE_DETECTED);
         }
         int successor = regionOfNode.applyAsInt(marks.get(firstElection()).node());
-        return marks.stream()
-                .filter(mark -> mark.type().equals(EventTypes.FAILURE_DETECTED)
-                        || (mark.type().equals(EventTypes.CANDIDACY)
-                                && regionOfNode.applyAsInt(mark.node()) == successor))
-                .findFirst()
-                .map(this::at)
-                .orElse(NONE);
+        return first(mark -> mark.type().equals(EventTypes.FAILURE_DETECTED)
+                || (mark.type().equals(EventTypes.CANDIDACY) && regionOfNode.applyAsInt(mark.node()) == successor));
     }
 
     /** The time at which a region was evicted, if the new leaders were elected after it. */
@@ -314,16 +319,7 @@ final class OutageMarks {
      * outage, because requests are counted by their start and may wait for the connection that replaces it.
      */
     long closedStale(String type) {
-        long at = NONE;
-        for (Mark mark : all) {
-            boolean meant = mark.type().equals(type)
-                    && mark.at() >= outage.from()
-                    && mark.at() - outage.to() <= POOL_WAIT_NANOS
-                    && plan.workloads().stream()
-                            .anyMatch(load -> load.name().equals(mark.subject()) && load.region() == region);
-            at = meant ? at(mark) : at;
-        }
-        return at;
+        return lastWithin(POOL_WAIT_NANOS, mark -> isOfOwnWorkload(mark, type));
     }
 
     /** The time at which users stopped going to failed instances. The last of them can move after the end of the outage. */
@@ -353,16 +349,7 @@ final class OutageMarks {
     }
 
     private long applicationStep(String type, Predicate<Mark> relevant) {
-        long at = NONE;
-        for (Mark mark : all) {
-            if (mark.at() >= outage.from()
-                    && mark.at() - outage.to() <= OutageRules.RULES.lastingNanos()
-                    && isOfOwnWorkload(mark, type)
-                    && relevant.test(mark)) {
-                at = at(mark);
-            }
-        }
-        return at;
+        return lastWithin(OutageRules.RULES.lastingNanos(), mark -> isOfOwnWorkload(mark, type) && relevant.test(mark));
     }
 
     private boolean isOfOwnWorkload(Mark mark, String type) {
@@ -392,11 +379,8 @@ final class OutageMarks {
 
     /** The last expiry of a stale DNS answer. Clients notice it only with their next connection, which can follow the outage. */
     long cacheExpired() {
-        return all.stream()
-                .filter(mark -> mark.type().equals(EventTypes.DNS_CACHE_EXPIRED))
-                .filter(mark -> mark.at() > outage.from() && mark.at() - outage.to() <= 3 * SECOND_NANOS)
-                .mapToLong(this::at)
-                .max()
-                .orElse(NONE);
+        return lastWithin(
+                3 * SECOND_NANOS,
+                mark -> mark.type().equals(EventTypes.DNS_CACHE_EXPIRED) && mark.at() > outage.from());
     }
 }

@@ -182,47 +182,22 @@ final class Phases {
 
     /** How long a phase lasted, all its stretches together, in a run that ended at {@code end}. */
     long lengthNanos(int phase, long end) {
-        return periods(phase, end).stream()
-                .mapToLong(period -> period[1] - period[0])
-                .sum();
+        return periods(phase, end).stream().mapToLong(Period::nanos).sum();
     }
 
     /** The start and end of each stretch of a phase, in a run that ended at {@code end}. */
-    List<long[]> periods(int phase, long end) {
-        List<long[]> periods = new ArrayList<>();
+    List<Period> periods(int phase, long end) {
+        List<Period> periods = new ArrayList<>();
         for (int i = 0; i < size && starts[i] < end; i++) {
             if (contains(sets[i], phase)) {
-                periods.add(new long[] {starts[i], segmentEnd(i, end)});
+                periods.add(new Period(starts[i], i + 1 < size ? starts[i + 1] : end).until(end));
             }
         }
         return periods;
     }
 
-    /** When a phase first began; -1 if it never did. */
-    long fromNanos(int phase, long end) {
-        for (int i = 0; i < size && starts[i] < end; i++) {
-            if (contains(sets[i], phase)) {
-                return starts[i];
-            }
-        }
-        return -1;
-    }
-
-    /** When a phase last ended; -1 if it never began. */
-    long toNanos(int phase, long end) {
-        long to = -1;
-        for (int i = 0; i < size && starts[i] < end; i++) {
-            to = contains(sets[i], phase) ? segmentEnd(i, end) : to;
-        }
-        return to;
-    }
-
     static boolean contains(int[] set, int phase) {
         return Arrays.binarySearch(set, phase) >= 0;
-    }
-
-    private long segmentEnd(int segment, long end) {
-        return segment + 1 < size ? Math.min(starts[segment + 1], end) : end;
     }
 
     private void replaceFrom(long now) {

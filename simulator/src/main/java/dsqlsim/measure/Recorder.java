@@ -113,7 +113,7 @@ public final class Recorder implements Observer {
 
     /** Sets the source of the widest bound of a region's clocks just now, in seconds. */
     public void clocks(IntToDoubleFunction bound) {
-        timeline.system().clocks(bound);
+        timeline.system.clocks(bound);
     }
 
     /** Sets the transactions and tables on which aborts are blamed. */
@@ -173,7 +173,7 @@ public final class Recorder implements Observer {
 
     @Override
     public void offered(int workload, int region, long transaction, Plan wanted, long now) {
-        timeline.system().advance(now);
+        timeline.system.advance(now);
         clients.offered(workload, region, transaction, wanted, now);
     }
 
@@ -315,12 +315,12 @@ public final class Recorder implements Observer {
 
     @Override
     public void promised(int place, int shard, long floor, long now) {
-        timeline.system().promised(place, shard, floor, now);
+        timeline.system.received(place, shard, floor, now);
     }
 
     @Override
     public void delivered(int place, int shard, long sequence, long timestamp, long attempt, int[] rows, long now) {
-        timeline.system().delivered(place, shard, sequence, timestamp, attempt, rows, now);
+        timeline.system.received(place, shard, timestamp, now);
         clients.delivered(place, shard, sequence, timestamp, attempt, rows, now);
     }
 
@@ -500,8 +500,7 @@ public final class Recorder implements Observer {
     /** The hit ratio of a cache in a region, or everywhere if that is -1; null without a lookup. */
     Double hitRatio(int region, int phase) {
         long hits = cacheReads.count(HIT, region, phase);
-        long all = hits + cacheReads.count(MISS, region, phase);
-        return all == 0 ? null : (Double) ((double) hits / all);
+        return Tally.share(hits, hits + cacheReads.count(MISS, region, phase));
     }
 
     /**
@@ -570,7 +569,7 @@ public final class Recorder implements Observer {
         audit.weighWith(scale.weightOf(TypeScale::writes));
         this.scale = scale;
         clients.slices.scale = scale;
-        clients.realUsage = new RealUsage(scale, phases);
+        clients.realUsage = new RealUsage(scale);
     }
 
     /** Makes every count refer to the real load, and returns the weights. This is not meant for users. */

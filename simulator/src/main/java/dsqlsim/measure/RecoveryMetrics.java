@@ -10,6 +10,7 @@ import dsqlsim.measure.Metric.Unit;
 import dsqlsim.measure.NotedEvents.Mark;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -139,15 +140,12 @@ final class RecoveryMetrics {
     }
 
     private static Double longest(RunPart part, Function<LeaderChanges.Change, Double> length) {
-        Double worst = null;
-        for (LeaderChanges.Change change : part.recorder.leaders.all()) {
-            Double gap = length.apply(change);
-            boolean inside = Phases.contains(part.recorder.phases.at(change.lostAt), part.phase);
-            if (inside && gap != null && (worst == null || gap > worst)) {
-                worst = gap;
-            }
-        }
-        return worst;
+        return part.recorder.leaders.all().stream()
+                .filter(change -> Phases.contains(part.recorder.phases.at(change.lostAt), part.phase))
+                .map(length)
+                .filter(Objects::nonNull)
+                .max(Double::compare)
+                .orElse(null);
     }
 
     // ---- events

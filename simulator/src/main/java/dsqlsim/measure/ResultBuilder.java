@@ -33,19 +33,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** The measurements of a run, as the parts of its result. */
 public final class ResultBuilder {
     private final Recorder recorder;
     private final MeasurePlan plan;
     private final Names names;
-    private final ClientResults clients;
 
     public ResultBuilder(Recorder recorder, Names names) {
         this.recorder = recorder;
         this.plan = recorder.plan;
         this.names = names;
-        this.clients = new ClientResults(recorder);
     }
 
     /** The workloads of a scenario without objectives. */
@@ -58,26 +57,18 @@ public final class ResultBuilder {
         FaultVerdicts verdicts = new FaultVerdicts(plan, objectives);
         List<WorkloadResult> all = new ArrayList<>();
         for (int w = 0; w < plan.workloads().size(); w++) {
-            all.add(clients.workload(
-                    w, Phases.WHOLE, verdicts.withoutFault(w, recorder.clients.outageWithoutFault(w))));
+            all.add(workload(w, Phases.WHOLE, verdicts.withoutFault(w, recorder.clients.outageWithoutFault(w))));
         }
         return all;
     }
 
     public List<RegionResult> regions() {
-        return clients.regions(Phases.WHOLE);
+        return regions(Phases.WHOLE);
     }
 
     /** Waits of all regions together; only those that occurred. */
     public Map<String, LatencyStats> waits() {
-        Map<String, LatencyStats> waits = new LinkedHashMap<>();
-        for (DatabaseWaits.WaitKind kind : DatabaseWaits.WaitKind.values()) {
-            Latency latency = recorder.waits.get(Phases.WHOLE, kind, -1);
-            if (latency.count() > 0) {
-                waits.put(kind.label, latency.stats());
-            }
-        }
-        return waits;
+        return waits(Scope.EVERYWHERE, Phases.WHOLE);
     }
 
     /** The counts of incidents that nobody was told of, by name. */
@@ -95,18 +86,21 @@ public final class ResultBuilder {
     }
 
     public List<HotKey> hotKeys() {
-        return recorder.hotKeys.hottest(names::key);
+        return recorder.hotKeys.hottest().stream()
+                .map(each -> new HotKey(names.key(each.row()), each.commits(), each.aborts()))
+                .toList();
     }
 
     /** The phases that occurred, but for the whole run. */
     public List<PhaseResult> phases() {
         List<PhaseResult> all = new ArrayList<>();
         for (int phase = Phases.BEFORE; phase < recorder.phases.count(); phase++) {
-            long from = recorder.phases.fromNanos(phase, recorder.endNanos());
-            if (from >= 0) {
-                double to = recorder.phases.toNanos(phase, recorder.endNanos()) / 1e9;
+            List<Period> periods = recorder.phases.periods(phase, recorder.endNanos());
+            if (!periods.isEmpty()) {
+                double from = periods.get(0).from() / 1e9;
+                double to = periods.get(periods.size() - 1).to() / 1e9;
                 String name = recorder.phases.name(phase);
-                all.add(new PhaseResult(name, from / 1e9, to, clients.workloads(phase), clients.regions(phase)));
+                all.add(new PhaseResult(name, from, to, workloads(phase), regions(phase)));
             }
         }
         return all;
@@ -242,7 +236,7 @@ public final class ResultBuilder {
 
     /** Workloads that are kept out by their own connections; {@code letIn} a second by an endpoint. */
     public List<String> unserved(DoubleSupplier letIn) {
-        return recorder.unserved.found(recorder.timeline.system(), letIn, recorder.endNanos());
+        return recorder.unserved.found(recorder.timeline.system, letIn, recorder.endNanos());
     }
 
     private FaultResult fault(int fault, List<FaultWindow> windows, List<ObjectiveTarget> objectives) {
@@ -288,110 +282,93 @@ public final class ResultBuilder {
                 mark.detail());
     }
 
-    /** The results of clients in a phase, per workload and per region of origin. */
-    static final class ClientResults {
-        private final Recorder recorder;
-        private final MeasurePlan plan;
+    private List<WorkloadResult> workloads(int phase) {
+        return IntStream.range(0, plan.workloads().size())
+                .mapToObj(w -> workload(w, phase, null))
+                .toList();
+    }
 
-        ClientResults(Recorder recorder) {
-            this.recorder = recorder;
-            this.plan = recorder.plan;
-        }
+    /** The regions that have clients. */
+    private List<RegionResult> regions(int phase) {
+        return IntStream.range(0, plan.regions().size())
+                .filter(region -> plan.workloads().stream().anyMatch(load -> load.region() == region))
+                .mapToObj(region -> region(region, phase))
+                .toList();
+    }
 
-        List<WorkloadResult> workloads(int phase) {
-            List<WorkloadResult> all = new ArrayList<>();
-            for (int w = 0; w < plan.workloads().size(); w++) {
-                all.add(workload(w, phase, null));
+    private WorkloadResult workload(int index, int phase, OutageWithoutFault outage) {
+        MeasurePlan.MeasuredWorkload load = plan.workloads().get(index);
+        Tally tally = recorder.clients.of(index, phase);
+        return new WorkloadResult(
+                load.name(),
+                plan.regions().get(load.region()),
+                new Transactions(tally.offered, tally.succeeded, tally.gaveUp, tally.open, tally.duplicates),
+                attempts(tally),
+                tally.abortRate(),
+                tally.retryAmplification(),
+                tally.availability(),
+                recorder.clients.availabilityByTime(Scope.workload(index), phase),
+                throughput(tally, phase),
+                latency(tally),
+                ErrorCounts.of(tally, plan.engine().isDsql()),
+                outage);
+    }
+
+    private RegionResult region(int region, int phase) {
+        Tally tally = recorder.clients.of(Scope.region(region), phase);
+        return new RegionResult(
+                plan.regions().get(region),
+                tally.availability(),
+                recorder.clients.availabilityByTime(Scope.region(region), phase),
+                tally.abortRate(),
+                throughput(tally, phase),
+                latency(tally),
+                waits(region, phase));
+    }
+
+    private Double throughput(Tally tally, int phase) {
+        return tally.throughput(recorder.phases.lengthNanos(phase, recorder.endNanos()));
+    }
+
+    private Map<String, LatencyStats> waits(int region, int phase) {
+        Map<String, LatencyStats> waits = new LinkedHashMap<>();
+        for (DatabaseWaits.WaitKind kind : DatabaseWaits.WaitKind.values()) {
+            Latency latency = recorder.waits.get(phase, kind, region);
+            if ((kind.regional || region == Scope.EVERYWHERE) && latency.count() > 0) {
+                waits.put(kind.label, latency.stats());
             }
-            return all;
         }
+        return waits;
+    }
 
-        /** The regions that have clients. */
-        List<RegionResult> regions(int phase) {
-            List<RegionResult> all = new ArrayList<>();
-            for (int r = 0; r < plan.regions().size(); r++) {
-                int region = r;
-                if (plan.workloads().stream().anyMatch(load -> load.region() == region)) {
-                    all.add(region(region, phase));
-                }
-            }
-            return all;
+    private static Map<String, LatencyStats> latency(Tally tally) {
+        Map<String, LatencyStats> latency = new LinkedHashMap<>();
+        for (Operation operation : Operation.values()) {
+            latency.put(operation.label(), tally.latency(operation).stats());
         }
+        if (tally.readOnlyCommits().count() > 0) {
+            latency.put("read-only-commit", tally.readOnlyCommits().stats());
+        }
+        return latency;
+    }
 
-        private WorkloadResult workload(int index, int phase, OutageWithoutFault outage) {
-            MeasurePlan.MeasuredWorkload load = plan.workloads().get(index);
-            Tally tally = recorder.clients.of(index, phase);
-            return new WorkloadResult(
-                    load.name(),
-                    plan.regions().get(load.region()),
-                    new Transactions(tally.offered, tally.succeeded, tally.gaveUp, tally.open, tally.duplicates),
-                    attempts(tally),
-                    tally.abortRate(),
-                    tally.retryAmplification(),
-                    tally.availability(),
-                    recorder.clients.availabilityByTime(Scope.workload(index), phase),
-                    throughput(tally, phase),
-                    latency(tally),
-                    ErrorCounts.of(tally, plan.engine().isDsql()),
-                    outage);
-        }
-
-        private RegionResult region(int region, int phase) {
-            Tally tally = recorder.clients.of(Scope.region(region), phase);
-            return new RegionResult(
-                    plan.regions().get(region),
-                    tally.availability(),
-                    recorder.clients.availabilityByTime(Scope.region(region), phase),
-                    tally.abortRate(),
-                    throughput(tally, phase),
-                    latency(tally),
-                    waits(region, phase));
-        }
-
-        private Double throughput(Tally tally, int phase) {
-            return tally.throughput(recorder.phases.lengthNanos(phase, recorder.endNanos()));
-        }
-
-        private Map<String, LatencyStats> waits(int region, int phase) {
-            Map<String, LatencyStats> waits = new LinkedHashMap<>();
-            for (DatabaseWaits.WaitKind kind : DatabaseWaits.WaitKind.values()) {
-                if (kind.regional && recorder.waits.get(phase, kind, region).count() > 0) {
-                    waits.put(
-                            kind.label, recorder.waits.get(phase, kind, region).stats());
-                }
-            }
-            return waits;
-        }
-
-        private static Map<String, LatencyStats> latency(Tally tally) {
-            Map<String, LatencyStats> latency = new LinkedHashMap<>();
-            for (Operation operation : Operation.values()) {
-                latency.put(operation.label(), tally.latency(operation).stats());
-            }
-            if (tally.readOnlyCommits().count() > 0) {
-                latency.put("read-only-commit", tally.readOnlyCommits().stats());
-            }
-            return latency;
-        }
-
-        private static Attempts attempts(Tally tally) {
-            return new Attempts(
-                    tally.attempts,
-                    tally.count(Outcome.COMMITTED),
-                    tally.count(Outcome.UNKNOWN),
-                    new Aborts(
-                            tally.count(Outcome.ABORTED_OCC_DATA),
-                            tally.count(Outcome.ABORTED_OCC_CATALOG),
-                            tally.count(Outcome.ABORTED_DEADLOCK),
-                            tally.count(Outcome.ABORTED_LIMIT),
-                            tally.count(Outcome.ABORTED_SNAPSHOT_TOO_OLD)),
-                    new Failures(
-                            tally.count(Outcome.FAILED_UNAVAILABLE),
-                            tally.count(Outcome.FAILED_CONNECTION),
-                            tally.count(Outcome.FAILED_TIMEOUT),
-                            tally.count(Outcome.FAILED_UNDEFINED_TABLE)),
-                    tally.abandoned);
-        }
+    private static Attempts attempts(Tally tally) {
+        return new Attempts(
+                tally.attempts,
+                tally.count(Outcome.COMMITTED),
+                tally.count(Outcome.UNKNOWN),
+                new Aborts(
+                        tally.count(Outcome.ABORTED_OCC_DATA),
+                        tally.count(Outcome.ABORTED_OCC_CATALOG),
+                        tally.count(Outcome.ABORTED_DEADLOCK),
+                        tally.count(Outcome.ABORTED_LIMIT),
+                        tally.count(Outcome.ABORTED_SNAPSHOT_TOO_OLD)),
+                new Failures(
+                        tally.count(Outcome.FAILED_UNAVAILABLE),
+                        tally.count(Outcome.FAILED_CONNECTION),
+                        tally.count(Outcome.FAILED_TIMEOUT),
+                        tally.count(Outcome.FAILED_UNDEFINED_TABLE)),
+                tally.abandoned);
     }
 
     /** The names of a run's numbers in its result. */

@@ -48,7 +48,10 @@ final class RollbackAudit {
                 continue;
             }
             long at = commits.acknowledgedAt(i);
-            Rollback intended = covering(rollbacks, at);
+            Rollback intended = rollbacks.stream()
+                    .filter(each -> each.pointNanos() <= at && at <= each.repointedNanos())
+                    .findFirst()
+                    .orElse(null);
             if (intended == null) {
                 otherwise.apply(at).lost(attempt, at, commits.workload(i), commits.rows(i));
             } else {
@@ -66,14 +69,5 @@ final class RollbackAudit {
                 .filter(each -> each.restores && discarded.holds(each.injectedAt()))
                 .findFirst()
                 .orElse(otherwise);
-    }
-
-    private static Rollback covering(List<Rollback> rollbacks, long acknowledgedAt) {
-        for (Rollback each : rollbacks) {
-            if (each.pointNanos() <= acknowledgedAt && acknowledgedAt <= each.repointedNanos()) {
-                return each;
-            }
-        }
-        return null;
     }
 }

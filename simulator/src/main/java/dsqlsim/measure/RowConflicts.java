@@ -1,14 +1,12 @@
 package dsqlsim.measure;
 
 import dsqlsim.kernel.RowTable;
-import dsqlsim.report.RunResult.HotKey;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
-import java.util.function.BiConsumer;
-import java.util.function.IntFunction;
 
 /** Commits and blamed aborts per row. Commits are counted for a limited number of rows, because hot rows appear early. */
 final class RowConflicts {
@@ -18,6 +16,12 @@ final class RowConflicts {
 
     private static final int GROUPS_MAX = 1 << 17;
 
+    record RowCount(int row, long commits, long aborts) {}
+
+    private static final Comparator<RowCount> COLDER_FIRST = Comparator.comparingLong(RowCount::aborts)
+            .thenComparingLong(RowCount::commits)
+            .thenComparingLong(each -> -each.row);
+
     /** By row: how often it was committed or in conflict, and how often only the latter. */
     private final RowTable counts = new RowTable(2);
 
@@ -26,7 +30,7 @@ final class RowConflicts {
     private final int[] uncounted = new int[64];
 
     private int size;
-    private List<long[]> hottest;
+    private List<RowCount> hottest;
     /** Keeps the compiler from leaving that out. */
     long prefetched;
 
@@ -40,34 +44,19 @@ final class RowConflicts {
         }
     }
 
-    /** The rows with most aborts, then most commits. */
-    List<HotKey> hottest(IntFunction<String> names) {
-        return hottest().stream()
-                .map(row -> new HotKey(names.apply((int) row[0]), row[1], row[2]))
-                .toList();
-    }
-
-    /** Passes each of the hottest rows that has aborts, with their number. */
-    void forEachBlamed(BiConsumer<Integer, Long> action) {
-        hottest().stream().filter(row -> row[2] > 0).forEach(row -> action.accept((int) row[0], row[2]));
-    }
-
-    /** Row, commits and aborts of the hottest rows, once the run is over. */
-    private List<long[]> hottest() {
+    /** The rows with most aborts, then most commits, once the run is over. */
+    List<RowCount> hottest() {
         if (hottest != null) {
             return hottest;
         }
         countAll();
-        PriorityQueue<long[]> top = new PriorityQueue<>((a, b) -> compare(a, b));
-        long[] counted = new long[3];
+        PriorityQueue<RowCount> top = new PriorityQueue<>(COLDER_FIRST);
         for (int row = counts.next(0); row >= 0; row = counts.next(row + 1)) {
             int place = counts.find(row);
             long conflicts = counts.at(place, 1);
-            counted[0] = row;
-            counted[1] = counts.at(place) - conflicts;
-            counted[2] = conflicts;
-            if (top.size() < SHOWN || compare(counted, top.peek()) > 0) {
-                top.add(counted.clone());
+            RowCount counted = new RowCount(row, counts.at(place) - conflicts, conflicts);
+            if (top.size() < SHOWN || COLDER_FIRST.compare(counted, top.peek()) > 0) {
+                top.add(counted);
             }
             if (top.size() > SHOWN) {
                 top.remove();
@@ -116,13 +105,5 @@ final class RowConflicts {
         }
         groups += neighbours == 0 ? 1 : 0;
         return true;
-    }
-
-    /** Colder first; of equals the higher row. */
-    private static int compare(long[] a, long[] b) {
-        if (a[2] != b[2]) {
-            return Long.compare(a[2], b[2]);
-        }
-        return a[1] != b[1] ? Long.compare(a[1], b[1]) : Long.compare(b[0], a[0]);
     }
 }

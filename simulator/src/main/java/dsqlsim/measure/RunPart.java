@@ -1,10 +1,8 @@
 package dsqlsim.measure;
 
 import dsqlsim.measure.Tally.Scope;
-import dsqlsim.report.SafetyResult;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** The part of a run that a metric is asked of: a phase, and of it a region, a workload, an operation or a type of events. */
 final class RunPart {
@@ -63,25 +61,7 @@ final class RunPart {
         if (!whole()) {
             return List.of(fault());
         }
-        List<Integer> all = new ArrayList<>();
-        for (int fault = 0; fault < recorder.plan.faults().size(); fault++) {
-            all.add(fault);
-        }
-        return all;
-    }
-
-    List<SafetyResult> safety() {
-        return measures.safety();
-    }
-
-    /** The findings of a safety check; nothing when it did not run. */
-    Optional<SafetyResult> check(String id) {
-        return safety().stream().filter(result -> result.check().equals(id)).findFirst();
-    }
-
-    /** US dollars a month; null when nothing can be said of it. */
-    Double cost() {
-        return measures.cost();
+        return IntStream.range(0, recorder.plan.faults().size()).boxed().toList();
     }
 
     private Scope scope(String name) {

@@ -1,6 +1,5 @@
 package dsqlsim.measure;
 
-import dsqlsim.measure.ClientMetrics.StatisticMetrics;
 import dsqlsim.measure.Metric.Argument;
 import dsqlsim.measure.Metric.Better;
 import dsqlsim.measure.Metric.Restriction;
@@ -11,6 +10,7 @@ import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.txn.Incident;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /** The metrics of the system itself: what its safety checks found, what nobody was told of, where it waits, what it costs. */
@@ -60,7 +60,7 @@ final class SystemMetrics {
                 DatabaseWaits.WaitKind.COMMIT,
                 "time that a durable commit waits until its timestamp is in the past on every clock"));
         all.addAll(scaling());
-        all.add(Metric.of("cost", Unit.MONEY, "estimated monthly cost at this load", RunPart::cost)
+        all.add(Metric.of("cost", Unit.MONEY, "estimated monthly cost at this load", part -> part.measures.cost)
                 .restrictedTo(Restriction.NONE)
                 .better(Better.NEITHER)
                 .compared("monthly cost", Topic.COST));
@@ -108,7 +108,7 @@ final class SystemMetrics {
     }
 
     private static List<Metric> waits(DatabaseWaits.WaitKind kind, String description) {
-        return StatisticMetrics.of(
+        return ClientMetrics.statistics(
                 kind.label,
                 description,
                 part -> part.recorder.waits.get(part.phase, kind, part.region()),
@@ -116,27 +116,17 @@ final class SystemMetrics {
     }
 
     private static Double violations(RunPart part) {
-        return (double) part.safety().stream()
+        return (double) part.measures.safety.stream()
                 .filter(result -> result.verdict() == SafetyVerdict.VIOLATED && !result.expected())
                 .count();
     }
 
     // ---- what the check of reads found
 
-    /** The value that a metric has by the findings of the check of reads. */
-    private interface OfReads {
-        Double value(SafetyResult found);
-    }
-
-    private static Metric reads(String name, Unit unit, String description, OfReads value) {
-        return Metric.of(
-                        name,
-                        unit,
-                        description,
-                        part -> part.check("linearizable-reads")
-                                .map(value::value)
-                                .orElse(null))
-                .restrictedTo(Restriction.NONE);
+    private static Metric reads(String name, Unit unit, String description, Function<SafetyResult, Double> value) {
+        Function<RunPart, Double> ofRun =
+                part -> part.measures.check("linearizable-reads").map(value).orElse(null);
+        return Metric.of(name, unit, description, ofRun).restrictedTo(Restriction.NONE);
     }
 
     private static long anomalies(SafetyResult reads, String anomaly) {

@@ -4,7 +4,6 @@ import dsqlsim.measure.internal.SampleWeights;
 import dsqlsim.report.Timeline;
 import dsqlsim.report.Timeline.Heatmap;
 import dsqlsim.report.Timeline.Series;
-import dsqlsim.txn.Observer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,13 +19,13 @@ final class TimelineCounts {
     private final long bucketNanos;
     private final int buckets;
     private final WorkloadOverTime[] workloads;
-    private final SystemOverTime system;
+    final SystemOverTime system;
 
     TimelineCounts(MeasurePlan plan, SampleWeights weights) {
         boolean timed = plan.timed();
         bucketNanos = timed ? bucketNanos(plan.durationNanos()) : SHORTEST_NANOS;
         buckets = timed ? bucketsIn(plan.durationNanos(), bucketNanos) : 0;
-        system = new SystemOverTime(plan, bucketNanos, buckets);
+        system = new SystemOverTime(plan);
         workloads = new WorkloadOverTime[plan.workloads().size()];
         for (int w = 0; w < workloads.length; w++) {
             workloads[w] = new WorkloadOverTime(plan.workloads().get(w).name(), bucketNanos, buckets, weights);
@@ -35,10 +34,6 @@ final class TimelineCounts {
 
     WorkloadOverTime of(int workload) {
         return workloads[workload];
-    }
-
-    SystemOverTime system() {
-        return system;
     }
 
     /** Up to the bucket in which the run ended. */
@@ -77,7 +72,7 @@ final class TimelineCounts {
     }
 
     /** The state of the system at the end of each bucket of time: how complete storage is, how wide clocks' bounds are. */
-    static final class SystemOverTime implements Observer {
+    final class SystemOverTime {
         /** Places are numbered by region, so many in each. */
         private static final int PLACES = 16;
 
@@ -85,7 +80,6 @@ final class TimelineCounts {
         private static final long STANDS_STILL_NANOS = 250_000_000L;
 
         private final MeasurePlan plan;
-        private final long bucketNanos;
         private final double[][] lags;
         private final double[][] bounds;
         /** By place and journal: up to which time it is complete. */
@@ -96,14 +90,13 @@ final class TimelineCounts {
         private IntToDoubleFunction clockBound = region -> Double.NaN;
         private int next;
 
-        SystemOverTime(MeasurePlan plan, long bucketNanos, int buckets) {
+        SystemOverTime(MeasurePlan plan) {
             this.plan = plan;
-            this.bucketNanos = bucketNanos;
             int regions = plan.regions().size();
             lags = new double[regions][buckets];
             bounds = new double[regions][buckets];
-            complete = new long[regions * PLACES][];
-            heardAt = new long[regions * PLACES][];
+            complete = new long[regions * PLACES][0];
+            heardAt = new long[regions * PLACES][0];
         }
 
         /** Sets the source of the widest bound of a region's clocks just now, in seconds. */
@@ -113,7 +106,7 @@ final class TimelineCounts {
 
         /** Takes the buckets that are over. */
         void advance(long now) {
-            while (next < length() && (next + 1L) * bucketNanos <= now) {
+            while (next < buckets && (next + 1L) * bucketNanos <= now) {
                 for (int region = 0; region < lags.length; region++) {
                     lags[region][next] = lag(region, (next + 1L) * bucketNanos);
                     bounds[region][next] = clockBound.applyAsDouble(region);
@@ -122,15 +115,11 @@ final class TimelineCounts {
             }
         }
 
-        private int length() {
-            return lags.length == 0 ? 0 : lags[0].length;
-        }
-
         /** Of the place that is furthest behind; none without journals. */
         double lag(int region, long now) {
             long most = -1;
             for (int place = region * PLACES; place < (region + 1) * PLACES; place++) {
-                for (int journal = 0; complete[place] != null && journal < complete[place].length; journal++) {
+                for (int journal = 0; journal < complete[place].length; journal++) {
                     if (complete[place][journal] > 0) {
                         long heard = heardAt[place][journal];
                         long then = now - heard < STANDS_STILL_NANOS ? heard : now;
@@ -141,29 +130,16 @@ final class TimelineCounts {
             return most < 0 ? Double.NaN : most / 1e9;
         }
 
-        @Override
-        public void promised(int place, int shard, long floor, long now) {
+        /** Notes that a place has received the journal of a shard up to a timestamp. */
+        void received(int place, int shard, long to, long now) {
             advance(now);
-            raise(place, shard, floor, now);
-        }
-
-        @Override
-        public void delivered(int place, int shard, long sequence, long timestamp, long attempt, int[] rows, long now) {
-            advance(now);
-            raise(place, shard, timestamp, now);
-        }
-
-        private void raise(int place, int shard, long to, long now) {
             if (place >= 0 && place < complete.length && shard >= 0) {
-                long[] journals = complete[place];
-                if (journals == null || shard >= journals.length) {
-                    journals = journals == null ? new long[shard + 1] : Arrays.copyOf(journals, shard + 1);
-                    complete[place] = journals;
-                    heardAt[place] =
-                            heardAt[place] == null ? new long[shard + 1] : Arrays.copyOf(heardAt[place], shard + 1);
+                if (shard >= complete[place].length) {
+                    complete[place] = Arrays.copyOf(complete[place], shard + 1);
+                    heardAt[place] = Arrays.copyOf(heardAt[place], shard + 1);
                 }
                 heardAt[place][shard] = now;
-                journals[shard] = Math.max(journals[shard], to);
+                complete[place][shard] = Math.max(complete[place][shard], to);
             }
         }
 

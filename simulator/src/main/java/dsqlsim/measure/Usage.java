@@ -64,9 +64,13 @@ public record Usage(
 
     static Usage of(Recorder recorder, int phase) {
         if (recorder.clients.realUsage != null) {
-            return recorder.clients.realUsage.of(phase, recorder.endNanos());
+            return recorder.clients.realUsage.of(recorder, phase);
         }
         Tally all = recorder.clients.of(Scope.ALL, phase);
+        return of(recorder, phase, all, all.latency(Operation.STATEMENT).count());
+    }
+
+    static Usage of(Recorder recorder, int phase, Tally all, long statements) {
         return new Usage(
                 recorder.phases.name(phase),
                 recorder.phases.lengthNanos(phase, recorder.endNanos()) / 1e9,
@@ -74,7 +78,7 @@ public record Usage(
                 all.writing,
                 all.rowsWritten,
                 all.aborted() + all.count(Outcome.UNKNOWN),
-                all.latency(Operation.STATEMENT).count(),
+                statements,
                 all.sizes.all());
     }
 

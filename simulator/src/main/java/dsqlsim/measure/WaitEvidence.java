@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Reads a {@link WaitLog}: the main state of the unserved requests in each slice of a period. */
-final class WaitEvidence {
+record WaitEvidence(WaitLog log, Map<String, Occupancy> queues, boolean ignoresConflicts) {
     /** A queue inside the database explains slow answers if it holds this share of their time. */
     private static final double QUEUE_SHARE = 0.3;
 
@@ -20,24 +20,13 @@ final class WaitEvidence {
      */
     record WaitSlice(long from, long to, WaitState state, boolean moving, String queue) {}
 
-    private final WaitLog log;
-    private final Map<String, Occupancy> queues;
-
-    private final boolean ignoresConflicts;
-
-    WaitEvidence(WaitLog log, Map<String, Occupancy> queues, boolean ignoresConflicts) {
-        this.log = log;
-        this.queues = queues;
-        this.ignoresConflicts = ignoresConflicts;
-    }
-
     int hotRow() {
         return log.hotRow();
     }
 
     /** True if a late request succeeded in an interval. */
     boolean hasSuccess(long from, long to) {
-        return from < to && log.successes().between(new long[] {from, to})[0] > 0;
+        return from < to && log.successes.between(new long[] {from, to})[0] > 0;
     }
 
     /** Returns the time of the first late success in an interval, to the width of a cell; its end if there is none. */
@@ -70,9 +59,9 @@ final class WaitEvidence {
                     ? new double[count]
                     : log.of(each).between(bounds);
         }
-        double[] successes = log.successes().between(bounds);
+        double[] successes = log.successes.between(bounds);
         double[] arrivals = log.arrivals.between(bounds);
-        double[] working = log.working().between(bounds);
+        double[] working = log.working.between(bounds);
         String[] busiest = new String[count];
         double[] queued = new double[count];
         queues.forEach((name, queue) -> {

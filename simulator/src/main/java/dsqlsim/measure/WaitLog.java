@@ -37,10 +37,10 @@ final class WaitLog {
     /** By state; null for a state that no request was in. */
     private final Occupancy[] states = new Occupancy[WaitState.values().length];
     /** The late successes. They show that a queue moves. */
-    private final Occupancy successes = new Occupancy();
+    final Occupancy successes = new Occupancy();
 
     /** The connections that late requests used with success. */
-    private final Occupancy working = new Occupancy();
+    final Occupancy working = new Occupancy();
 
     /** The starts of the requests. */
     final Occupancy arrivals = new Occupancy();
@@ -62,14 +62,6 @@ final class WaitLog {
         return of(WaitState.CONFLICT).between(new long[] {period.from(), period.to()})[0]
                 * 1e9
                 / Math.max(1, period.nanos());
-    }
-
-    Occupancy successes() {
-        return successes;
-    }
-
-    Occupancy working() {
-        return working;
     }
 
     /** Counts a request that lost on a row, or that may have waited for the lock of one of these rows. */

@@ -113,7 +113,7 @@ final class WaitRecorder {
             }
             if (attempt.outcome == Outcome.COMMITTED) {
                 committed(attempt, sent, log);
-                sibling.working().add(sent, now);
+                sibling.working.add(sent, now);
                 continue;
             }
             WaitState error = error(attempt, sent, retried);
@@ -148,7 +148,7 @@ final class WaitRecorder {
             series.waits.of(WaitState.FAILED).addInstant(to, lateNanos);
         } else if (to - from > lateNanos) {
             series.waits.of(WaitState.SLOW).add(from, to);
-            series.waits.successes().addInstant(to, WaitLog.COUNT_NANOS);
+            series.waits.successes.addInstant(to, WaitLog.COUNT_NANOS);
         }
     }
 
@@ -157,9 +157,9 @@ final class WaitRecorder {
             log.of(WaitState.WRONG_DATA).addInstant(attempt.endedAt, lateNanos);
             return;
         }
-        log.successes().addInstant(attempt.endedAt, WaitLog.COUNT_NANOS);
+        log.successes.addInstant(attempt.endedAt, WaitLog.COUNT_NANOS);
         slowestAnswerNanos = Math.max(slowestAnswerNanos, attempt.endedAt - sent);
-        log.working().add(sent, attempt.endedAt);
+        log.working.add(sent, attempt.endedAt);
         if (attempt.endedAt - sent - attempt.plan.workNanos > lateNanos / 2) {
             log.of(WaitState.SLOW).add(sent, attempt.endedAt);
         }

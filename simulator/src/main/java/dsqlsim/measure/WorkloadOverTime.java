@@ -8,6 +8,7 @@ import dsqlsim.txn.Outcome;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 
 /** One workload in buckets of time: offers and availability by start, ends of attempts and latencies by end. */
 final class WorkloadOverTime {
@@ -72,18 +73,20 @@ final class WorkloadOverTime {
 
     /** The first so many buckets of every series. */
     List<Series> series(int filled, List<Double> availabilityByTime) {
+        transactions.close();
+        commits.close();
         return List.of(
                 rate(Series.OFFERED, offered, filled),
                 rate(Series.COMMITTED, committed, filled),
                 rate(Series.ABORTED, aborted, filled),
                 rate(Series.FAILED, failed, filled),
-                new Series("abort-rate", name, SHARE, shares(aborted, sum(aborted, committed), filled)),
-                new Series(Series.AVAILABILITY, name, SHARE, shares(inTime, finished, filled)),
-                transactions.median(Series.LATENCY_P50, name, filled),
-                transactions.middle(Series.LATENCY_P90, name, filled),
-                transactions.high(Series.LATENCY_P99, name, filled),
-                commits.median("commit-latency-p50", name, filled),
-                commits.high("commit-latency-p99", name, filled),
+                new Series("abort-rate", name, SHARE, shares(aborted, i -> aborted[i] + committed[i], filled)),
+                new Series(Series.AVAILABILITY, name, SHARE, shares(inTime, i -> finished[i], filled)),
+                latency(Series.LATENCY_P50, transactions.p50, filled),
+                latency(Series.LATENCY_P90, transactions.p90, filled),
+                latency(Series.LATENCY_P99, transactions.p99, filled),
+                latency("commit-latency-p50", commits.p50, filled),
+                latency("commit-latency-p99", commits.p99, filled),
                 new Series(Series.AVAILABILITY_TIME, name, SHARE, availabilityByTime));
     }
 
@@ -101,6 +104,10 @@ final class WorkloadOverTime {
         }
     }
 
+    private Series latency(String series, Double[] seconds, int filled) {
+        return new Series(series, name, "s", Arrays.asList(Arrays.copyOf(seconds, filled)));
+    }
+
     private Series rate(String series, int[] counts, int filled) {
         List<Double> values = new ArrayList<>(filled);
         for (int i = 0; i < filled; i++) {
@@ -109,28 +116,20 @@ final class WorkloadOverTime {
         return new Series(series, name, "1/s", values);
     }
 
-    private static List<Double> shares(int[] part, int[] whole, int filled) {
+    private static List<Double> shares(int[] part, IntUnaryOperator whole, int filled) {
         List<Double> values = new ArrayList<>(filled);
         for (int i = 0; i < filled; i++) {
-            values.add(Tally.share(part[i], whole[i]));
+            values.add(Tally.share(part[i], whole.applyAsInt(i)));
         }
         return values;
     }
 
-    private static int[] sum(int[] a, int[] b) {
-        int[] sum = a.clone();
-        for (int i = 0; i < sum.length; i++) {
-            sum[i] += b[i];
-        }
-        return sum;
-    }
-
-    /** Median, 90th and 99th percentile of a latency per bucket of time, by when it ended. */
+    /** Median, 90th and 99th percentile of a latency per bucket of time, by when it ended; null without a sample. */
     static final class QuantilesOverTime {
         private final long bucketNanos;
-        private final double[] p50;
-        private final double[] p90;
-        private final double[] p99;
+        private final Double[] p50;
+        private final Double[] p90;
+        private final Double[] p99;
         private final Latency current = new Latency();
         private int bucket;
 
@@ -139,12 +138,9 @@ final class WorkloadOverTime {
 
         QuantilesOverTime(long bucketNanos, int buckets) {
             this.bucketNanos = bucketNanos;
-            this.p50 = new double[buckets];
-            this.p90 = new double[buckets];
-            this.p99 = new double[buckets];
-            Arrays.fill(p50, Double.NaN);
-            Arrays.fill(p90, Double.NaN);
-            Arrays.fill(p99, Double.NaN);
+            this.p50 = new Double[buckets];
+            this.p90 = new Double[buckets];
+            this.p99 = new Double[buckets];
         }
 
         void record(long nanos, long now, int weight, int copies) {
@@ -163,21 +159,6 @@ final class WorkloadOverTime {
             }
         }
 
-        Series median(String name, String workload, int filled) {
-            close();
-            return new Series(name, workload, "s", values(p50, filled));
-        }
-
-        Series middle(String name, String workload, int filled) {
-            close();
-            return new Series(name, workload, "s", values(p90, filled));
-        }
-
-        Series high(String name, String workload, int filled) {
-            close();
-            return new Series(name, workload, "s", values(p99, filled));
-        }
-
         private void close() {
             if (current.count() > 0) {
                 Arrays.fill(p50, bucket, lastBucket + 1, current.quantile(50));
@@ -185,14 +166,6 @@ final class WorkloadOverTime {
                 Arrays.fill(p99, bucket, lastBucket + 1, current.quantile(99));
                 current.clear();
             }
-        }
-
-        private static List<Double> values(double[] seconds, int filled) {
-            List<Double> values = new ArrayList<>(filled);
-            for (int i = 0; i < filled; i++) {
-                values.add(Double.isNaN(seconds[i]) ? null : (Double) seconds[i]);
-            }
-            return values;
         }
     }
 

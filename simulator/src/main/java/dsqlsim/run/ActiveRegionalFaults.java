@@ -9,14 +9,8 @@ import dsqlsim.world.Geography;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Answers the questions of backup copies from the faults that are active in a run. */
-final class ActiveRegionalFaults implements RegionalFaults {
-    private final Experiment run;
-
-    /** The run's fault timeline need not exist yet. */
-    ActiveRegionalFaults(Experiment run) {
-        this.run = run;
-    }
+/** Answers the questions of backup copies from the faults that are active in a run. Its timeline need not exist yet. */
+record ActiveRegionalFaults(Experiment run) implements RegionalFaults {
 
     @Override
     public boolean hasPower(String region) {

@@ -101,7 +101,7 @@ public final class Bill {
     }
 
     private void metered() {
-        DpuMeter meter = new DpuMeter(usage, settings);
+        DpuMeter meter = new DpuMeter(usage, settings, rowSize());
         String rows = ", at " + settings.text("cost.row-size") + " per row";
         dpu("read DPU", meter.read() * times, "bytes read by all attempts" + rows);
         writes(meter.write() * times, "bytes written by commits" + rows);
@@ -150,7 +150,6 @@ public final class Bill {
                     "RDS Proxy",
                     billed * month / HOUR,
                     unit + " h",
-                    prices.of("cost.proxy-price"),
                     "cost.proxy-price",
                     "one proxy in each region, at " + least + " " + unit + " or more"
                             + (provisioned && !sized
@@ -227,7 +226,7 @@ public final class Bill {
         String from = Figures.counted(first, "instance")
                 + atCapacity(acu)
                 + (others == 0 ? "" : " and " + others + atCapacity(otherAcu));
-        add("ACU hours", units * month / HOUR, "ACU h", prices.of("cost.acu-price"), "cost.acu-price", from + remark);
+        add("ACU hours", units * month / HOUR, "ACU h", "cost.acu-price", from + remark);
         return units;
     }
 
@@ -242,7 +241,6 @@ public final class Bill {
                 "instance hours",
                 footprint.machines() * month / HOUR,
                 "h",
-                prices.of("cost.instance-price"),
                 "cost.instance-price",
                 footprint.machines() + " machines");
         stored("cost.disk-price");
@@ -259,7 +257,6 @@ public final class Bill {
                 "storage",
                 data.billedGigabytes() * copies,
                 "GB month",
-                prices.of(price),
                 price,
                 (data.isStated() ? "the stated data size" : "the rows of all tables") + ", billed " + copies
                         + (copies == 1 ? " time" : " times") + remark);
@@ -270,7 +267,6 @@ public final class Bill {
                 "transfer between regions",
                 usage.rowsWritten() * rowSize() * times * footprint.sentTo() / GB,
                 "GB",
-                prices.of("cost.transfer-price"),
                 "cost.transfer-price",
                 "rows written");
     }
@@ -326,7 +322,7 @@ public final class Bill {
             case INSTANCES -> "cost.archive-price";
         };
         boolean assumed = footprint.compute() != Footprint.Compute.CAPACITY && !settings.stated(price);
-        add(name, gigabytes, "GB month", prices.of(price), price, from + (assumed ? CostEstimate.ASSUMED : ""));
+        add(name, gigabytes, "GB month", price, from + (assumed ? CostEstimate.ASSUMED : ""));
     }
 
     /** Each copy is a full backup, except in RDS. Only a managed service in one region recovers from such copies. */
@@ -354,13 +350,16 @@ public final class Bill {
                 "backup copy transfer",
                 sent,
                 "GB",
-                prices.of("cost.transfer-price"),
                 "cost.transfer-price",
                 rds.isRds() ? "the rows written" : "one full copy every " + Figures.duration(scheduleNanos() / 1e9));
     }
 
     private double rowSize() {
         return settings.number("cost.row-size");
+    }
+
+    private void add(String name, double quantity, String unit, String setting, String from) {
+        add(name, quantity, unit, prices.of(setting), setting, from);
     }
 
     private void add(String name, double quantity, String unit, double price, String setting, String from) {

@@ -10,6 +10,7 @@ import dsqlsim.fault.Impair;
 import dsqlsim.fault.Partition;
 import dsqlsim.fault.Slow;
 import dsqlsim.fault.Target;
+import dsqlsim.measure.ResultBuilder;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OutageEvidence;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds the outages that last because DSQL's inferred detector left a degraded part in service, or evicted a region. */
@@ -36,22 +36,18 @@ final class DetectorLimits {
     private DetectorLimits() {}
 
     /** Returns the faults, each with the client regions whose outage the detector caused or did not end. */
-    static List<FaultResult> mark(
-            Scenario scenario,
-            Architecture architecture,
-            List<FaultResult> faults,
-            List<SystemEvent> events,
-            Supplier<List<PhaseResult>> phases,
-            boolean degradedApplication) {
-        if (architecture.family() != Architecture.Family.DSQL) {
+    static List<FaultResult> mark(List<FaultResult> faults, Experiment run, ResultBuilder measured) {
+        if (run.architecture.family() != Architecture.Family.DSQL) {
             return faults;
         }
+        Scenario scenario = run.scenario;
+        List<SystemEvent> events = measured.events();
         boolean on = scenario.settings().on("health.detector");
         double dueSeconds = on ? DUE_SECONDS : 0;
         List<FaultResult> marked = new ArrayList<>();
         for (FaultResult fault : faults) {
             boolean partial = scenario.faults().stream()
-                    .anyMatch(each -> each.id().equals(fault.id()) && isPartial(each.action(), architecture));
+                    .anyMatch(each -> each.id().equals(fault.id()) && isPartial(each.action(), run.architecture));
             boolean removed = events.stream()
                     .filter(each -> each.at() >= fault.at())
                     .anyMatch(each -> each.type().equals(EventTypes.PART_DRAINED)
@@ -60,10 +56,10 @@ final class DetectorLimits {
             for (RecoveryTime time : fault.rto()) {
                 // The database cannot drain the application's instances in the same zone.
                 if (partial
-                        && !(removed && degradedApplication)
+                        && !(removed && run.surroundings.application.hadDegradedZone())
                         && outlastsDetection(fault, time, dueSeconds)
                         && isSymptom(time, removed)
-                        && !lacksOnlyConnections(fault, time, phases.get())
+                        && !lacksOnlyConnections(fault, time, measured.phases())
                         && !usesEvictedRegion(scenario, time.region(), events)) {
                     kinds.put(time.region(), on ? DetectorNotes.KEPT : DetectorNotes.OFF);
                 } else if (usesEvictedRegion(scenario, time.region(), evictionsByDetector(fault, time, events))) {

@@ -5,16 +5,7 @@ import dsqlsim.measure.Usage;
 import dsqlsim.measure.Usage.SizeCount;
 
 /** The DPU of a phase by AWS's published formula: bytes read, bytes written and compute time. */
-final class DpuMeter {
-    private final Usage usage;
-    private final Settings settings;
-    private final double rowSize;
-
-    DpuMeter(Usage usage, Settings settings) {
-        this.usage = usage;
-        this.settings = settings;
-        rowSize = settings.number("cost.row-size");
-    }
+record DpuMeter(Usage usage, Settings settings, double rowSize) {
 
     /** Every transaction pays for a minimum read, even if it only inserts. */
     double read() {

@@ -20,17 +20,17 @@ final class DrillGate implements Gateway {
     private final Gateway behind;
     private final Injections injections;
 
-    DrillGate(World world, Deployment deployment, Gateway behind) {
+    DrillGate(World world, Deployment deployment) {
         this.world = world;
-        this.behind = behind;
+        this.behind = deployment.gateway();
         this.injections = deployment.injections();
     }
 
     /** Returns the database's gateway, behind a gate if the scenario has the FIS action. */
-    static Gateway ifNeeded(Scenario scenario, World world, Deployment deployment, Gateway database) {
+    static Gateway ifNeeded(Scenario scenario, World world, Deployment deployment) {
         boolean needed = scenario.faults().stream()
                 .anyMatch(each -> each.action() instanceof ConnectionFailure failure && failure.isDrill());
-        return needed ? new DrillGate(world, deployment, database) : database;
+        return needed ? new DrillGate(world, deployment) : deployment.gateway();
     }
 
     private boolean breaks(Connection connection) {

@@ -28,6 +28,7 @@ import dsqlsim.world.Geography;
 import dsqlsim.world.World;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -89,7 +90,7 @@ public final class Experiment {
         this.architecture = architecture;
         this.options = options;
         simulation = new Simulation(seed);
-        simulation.poll(Interruption::check);
+        simulation.poll(Experiment::checkInterruption);
         if (options.listener() != null) {
             simulation.onEvent(options.listener());
         }
@@ -109,8 +110,7 @@ public final class Experiment {
         deployment = architecture.deploy(world, setup);
         operators = new Operators(world, deployment);
         listeners.ask(deployment.survivors());
-        surroundings =
-                new SurroundingServices(scenario, world, deployment.gateway(), operators, runbook, architecture.span());
+        surroundings = new SurroundingServices(this, runbook);
         restores = RestoreSetup.of(this, surroundings.gateway());
         clients = Clients.start(
                 simulation,
@@ -164,11 +164,6 @@ public final class Experiment {
                 listeners.recorder.controlWith(new ScenarioControls(this, given));
             }
         }
-    }
-
-    /** Prepares a control run: another scenario with the same architecture, seed and plan. */
-    Experiment repeated(Scenario control, Options itsOptions) {
-        return new Experiment(control, architecture, simulation.seed(), itsOptions, plan);
     }
 
     /** Tells servers, pools and measures the real load behind a scale model. */
@@ -308,6 +303,13 @@ public final class Experiment {
     }
 
     // ---- running
+
+    /** Ends a run whose thread was interrupted. The event loop polls by event count, so a run stops promptly at any arrival rate. */
+    private static void checkInterruption() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new CancellationException("the run was interrupted");
+        }
+    }
 
     private void stop() {
         stopped = true;

@@ -31,7 +31,7 @@ final class FaultTimeline {
     private final Architecture architecture;
     private final RunningSystem system;
     private final Deployment deployment;
-    private final MaintenanceTimeline maintenance;
+    final MaintenanceTimeline maintenance;
     final FaultExposures exposures;
 
     /** Runs just before a fault ends. */
@@ -144,16 +144,6 @@ final class FaultTimeline {
     /** Returns the index of a fault in the scenario, or -1 for an operation that is measured like a fault. */
     int indexOf(String id) {
         return scenario.faults().stream().map(Fault::id).toList().indexOf(id);
-    }
-
-    /** Returns the first rejection or rollback of planned maintenance. */
-    Optional<String> maintenanceProblem(int fault) {
-        return maintenance.problem(fault);
-    }
-
-    /** Returns a warning for each maintenance that was rolled back, rejected or not finished. */
-    List<String> maintenanceWarnings() {
-        return maintenance.warnings();
     }
 
     /** Returns the next time at which a fault begins or ends, or {@code Long.MAX_VALUE} if there is none. */

@@ -29,7 +29,6 @@ public final class HistoryRecorder implements Observer {
     private final List<WorkloadSpec> workloads;
     private final int most;
     private final List<Attempt> attempts = new ArrayList<>();
-    private final List<Integer> sessions = new ArrayList<>();
     private final LongMap sessionOf = new LongMap();
     private final BitSet busy = new BitSet();
     private final LongMap committedAt = new LongMap();
@@ -57,7 +56,6 @@ public final class HistoryRecorder implements Observer {
         busy.set(session);
         sessionOf.put(attempt.id, session);
         attempts.add(attempt);
-        sessions.add(session);
     }
 
     @Override
@@ -90,20 +88,14 @@ public final class HistoryRecorder implements Observer {
         for (Attempt each : attempts) {
             Arrays.stream(each.plan.rows).forEach(row -> init.put(key(row), NOTHING));
         }
-        List<Txn> txns = new ArrayList<>();
-        for (int i = 0; i < attempts.size(); i++) {
-            txns.add(txn(i, Op.OperationKind.WRITE, null));
-        }
+        List<Txn> txns = attempts.stream().map(each -> txn(each, null)).toList();
         return new History(name, init, txns);
     }
 
     /** The history with each row a list that grows: the values that a register had, one after the other. */
     public History lists(String name) {
         Map<Integer, List<Long>> writers = writers();
-        List<Txn> txns = new ArrayList<>();
-        for (int i = 0; i < attempts.size(); i++) {
-            txns.add(txn(i, Op.OperationKind.APPEND, writers));
-        }
+        List<Txn> txns = attempts.stream().map(each -> txn(each, writers)).toList();
         return new History(name, Map.of(), txns);
     }
 
@@ -122,8 +114,8 @@ public final class HistoryRecorder implements Observer {
         return writers;
     }
 
-    private Txn txn(int index, Op.OperationKind write, Map<Integer, List<Long>> writers) {
-        Attempt attempt = attempts.get(index);
+    private Txn txn(Attempt attempt, Map<Integer, List<Long>> writers) {
+        Op.OperationKind write = writers == null ? Op.OperationKind.WRITE : Op.OperationKind.APPEND;
         List<Op> ops = new ArrayList<>();
         for (int i = 0; i < attempt.plan.rows.length; i++) {
             String key = key(attempt.plan.rows[i]);
@@ -143,7 +135,7 @@ public final class HistoryRecorder implements Observer {
                 committedAt.contains(attempt.id) ? committedAt.get(attempt.id) : readOnly ? snapshot : Double.NaN;
         return new Txn(
                 String.valueOf(attempt.id),
-                String.valueOf(sessions.get(index)),
+                String.valueOf(sessionOf.get(attempt.id)),
                 from,
                 to,
                 status(attempt),

@@ -64,7 +64,7 @@ public final class LiveRun {
         run = new Experiment(bare(scenario), scenario.topology().design(), scenario.seed(), options);
         clock = new ClientClock(run.simulation, EVENT_KIND);
         system = new RunningSystem(run.world, run.deployment, run.clients, run.operators::actAfter, null);
-        gateway = new DrillGate(run.world, run.deployment, run.deployment.gateway());
+        gateway = new DrillGate(run.world, run.deployment);
     }
 
     /** Describes a fault for package {@code measure}, with the scenario's rules for a served request. */

@@ -30,21 +30,18 @@ final class Operators {
         this.deployment = deployment;
     }
 
-    Deployment deployment() {
-        return deployment;
-    }
-
     /** Does an action after so many nanoseconds of deciding. */
     void actAfter(long decisionNanos, String action, Map<String, String> parameters) {
-        world.simulation().after(decisionNanos, new FaultEvent(-1, () -> act(action, parameters)));
+        world.simulation().after(decisionNanos, new FaultEvent(-1, () -> act(new Order(action, parameters))));
     }
 
     /** Does an action now. Empty when it is under way, else why it is refused. */
-    Optional<String> act(String action, Map<String, String> parameters) {
-        Order order = new Order(action, parameters);
+    Optional<String> act(Order order) {
+        String action = order.action();
         world.observer().noted(EventTypes.OPERATOR_DECIDED, order.toString(), null, world.now());
-        Optional<String> refusal =
-                others.containsKey(action) ? others.get(action).apply(order) : deployment.operate(action, parameters);
+        Optional<String> refusal = others.containsKey(action)
+                ? others.get(action).apply(order)
+                : deployment.operate(action, order.parameters());
         refusal.ifPresent(why -> refuse(order, why));
         if (refusal.isEmpty()) {
             accepted.add(order);
@@ -54,11 +51,6 @@ final class Operators {
 
     boolean hasGiven(Order order) {
         return accepted.contains(order);
-    }
-
-    /** Does an order now. */
-    void act(Order order) {
-        act(order.action(), order.parameters());
     }
 
     /** Adds an action on what stands around the database, in place of the design's of that name. */

@@ -90,17 +90,19 @@ public final class Parallel {
         try {
             return future.get();
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof RuntimeException failure) {
-                throw failure;
-            }
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw new IllegalStateException(e.getCause());
+            throw unchecked(e.getCause());
         }
     }
 
-    private static Thread daemon(Runnable task) {
+    /** Returns the failure of another thread for the caller to throw. An error is thrown at once. */
+    static RuntimeException unchecked(Throwable cause) {
+        if (cause instanceof Error error) {
+            throw error;
+        }
+        return cause instanceof RuntimeException failure ? failure : new IllegalStateException(cause);
+    }
+
+    static Thread daemon(Runnable task) {
         Thread thread = new Thread(task, "run");
         thread.setDaemon(true);
         return thread;

@@ -66,7 +66,7 @@ final class PendingChanges {
         List<Deadline> all = new ArrayList<>();
         step(all, DeadlineKind.RECOVERY, database.deadlineNanos());
         step(all, DeadlineKind.APPLICATION, run.surroundings.application.deadlineNanos());
-        step(all, DeadlineKind.OPERATION, run.surroundings.deadlineNanos());
+        step(all, DeadlineKind.OPERATION, run.surroundings.runbook.deadlineNanos());
         step(all, DeadlineKind.RESTORE, run.restores == null ? Outlook.NONE : run.restores.deadlineNanos());
         if (ofScenario == null) {
             ofScenario = scheduled();

@@ -85,15 +85,12 @@ final class QualifiedVerdicts {
 
     private String notCompleted(int index, FaultResult measured) {
         Fault fault = index < 0 ? null : scenario.faults().get(index);
-        if (fault != null && fault.action() instanceof Operate order) {
-            return failedOrder(measured.kind(), measured.at() + order.decisionNanos() / 1e9);
-        }
-        if (fault != null && fault.action() instanceof Restore restore) {
-            return failedOrder(measured.kind(), measured.at() + restore.decisionNanos() / 1e9);
+        if (fault != null && (fault.action() instanceof Operate || fault.action() instanceof Restore)) {
+            return failedOrder(measured.kind(), measured.at() + WaitSettings.decisionNanos(fault) / 1e9);
         }
         return fault == null
                 ? failedOrder(measured.kind(), measured.at())
-                : run.faults.maintenanceProblem(index).orElse(null);
+                : run.faults.maintenance.problem(index).orElse(null);
     }
 
     /** Returns a clause if the order that an operator gave at a time was rejected, or began a switchover that was abandoned. */

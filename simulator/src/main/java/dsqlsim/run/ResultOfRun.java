@@ -1,6 +1,5 @@
 package dsqlsim.run;
 
-import dsqlsim.architecture.Architecture;
 import dsqlsim.event.EventTypes;
 import dsqlsim.fault.ConnectionFailure;
 import dsqlsim.fault.Fault;
@@ -46,7 +45,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The result of an experiment that is over. */
-final class ResultOfRun {
+final class ResultOfRun implements Names {
+    /** Parts of the ledger that become parts of a scenario when it is read, so that no run asks for them. */
+    private static final List<String> READ_WITH_THE_SCENARIO =
+            List.of("routing", "connections", "route53", "monitoring", "lifecycle", "cache");
+
     private final Experiment of;
     private final Scenario scenario;
     private final ResultBuilder builder;
@@ -54,21 +57,17 @@ final class ResultOfRun {
     ResultOfRun(Experiment of) {
         this.of = of;
         this.scenario = of.scenario;
-        this.builder = new ResultBuilder(of.listeners.recorder, names());
+        this.builder = new ResultBuilder(of.listeners.recorder, this);
     }
 
-    private Names names() {
-        return new Names() {
-            @Override
-            public String node(int node) {
-                return node < 0 || node >= of.world.nodes().size() ? null : of.world.node(node).name;
-            }
+    @Override
+    public String node(int node) {
+        return node < 0 || node >= of.world.nodes().size() ? null : of.world.node(node).name;
+    }
 
-            @Override
-            public String key(int row) {
-                return of.keyspace.label(row);
-            }
-        };
+    @Override
+    public String key(int row) {
+        return of.keyspace.label(row);
     }
 
     /** The trial of a run that stands alone. A fault without effect passes no objective. */
@@ -141,14 +140,15 @@ final class ResultOfRun {
                         .hotKeys(builder.hotKeys())
                         .phases(builder.phases())
                         .faults(builder.withSettledStates(
-                                new ServiceFigures(of, builder::events).addTo(withDetector(faults)), this::pool))
+                                new ServiceFigures(of, builder::events).addTo(DetectorLimits.mark(faults, of, builder)),
+                                this::pool))
                         .failoverGaps(builder.failoverGaps())
                         .events(builder.events())
                         .safety(safety)
                         .expectations(expectations)
                         .timeline(builder.timeline().with(of.places.topology()))
                         .cost(cost)
-                        .assumptions(AssumptionsUsed.of(scenario, of.stated(), of.architecture))
+                        .assumptions(assumptionsUsed())
                         .warnings(warnings(faults, measures))
                         .contention(builder.contention())
                         .scaling(builder.scaling())
@@ -260,16 +260,6 @@ final class ResultOfRun {
                         + ". Measure for longer.");
     }
 
-    private List<FaultResult> withDetector(List<FaultResult> faults) {
-        return DetectorLimits.mark(
-                scenario,
-                of.architecture,
-                faults,
-                builder.events(),
-                builder::phases,
-                of.surroundings.application.hadDegradedZone());
-    }
-
     private List<String> warnings(List<FaultResult> faults, Measures measures) {
         List<String> warnings = new ArrayList<>(new UnusedSettings(scenario).warnings());
         if (of.followed != null) {
@@ -285,7 +275,7 @@ final class ResultOfRun {
             warnings.addAll(new ConnectionWarnings(of).all());
         }
         warnings.addAll(of.deployment.stoppedForGood());
-        Set<String> undetected = DetectorNotes.limits(withDetector(faults));
+        Set<String> undetected = DetectorNotes.limits(DetectorLimits.mark(faults, of, builder));
         warnings.addAll(undetected);
         // More capacity does not replace a degraded part.
         if (undetected.isEmpty()) {
@@ -317,7 +307,7 @@ final class ResultOfRun {
         }
         warnings.addAll(of.surroundings.findings());
         warnings.addAll(of.operators.refused());
-        warnings.addAll(of.faults.maintenanceWarnings());
+        warnings.addAll(of.faults.maintenance.warnings());
         of.faults.idle().forEach(each -> warnings.add("fault '" + each.fault() + "': " + each.reason()));
         return warnings;
     }
@@ -384,45 +374,34 @@ final class ResultOfRun {
                                 each != null && RecoveryPhase.SATURATION.is(each.phase()) && each.setting() == null);
     }
 
-    /** The entries of the ledger that a run was made of. */
-    static final class AssumptionsUsed {
-        /** Parts of the ledger that become parts of a scenario when it is read, so that no run asks for them. */
-        private static final List<String> READ_WITH_THE_SCENARIO =
-                List.of("routing", "connections", "route53", "monitoring", "lifecycle", "cache");
-
-        private AssumptionsUsed() {}
-
-        /** The entries that the run of a scenario asked for, that the scenario sets, and that were used to read it. */
-        static List<AssumptionUse> of(Scenario scenario, Scenario stated, Architecture architecture) {
-            List<AssumptionUse> uses = new ArrayList<>();
-            boolean multi = architecture.span().most() > 1;
-            List<String> unused = new UnusedSettings(scenario).ids();
-            for (Setting each : stated.settings().all()) {
-                if (concerns(scenario, each)
-                        && !unused.contains(each.assumption().id())) {
-                    uses.add(new AssumptionUse(
-                            each.assumption().id(),
-                            each.text(),
-                            each.assumption().source(),
-                            each.assumption().confidence().label(),
-                            each.overridden(),
-                            each.overridden() ? each.assumption().standard(scenario.preset(), multi) : null,
-                            each.overridden()
-                                    && !stated.settings()
-                                            .stated(each.assumption().id())));
-                }
-            }
-            return uses;
-        }
-
-        private static boolean concerns(Scenario scenario, Setting each) {
+    /** The model parameters that the run asked for, that the scenario sets, and that were used to read it. */
+    private List<AssumptionUse> assumptionsUsed() {
+        List<AssumptionUse> uses = new ArrayList<>();
+        boolean multi = of.architecture.span().most() > 1;
+        List<String> unused = new UnusedSettings(scenario).ids();
+        for (Setting each : of.stated().settings().all()) {
             String id = each.assumption().id();
-            if (scenario.settings().inherits(id)) {
-                return false; // The list has it under the scenario's name for it.
+            if (concerns(each) && !unused.contains(id)) {
+                uses.add(new AssumptionUse(
+                        id,
+                        each.text(),
+                        each.assumption().source(),
+                        each.assumption().confidence().label(),
+                        each.overridden(),
+                        each.overridden() ? each.assumption().standard(scenario.preset(), multi) : null,
+                        each.overridden() && !of.stated().settings().stated(id)));
             }
-            boolean asked = scenario.settings().asked(id);
-            boolean read = READ_WITH_THE_SCENARIO.contains(id.substring(0, id.indexOf('.')));
-            return !id.equals(Scenario.ESTIMATE) && (each.overridden() || asked || (read && scenario.follows(id)));
         }
+        return uses;
+    }
+
+    private boolean concerns(Setting each) {
+        String id = each.assumption().id();
+        if (scenario.settings().inherits(id)) {
+            return false; // The list has it under the scenario's name for it.
+        }
+        boolean asked = scenario.settings().asked(id);
+        boolean read = READ_WITH_THE_SCENARIO.contains(id.substring(0, id.indexOf('.')));
+        return !id.equals(Scenario.ESTIMATE) && (each.overridden() || asked || (read && scenario.follows(id)));
     }
 }

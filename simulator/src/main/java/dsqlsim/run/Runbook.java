@@ -65,7 +65,7 @@ final class Runbook implements Observer {
         RunningStep step = new RunningStep(id, order);
         performed.add(id);
         running.add(step);
-        Optional<String> refusal = operators.act(order.action(), order.parameters());
+        Optional<String> refusal = operators.act(order);
         if (refusal.isEmpty() ? isInstant(order) : refusal.get().equals(Deployment.NO_SUCH_ACTION)) {
             complete(step);
         } else if (refusal.isPresent()) {
@@ -80,28 +80,14 @@ final class Runbook implements Observer {
     @Override
     public void happened(String type, int node, int shard, long epoch, long now) {
         if (!running.isEmpty()) {
-            onEvent(type, node < 0 ? NO_REGION : world.node(node).region);
+            onEvent(type, node < 0 ? NO_REGION : world.node(node).region, null);
         }
     }
 
     @Override
     public void noted(String type, String subject, String detail, long now) {
         if (!running.isEmpty()) {
-            onEvent(type, NO_REGION);
-            onResizeEvent(type, subject);
-        }
-    }
-
-    private void onResizeEvent(String type, String subject) {
-        for (RunningStep each : new ArrayList<>(running)) {
-            if (!resizeSubject(each.order).equals(subject)) {
-                continue;
-            }
-            if (type.equals(EventTypes.SPLIT_DONE) || type.equals(EventTypes.REPLICA_ADDED)) {
-                complete(each);
-            } else if (type.equals(EventTypes.SPLIT_ROLLED_BACK) || type.equals(EventTypes.REPLICA_ABANDONED)) {
-                running.remove(each);
-            }
+            onEvent(type, NO_REGION, subject);
         }
     }
 
@@ -116,11 +102,14 @@ final class Runbook implements Observer {
         };
     }
 
-    private void onEvent(String type, int region) {
+    private void onEvent(String type, int region, String subject) {
+        boolean resized = type.equals(EventTypes.SPLIT_DONE) || type.equals(EventTypes.REPLICA_ADDED);
+        boolean abandoned = type.equals(EventTypes.SPLIT_ROLLED_BACK) || type.equals(EventTypes.REPLICA_ABANDONED);
         for (RunningStep each : new ArrayList<>(running)) {
-            if (completes(each.order, type, region)) {
+            boolean ownResize = resizeSubject(each.order).equals(subject);
+            if (completes(each.order, type, region) || (ownResize && resized)) {
                 complete(each);
-            } else if (isSwitchoverOver(each.order, type)) {
+            } else if (isSwitchoverOver(each.order, type) || (ownResize && abandoned)) {
                 running.remove(each);
             }
         }

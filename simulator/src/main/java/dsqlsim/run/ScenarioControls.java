@@ -17,21 +17,14 @@ import java.util.stream.IntStream;
 /**
  * Makes the control runs of an experiment. An omitted fault stays in the scenario with no injection, so that indices and the setup are
  * the same. An operator's response is omitted with the fault that it answers.
+ *
+ * @param scenario that of the experiment, before it was prepared for one run
  */
-final class ScenarioControls implements ControlRunner {
+record ScenarioControls(Experiment main, Scenario scenario) implements ControlRunner {
     private static final Options QUIET = Options.STANDARD.withoutChecks().withoutControlRuns();
 
     /** A fault or a scheduled operation that is no disruption of its own. */
     private record Response(Object step, String kind, long atNanos) {}
-
-    private final Experiment main;
-    private final Scenario scenario;
-
-    /** {@code scenario} is that of the experiment, before it was prepared for one run. */
-    ScenarioControls(Experiment main, Scenario scenario) {
-        this.main = main;
-        this.scenario = scenario;
-    }
 
     @Override
     public Recorder without(Set<Integer> omitted) {

@@ -43,7 +43,7 @@ record ServiceThreats(Experiment run, Scenario scenario, long changedAtNanos) im
         scenario.workloads().forEach(each -> addLifetime(all, each));
         if (run.surroundings.runbook.waiting().anyMatch(this::interrupts)) {
             long next = Math.min(
-                    run.surroundings.deadlineNanos(),
+                    run.surroundings.runbook.deadlineNanos(),
                     run.deployment.outlook(changedAtNanos).deadlineNanos());
             if (next != Outlook.NONE) {
                 all.add(Deadline.at(DeadlineKind.OPERATION, "", null, next).threatening(Threat.DESPITE_REPAIR));

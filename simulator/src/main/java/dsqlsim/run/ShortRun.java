@@ -152,7 +152,8 @@ public record ShortRun(
     private static Recorder control(
             Scenario scenario, Experiment main, Options options, Shortening shortening, long quietNanos) {
         ClientWatch watch = new ClientWatch(scenario, LatencyMargin.strictestNanos(scenario));
-        Experiment experiment = main.repeated(scenario, options.observing(watch));
+        Experiment experiment = new Experiment(
+                scenario, main.architecture, main.simulation.seed(), options.observing(watch), main.plan);
         SettleDetector detector =
                 new SettleDetector(experiment, watch, new SteadyConditions(scenario), shortening, quietNanos);
         // A run settles only after a fault. An open-ended control run with operations alone ends with the main run.

@@ -24,7 +24,6 @@ import dsqlsim.txn.Observer;
 import dsqlsim.workload.Clients.NameResolver;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
-import dsqlsim.world.Geography;
 import dsqlsim.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,31 +46,27 @@ final class SurroundingServices {
     private Clusters clusters;
     private Respondent[] apis;
     private Respondent[] pages;
-    private DnsNames dnsNames;
+    private Route53 route53;
     private CacheGate cache;
     final ApplicationTier application;
 
-    SurroundingServices(
-            Scenario scenario,
-            World world,
-            Gateway database,
-            Operators operators,
-            Runbook runbook,
-            Architecture.RegionSpan span) {
+    SurroundingServices(Experiment run, Runbook runbook) {
+        Architecture.RegionSpan span = run.architecture.span();
         this.runbook = runbook;
-        this.scenario = scenario;
-        this.world = world;
-        this.operators = operators;
+        this.scenario = run.scenario;
+        this.world = run.world;
+        this.operators = run.operators;
         this.regions = world.geography().fullRegions();
-        this.gateway = DrillGate.ifNeeded(scenario, world, operators.deployment(), database);
+        this.gateway = DrillGate.ifNeeded(scenario, world, run.deployment);
         if (clustersMatter()) {
             addClusters(span.witness());
         }
-        if (DnsNames.isUsed(scenario) || dataIsProbed()) {
+        boolean usesDns = scenario.workloads().stream().anyMatch(SurroundingServices::byDns);
+        if (usesDns || dataIsProbed()) {
             addPages();
         }
-        if (DnsNames.isUsed(scenario)) {
-            dnsNames = new DnsNames(scenario, world, pages);
+        if (usesDns) {
+            route53 = new Route53(world, scenario.settings(), pages, checked());
         }
         scenario.around().monitors().forEach(this::add);
         application = new ApplicationTier(
@@ -162,17 +157,12 @@ final class SurroundingServices {
         return findings;
     }
 
-    /** The time of the next operation that waits only for its delay; {@code Long.MAX_VALUE} if there is none. */
-    long deadlineNanos() {
-        return runbook.deadlineNanos();
-    }
-
     // ---- what it does
 
     /** Starts what acts by itself. */
     void begin() {
-        if (dnsNames != null) {
-            dnsNames.begin();
+        if (route53 != null) {
+            route53.begin();
         }
         monitors.forEach(Monitor::begin);
         application.begin();
@@ -184,7 +174,10 @@ final class SurroundingServices {
             return Optional.of(NO_NAMES);
         }
         application.takeOut(order.region(), order.action().equals("take-out"));
-        return dnsNames == null ? Optional.empty() : dnsNames.takeOut(order);
+        if (route53 != null) {
+            route53.takeOut(region(order), order.action().equals("take-out"));
+        }
+        return Optional.empty();
     }
 
     private Optional<String> operateCluster(Order order) {
@@ -208,18 +201,13 @@ final class SurroundingServices {
         return cache == null ? observer : new Observers(observer, cache);
     }
 
-    /** The name by which the clients of a workload find the database. */
-    NameResolver name(WorkloadSpec workload) {
-        return dnsNames.name(workload);
-    }
-
     boolean hasCache() {
         return cache != null;
     }
 
     /** True if DNS or health checks route any workload or its users. */
     boolean hasNames() {
-        return dnsNames != null || application.hasStandby();
+        return route53 != null || application.hasStandby();
     }
 
     /** A fault of DNS begins; what is returned ends it. */
@@ -231,7 +219,8 @@ final class SurroundingServices {
                     || targets.stream().anyMatch(each -> each.region().equals(name));
         }
         boolean stale = what.equals("stale");
-        Runnable ofDatabase = dnsNames == null ? () -> {} : dnsNames.dns(stale, endpoints);
+        Runnable ofDatabase =
+                route53 == null ? () -> {} : stale ? route53.keepAnswers(endpoints) : route53.suspendChecks(endpoints);
         Runnable ofApplication = application.dnsFault(stale, endpoints);
         return () -> {
             ofDatabase.run();
@@ -239,76 +228,47 @@ final class SurroundingServices {
         };
     }
 
-    /** The names by which the workloads of a scenario go, where any goes by one. */
-    static final class DnsNames {
-        private final Scenario scenario;
-        private final Geography geography;
-        private final Route53 route53;
+    // ---- DNS
 
-        DnsNames(Scenario scenario, World world, Respondent[] pages) {
-            this.scenario = scenario;
-            this.geography = world.geography();
-            this.route53 = new Route53(world, scenario.settings(), pages, checked());
-        }
+    private static boolean byDns(WorkloadSpec workload) {
+        return workload.routing().by() == RoutingSpec.By.DNS;
+    }
 
-        static boolean isUsed(Scenario scenario) {
-            return scenario.workloads().stream().anyMatch(DnsNames::byDns);
-        }
-
-        private static boolean byDns(WorkloadSpec workload) {
-            return workload.routing().by() == RoutingSpec.By.DNS;
-        }
-
-        private boolean[] checked() {
-            boolean[] checked = new boolean[geography.fullRegions()];
-            for (WorkloadSpec each : scenario.workloads()) {
-                if (byDns(each)) {
-                    for (int endpoint : endpoints(each.routing())) {
-                        checked[endpoint] = true;
-                    }
+    private boolean[] checked() {
+        boolean[] checked = new boolean[regions];
+        for (WorkloadSpec each : scenario.workloads()) {
+            if (byDns(each)) {
+                for (int endpoint : endpoints(each.routing())) {
+                    checked[endpoint] = true;
                 }
             }
-            return checked;
         }
+        return checked;
+    }
 
-        private int[] endpoints(RoutingSpec routing) {
-            int[] others =
-                    routing.failover().stream().mapToInt(geography::regionIndex).toArray();
-            return Route53.failover(geography.regionIndex(routing.home()), others);
-        }
+    private int[] endpoints(RoutingSpec routing) {
+        int[] others = routing.failover().stream()
+                .mapToInt(world.geography()::regionIndex)
+                .toArray();
+        return Route53.failover(world.geography().regionIndex(routing.home()), others);
+    }
 
-        void begin() {
-            route53.begin();
-        }
+    /** The name by which the clients of a workload find the database. */
+    NameResolver name(WorkloadSpec spec) {
+        int[] record = endpoints(spec.routing());
+        int[] order = spec.routing().policy() == RoutingSpec.Policy.LATENCY
+                ? route53.byLatency(world.geography().regionIndex(spec.region()), record)
+                : record;
+        return new NameResolver() {
+            @Override
+            public int answer() {
+                return route53.answer(order);
+            }
 
-        NameResolver name(WorkloadSpec spec) {
-            int[] record = endpoints(spec.routing());
-            int[] order = spec.routing().policy() == RoutingSpec.Policy.LATENCY
-                    ? route53.byLatency(geography.regionIndex(spec.region()), record)
-                    : record;
-            return new NameResolver() {
-                @Override
-                public int answer() {
-                    return route53.answer(order);
-                }
-
-                @Override
-                public int weightedAnswer(double random) {
-                    return route53.weightedAnswer(order, spec.routing().weights(), random);
-                }
-            };
-        }
-
-        /** A fault of DNS begins; what is returned ends it. */
-        Runnable dns(boolean stale, boolean[] endpoints) {
-            return stale ? route53.keepAnswers(endpoints) : route53.suspendChecks(endpoints);
-        }
-
-        /** An operator takes an endpoint out of all records, or puts it back. */
-        Optional<String> takeOut(Order order) {
-            route53.takeOut(
-                    geography.regionIndex(order.region()), order.action().equals("take-out"));
-            return Optional.empty();
-        }
+            @Override
+            public int weightedAnswer(double random) {
+                return route53.weightedAnswer(order, spec.routing().weights(), random);
+            }
+        };
     }
 }

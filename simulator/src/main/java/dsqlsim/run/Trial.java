@@ -122,8 +122,8 @@ public final class Trial {
                 verdicts, seed, scalars, idle, away, all, pending, other.workloads(), values, () -> all, () -> other);
     }
 
-    /** The longest outage of each fault that caused one. Of equally long outages, that of writes is chosen. */
-    static Map<String, RecoveryTime> longestOutages(List<FaultResult> faults) {
+    /** By the id of a fault, the longest outage that it caused. Of equally long outages, that of writes is chosen. */
+    public Map<String, RecoveryTime> longestOutages() {
         Map<String, RecoveryTime> longest = new LinkedHashMap<>();
         for (FaultResult fault : faults) {
             fault.rto().stream()
@@ -134,11 +134,6 @@ public final class Trial {
                     .ifPresent(each -> longest.put(fault.id(), each));
         }
         return longest;
-    }
-
-    /** By the id of a fault, the longest outage that it caused. */
-    public Map<String, RecoveryTime> longestOutages() {
-        return longestOutages(faults);
     }
 
     /** By the id of a fault, the state before and after it. */

@@ -24,14 +24,16 @@ public final class Verification {
         Lockstep lockstep = new Lockstep();
         Lockstep.Follower follower = lockstep.new Follower();
         CompletableFuture<Trial> other = new CompletableFuture<>();
-        Thread thread = new Thread(() -> complete(other, second, follower), "second run");
-        thread.setDaemon(true);
-        thread.start();
+        Parallel.daemon(() -> complete(other, second, follower)).start();
         Trial one;
         try (Lockstep.LeadingRun leader = lockstep.new LeadingRun()) {
             one = first.apply(leader);
         }
-        return new Verification(one, difference(follower, one, get(other)));
+        try {
+            return new Verification(one, difference(follower, one, other.join()));
+        } catch (CompletionException e) {
+            throw Parallel.unchecked(e.getCause());
+        }
     }
 
     private static void complete(
@@ -45,23 +47,9 @@ public final class Verification {
         future.complete(trial); // Does nothing after a failure.
     }
 
-    private static Trial get(CompletableFuture<Trial> future) {
-        try {
-            return future.join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof RuntimeException failure) {
-                throw failure;
-            }
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw e;
-        }
-    }
-
     private static Difference difference(Lockstep.Follower follower, Trial one, Trial other) {
-        if (follower.difference() != null) {
-            return follower.difference();
+        if (follower.difference != null) {
+            return follower.difference;
         }
         boolean same = ResultJson.write(one.result()).equals(ResultJson.write(other.result()))
                 && one.scalars().equals(other.scalars());
@@ -183,11 +171,6 @@ public final class Verification {
                 while (!(block != null && block.last)) {
                     block = take();
                 }
-            }
-
-            /** The first difference, or null; once both are over. */
-            Difference difference() {
-                return difference;
             }
         }
     }

@@ -165,7 +165,7 @@ record WaitSettings(Scenario scenario, WorkloadSpec workload, RecoveryTime time,
         return scenario.faults().stream().max(Comparator.comparingLong(WaitSettings::decisionNanos));
     }
 
-    private static long decisionNanos(Fault fault) {
+    static long decisionNanos(Fault fault) {
         return fault.action() instanceof Operate order
                 ? order.decisionNanos()
                 : fault.action() instanceof Restore restore ? restore.decisionNanos() : 0;
