@@ -1,6 +1,7 @@
 @import dsqlsim.report.ComposedReport
 @import dsqlsim.report.ComposedReport.Section
 @param ComposedReport report
+@param java.util.List<String> anchors
 @param String style
 @param String version
 <!doctype html>
@@ -26,6 +27,7 @@
 @for(Section section : report.sections())
 @template.part.section(section = section)
 @endfor
+@for(String anchor : anchors)<span id="${anchor}"></span>@endfor
 </main>
 </body>
 </html>

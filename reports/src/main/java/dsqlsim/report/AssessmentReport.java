@@ -19,12 +19,19 @@ public final class AssessmentReport {
 
     /** Returns one self-contained web page without scripts. Its first printed page has the verdict, the matrix and the top findings. */
     public static String html(AssessmentResult result) {
-        ComposedReport report = new AssessmentSections(result).document().showing(HtmlReport.SHOWN);
+        ComposedReport document = new AssessmentSections(result).document();
+        ComposedReport report = document.showing(HtmlReport.SHOWN);
+        // Links to an empty section lead to the end of the page.
+        List<String> anchors = document.sections().stream()
+                .map(ComposedReport.Section::id)
+                .filter(id ->
+                        report.sections().stream().noneMatch(each -> each.id().equals(id)))
+                .toList();
         String style = Resources.text("dsqlsim/report/page.css") + Resources.text("dsqlsim/report/assessment.css");
         String page = OptionalLibrary.call(
                 "jte",
                 () -> ReportPage.Template.page(
-                        to -> JteassessmentGenerated.render(to, null, report, style, result.version())));
+                        to -> JteassessmentGenerated.render(to, null, report, anchors, style, result.version())));
         // A figure keeps its unit on its line. Attributes, styles and commands stay as they are.
         return page.replaceAll("(\\d) (?=(?:m?s|min|h|%)(?!\\w)[^<>]*<(?!/(?:style|script|code|pre)))", "$1\u00a0");
     }

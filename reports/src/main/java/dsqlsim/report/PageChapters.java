@@ -12,7 +12,7 @@ import java.util.Map;
 /** Arranges the sections of a run's page in chapters. Detailed tables share a few folds, however many faults and workloads there are. */
 final class PageChapters {
     /** The columns of figures that fit on a phone. */
-    private static final int COLUMNS_MAX = 4;
+    static final int COLUMNS_MAX = 4;
     /** A longer table scrolls on a phone, because a block for each row would take too many screens. */
     private static final int RECORDS_MAX = 12;
 
@@ -67,9 +67,8 @@ final class PageChapters {
         for (ReportBlock block : section.blocks()) {
             if (block instanceof ReportTable table && table.importance() == Importance.FULL) {
                 tables.add(table.titled(prefix + table.title()));
-            } else if (block instanceof ReportTable table && section.id().equals("states")) {
-                kept.addAll(table.split(COLUMNS_MAX));
             } else if (block instanceof ReportTable table
+                    && !section.id().equals("states")
                     && table.columns().size() > COLUMNS_MAX
                     && table.rows().size() <= RECORDS_MAX) {
                 kept.add(table.asRecords());

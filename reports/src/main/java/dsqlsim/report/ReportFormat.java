@@ -81,7 +81,7 @@ public enum ReportFormat {
             String asked = MarkdownReport.escaped(result.scenario().question());
             String faults = result.faults().stream().map(AnswerNote::fault).collect(Collectors.joining("; "));
             String figures =
-                    Headline.of(result).stream().map(AnswerNote::figure).collect(Collectors.joining("; "));
+                    new RunFigures(result).all().stream().map(AnswerNote::figure).collect(Collectors.joining("; "));
             String sure = Story.certainty(result)
                     .map(certainty -> MarkdownReport.escaped(certainty) + " ")
                     .orElse("");

@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import java.util.function.Function;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.internal.BilledInstances;
@@ -24,6 +25,11 @@ final class RunFigures {
     }
 
     List<Headline> all() {
+        return all(StateCards::commit);
+    }
+
+    /** Returns the cards, with {@code latency} as that of the commit time. */
+    List<Headline> all(Function<StateCards, Optional<Headline>> latency) {
         List<Headline> figures = recovery();
         Optional<StateCards> cells = StateCards.of(result);
         cells.map(StateCards::aborts).ifPresent(figures::add);
@@ -33,7 +39,7 @@ final class RunFigures {
                 .ifPresent(each -> figures.addAll(twoFigures(each)));
         availability().ifPresent(figures::add);
         failed().ifPresent(figures::add);
-        cells.flatMap(StateCards::commit).ifPresent(figures::add);
+        cells.flatMap(latency).ifPresent(figures::add);
         ClockFigure.of(result).ifPresent(figures::add);
         if (result.cost() != null) {
             Double total = FigureOverRuns.highest(result, "cost", result.cost().total());

@@ -107,7 +107,7 @@ public final class RunReport {
     /** A page has the explanation here, below its cards. Text has it after the states. */
     private Section answer(List<Requirement> requirements) {
         List<ReportBlock> blocks = new ArrayList<>();
-        List<Headline> cards = new ArrayList<>(Headline.of(result));
+        List<Headline> cards = new RunFigures(result).all();
         ClockFigure.of(result).ifPresent(cards::remove); // It is one of the findings below.
         blocks.add(new KeyFigures(cards, FigureOverRuns.statistic(result)));
         for (Requirement each : requirements) {

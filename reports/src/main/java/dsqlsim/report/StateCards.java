@@ -92,8 +92,16 @@ record StateCards(RunResult result, WorkloadStates states, WorkloadPeriod before
                 .orElse("");
     }
 
+    /** Returns the median before the faults. Callers of {@link Headline#of} find this card by its label. */
+    Optional<Headline> median() {
+        return new StateCards(result, states, before, before).commit(false);
+    }
+
     Optional<Headline> commit() {
-        boolean mean = after.commitMean() != null;
+        return commit(after.commitMean() != null);
+    }
+
+    private Optional<Headline> commit(boolean mean) {
         Double usual = mean ? before.commitMean() : before.figures().commitP50();
         boolean both = followsFault() && usual != null;
         return Optional.ofNullable(mean ? after.commitMean() : after.figures().commitP50())

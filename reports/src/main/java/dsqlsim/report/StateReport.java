@@ -40,7 +40,7 @@ final class StateReport {
 
     /** The section of a run: its table of states, and the times that the figures cover. */
     static Section of(RunResult result, Summary summary) {
-        List<ReportBlock> blocks = new ArrayList<>(List.of(summary.stateTable()));
+        List<ReportBlock> blocks = new ArrayList<>(summary.stateTable().split(PageChapters.COLUMNS_MAX));
         if (result.run().measured() == null) {
             advice(worst(result), result.replications().count()).ifPresent(blocks::add);
         }

@@ -1,6 +1,5 @@
 package dsqlsim.report;
 
-import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.ReportTable.CellKind;
@@ -17,8 +16,11 @@ import java.util.function.Function;
 
 /** The table of a run's workloads by period: before the faults, with each fault, and after its repair. */
 final class StateTable {
-    /** With more periods, a terminal shows only the first, the last and the worst of each workload. */
+    /** With more periods, the first screen shows only the first, the last and the worst of each workload. */
     private static final int PERIODS_SHOWN = 4;
+
+    /** A longer name of the only workload would widen the first column, and split the table on a screen. */
+    private static final int NAME_LENGTH_MAX = 24;
 
     private static final Comparator<WorkloadPeriod> BY_HARM = Comparator.comparing(StateTable::isFailing)
             .thenComparingDouble(each -> StateReport.orZero(each.figures().abortRate()))
@@ -96,26 +98,27 @@ final class StateTable {
         return new WorkloadPeriod(PeriodKind.BEFORE, null, SettledStatus.SETTLED, 0, to, commitMean, figures);
     }
 
-    /** Every workload has the same periods. */
-    static ReportTable of(RunResult result, List<WorkloadStates> states) {
+    /** Every workload has the same periods. A {@code brief} table leaves out the less important ones. */
+    static ReportTable of(RunResult result, List<WorkloadStates> states, boolean brief) {
         List<FigureRow> rows = new ArrayList<>();
         states.forEach(each -> rows.addAll(rows(result, each)));
-        String subject = states.size() == 1 ? states.get(0).workload() : "Workload";
+        String subject = states.size() == 1 && states.get(0).workload().length() <= NAME_LENGTH_MAX
+                ? states.get(0).workload()
+                : "Workload";
         TableOf<FigureRow> table =
                 new TableOf<>(rows).column(CellKind.NAME, subject + FigureOverRuns.firstRun(result), FigureRow::label);
         List<WorkloadPeriod> periods =
                 states.isEmpty() ? List.of() : states.get(0).periods();
         for (int i = 0; i < periods.size(); i++) {
             int index = i;
-            table.column(
-                    CellKind.FIGURE,
-                    periods.size() == 1 ? "Whole run" : title(result, periods.get(i)),
-                    row -> row.cell.apply(row.states.periods().get(index)));
             boolean worst = states.stream()
                     .anyMatch(
                             each -> worst(each.periods()).equals(each.periods().get(index)));
-            if (periods.size() > PERIODS_SHOWN && i > 0 && i < periods.size() - 1 && !worst) {
-                table.only(Importance.DETAIL);
+            if (!brief || periods.size() <= PERIODS_SHOWN || i == 0 || i == periods.size() - 1 || worst) {
+                table.column(
+                        CellKind.FIGURE,
+                        periods.size() == 1 ? "Whole run" : title(result, periods.get(i)),
+                        row -> row.cell.apply(row.states.periods().get(index)));
             }
         }
         return table.table("Workloads by period");
@@ -140,7 +143,8 @@ final class StateTable {
         boolean named = result.workloads().size() > 1;
         List<WorkloadPeriod> periods = states.periods();
         List<FigureRow> rows = new ArrayList<>();
-        if (named || periods.stream().anyMatch(each -> !each.status().isSteady())) {
+        boolean steady = periods.stream().allMatch(each -> each.status().isSteady());
+        if (named || !steady) {
             rows.add(new FigureRow(
                     named ? new ReportText(Tone.STRONG, states.workload()) : new ReportText("State"),
                     states,
@@ -155,8 +159,9 @@ final class StateTable {
             rows.add(row(mean ? "Commit mean, p99" : "Commit p50, p99", states, each -> commit(each, mean)));
         }
         if (periods.stream().map(each -> each.figures().served()).anyMatch(each -> each != null && each < 1)) {
+            // Without a steady state, a transaction that succeeds after its period does not count.
             rows.add(row(
-                    "Succeeded",
+                    steady ? "Succeeded" : "Succeeded in period",
                     states,
                     each -> Figures.share(
                             each.figures().served(), each.figures().attempts())));

@@ -43,7 +43,7 @@ final class Summarizer {
                 cost(),
                 measures(requirements),
                 states,
-                StateTable.of(result, states),
+                StateTable.of(result, states, false),
                 WorstOutage.explained(result).map(this::cause).orElse(List.of()),
                 findings(),
                 assumed(),

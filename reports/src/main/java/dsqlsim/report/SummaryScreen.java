@@ -36,7 +36,7 @@ final class SummaryScreen {
 
     /** The labels that stay longest, the most important last. */
     private static final List<String> PRIORITY =
-            List.of("Load", "System", "Action", "Fault", "Assumed", WARNING, "Cause");
+            List.of("Load", "System", "Action", "Fault", "Assumed", WARNING, "Safety", "Cause");
 
     private final RunResult result;
     private final Summary summary;
@@ -44,6 +44,7 @@ final class SummaryScreen {
     private final List<SummaryLine> notes;
     private final List<String> reasons;
     private final List<ReportBlock> spread;
+    private final ReportTable states;
     private int omitted;
 
     SummaryScreen(RunResult result, Summary summary, Section replications) {
@@ -52,6 +53,8 @@ final class SummaryScreen {
         spread = replications.blocks().stream()
                 .map(each -> each instanceof ReportTable table ? table.atMost(REPLICATED_SHOWN) : each)
                 .toList();
+        states = StateTable.of(result, summary.states(), true);
+        omitted = summary.stateTable().columns().size() - states.columns().size();
         inputs = new ArrayList<>(summary.inputs());
         notes = summary.explanation();
         summary.warnings().forEach(each -> notes.add(new SummaryLine(WARNING, each)));
@@ -102,6 +105,7 @@ final class SummaryScreen {
             }
         }
         Comparator<SummaryLine> byPriority = Comparator.comparingInt(each -> PRIORITY.indexOf(each.label()));
+        first.removeIf(each -> each.label().equals("Cause")); // It stays even if the screen overflows.
         first.sort(byPriority);
         others.sort(byPriority);
         others.addAll(first);
@@ -153,7 +157,7 @@ final class SummaryScreen {
         List<List<? extends ReportBlock>> parts = List.of(
                 blocks(inputs),
                 List.of(new KeyFigures(measures(), FigureOverRuns.statistic(result)).table()),
-                List.of(summary.stateTable()),
+                List.of(states),
                 spread.isEmpty() ? strip : spread,
                 last,
                 footer.blocks());

@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import static dsqlsim.report.ComposedReport.Importance.BRIEF;
 import static dsqlsim.report.ComposedReport.Importance.FULL;
 
 import dsqlsim.report.ComposedReport.ReportBlock;
@@ -11,6 +12,7 @@ import dsqlsim.report.WorkloadResult.LatencyStats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The section on workloads of a run's report. */
 final class WorkloadReport {
@@ -43,10 +45,27 @@ final class WorkloadReport {
                 .filter(each -> !each.poolByZone().isEmpty())
                 .forEach(each -> blocks.add(
                         new ReportText("Pool of " + each.name() + " by zone: " + byZone(each.poolByZone()))));
+        blocks.add(totals());
         blocks.add(attempts());
         result.workloads().forEach(each -> blocks.add(latencies("Client latency: " + each.name(), of(each))));
         blocks.add(latencies("Wait times inside the database", all(result.waits())));
         return new Section("workloads", "Attempts and latency" + FigureOverRuns.firstRun(result), blocks);
+    }
+
+    /** A terminal has this table in place of the page's detailed ones. */
+    private ReportTable totals() {
+        TableOf<WorkloadResult> table = new TableOf<>(result.workloads())
+                .name("whole run" + FigureOverRuns.firstRun(result), WorkloadResult::name)
+                .count("offered", each -> each.transactions().offered())
+                .count("failed", each -> each.transactions().gaveUp())
+                .share("abort rate", WorkloadResult::abortRate);
+        for (String operation : List.of("commit", "transaction")) {
+            Function<WorkloadResult, LatencyStats> stats =
+                    each -> each.latency().getOrDefault(operation, LatencyStats.NONE);
+            table.duration(operation + " p50", stats.andThen(LatencyStats::p50))
+                    .duration("p99", stats.andThen(LatencyStats::p99));
+        }
+        return table.table("Whole run").only(BRIEF);
     }
 
     private ReportTable attempts() {

@@ -110,7 +110,7 @@ class AssessmentReportTest {
         partial = new PartialAssessment(AssessmentStage.ADVICE, List.of());
         options = List.of(option(Verdict.UNKNOWN, cell("zone", Verdict.UNKNOWN, 20)));
         String page = AssessmentReport.html(result());
-        assertThat(page).contains("110\u00a0s");
+        assertThat(page).contains("110\u00a0s", "id=\"margins\"", "id=\"considered\"", "id=\"option-details\"");
         String html = page.replace("\u00a0", " ");
 
         assertThat(html.substring(html.indexOf("<body>"), html.indexOf("<details"))

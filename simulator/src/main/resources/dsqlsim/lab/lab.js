@@ -181,7 +181,8 @@ async function check() {
   $('reset').hidden = !isEdited() && !overrides.size;
   $('restore').hidden = (drafts.get(draftName())?.text ?? editor.text) === editor.text;
   $('settings').textContent = overrides.size ? `Overrides: ${[...overrides].map(each => each.join(' = ')).join(', ')}.` : '';
-  document.title = isEdited() ? questionOf(editor.text) ?? bundled.question : bundled.question;
+  const untitled = questionOf(bundled.text) ? editedPath() : bundled.question; // A deleted question no longer applies.
+  document.title = isEdited() ? questionOf(editor.text) ?? untitled : bundled.question;
   $('question').replaceChildren(...unbroken(document.title));
   const {problems} = await ask('check', asked());
   if (own !== checks) return !problems.length; // The text has changed since, and is looked at anew.

@@ -3,6 +3,7 @@ package dsqlsim.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.report.Headline;
 import dsqlsim.report.JUnitReport;
 import dsqlsim.report.MarkdownReport;
 import dsqlsim.report.RunReport;
@@ -66,7 +67,7 @@ class SummaryTest {
             RunResult plain = run(
                     "faults=[{id: " + "f".repeat(random.nextInt(1, 40)) + ", at: 10s, " + fault + "}]",
                     "question=" + "Does it work? ".repeat(random.nextInt(1, 20)),
-                    "workload.0.name=" + "w".repeat(random.nextInt(1, 40)),
+                    "workload.0.name=" + "w".repeat(random.nextInt(1, 60)),
                     "workload.0.keys.space=" + any(random, "6", "1000"),
                     "workload.0." + any(random, "connections.pool=1", "client=[hikaricp]", "timeout=1s"),
                     "objectives=" + any(random, "{rto: 1s, rpo: 0s}", "{rto: 5m}", "{zone: {rto: 10s}}"),
@@ -86,6 +87,7 @@ class SummaryTest {
                         .startsWith(summary.status().label())
                         .containsSubsequence(
                                 summary.headline(), "RTO (downtime)", "RPO (data loss)", "Abort rate", "again: ");
+                assertThat(words).containsOnlyOnce("Abort rate (95 % CI)");
                 summary.cause().stream()
                         .limit(1)
                         .forEach(each -> assertThat(words).contains(each));
@@ -112,6 +114,17 @@ class SummaryTest {
                 .containsPattern("(?s)of (\\d+) transactions succeeded.* of \\1, after retries");
         assertThat(result.scenario().inputs().yaml()).isEqualTo(YAML);
         assertThat(result.scenario().inputs().overrides()).contains("workload.0.timeout=2s");
+    }
+
+    @Test
+    void theFullReportHasWhatTheScreenLeavesOut() throws InvalidScenario {
+        RunResult result = run(
+                "workload.0.transactions={writes: 1, work: 60ms}",
+                "faults=[{id: a, at: 5s, for: 1s, zone-outage: us-east-1a}, {id: b, at: 20s, for: 1s, zone-outage: us-east-1b}]");
+        assertThat(screen(result)).contains("60 ms of client work", "use --verbose");
+        assertThat(TerminalReport.render(RunReport.of(result, List.of()), false, 100))
+                .contains("  With a", "  After a", "  With b", "  After b", "transaction p50");
+        assertThat(Headline.of(result)).extracting(Headline::label).contains("Commit latency p50");
     }
 
     @Test
@@ -155,7 +168,9 @@ class SummaryTest {
 
     @Test
     void aQueueIsNotCalledUnavailable() throws InvalidScenario {
-        assertThat(Summary.of(run("workload.0.connections.pool=1")).headline())
+        RunResult result = run("workload.0.connections.pool=1");
+        assertThat(screen(result)).contains("Succeeded in period");
+        assertThat(Summary.of(result).headline())
                 .contains("requests queued")
                 .doesNotContain("unavailable");
     }

@@ -73,7 +73,10 @@ public final class ScenarioInputs {
         String reads = Figures.counted(type.reads(), "read");
         String writes = Figures.counted(type.writes(), "write");
         return (type.script() == null ? "" : "up to ")
-                + (type.writes() == 0 ? reads : type.reads() == 0 ? writes : reads + " and " + writes);
+                + (type.writes() == 0 ? reads : type.reads() == 0 ? writes : reads + " and " + writes)
+                + (type.work().isZero()
+                        ? ""
+                        : " with " + Figures.duration(type.work().mean() / 1e9) + " of client work");
     }
 
     private static String keys(KeysSpec keys) {

@@ -28,7 +28,7 @@ final class AnswerChecks {
                         "again",
                         "not-tested"))
                 .allMatch(id -> html.contains("id=\"" + id + "\""));
-        assertThat(html.contains("id=\"margins\"") || result.stage() != AssessmentStage.END)
+        assertThat(html.contains("id=\"margins-title\"") || result.stage() != AssessmentStage.END)
                 .isTrue();
         if (result.findings().size() <= 2) {
             assertThat(List.of(html.substring(html.indexOf("<body>")), markdown))
