@@ -19,7 +19,10 @@ final class AbortBatches {
 
     private long firstNanos = Long.MAX_VALUE;
     private long lastNanos = -1;
-    private long attempts;
+
+    /** The committed and aborted attempts, without weights. */
+    long attempts;
+
     private double[] aborted = new double[BATCHES];
     private double[] answered = new double[BATCHES];
 

@@ -35,7 +35,7 @@ final class ClientCounts implements Observer {
     /** By workload, the longest successful transaction between warm-up and the first fault. */
     private final long[] longestUsualNanos;
 
-    private final Duplicates duplicates = new Duplicates();
+    final Duplicates duplicates = new Duplicates();
     private long runEnd;
 
     final StateSlices slices;
@@ -133,11 +133,6 @@ final class ClientCounts implements Observer {
     }
 
     @Override
-    public void delivered(int place, int shard, long sequence, long timestamp, long attempt, int[] rows, long now) {
-        duplicates.delivered(shard, sequence, attempt);
-    }
-
-    @Override
     public void finished(long transaction, Attempt last, boolean succeeded, int attempts) {
         boolean served = succeeded && !last.wrongData;
         long weight = weights.of(last.plan, last.offeredAt);
@@ -145,7 +140,6 @@ final class ClientCounts implements Observer {
         slices.released(last);
         if (!succeeded) {
             for (int phase : phases.at(last.offeredAt)) {
-                of(last.plan.workload, phase).gaveUp(last.outcome, weight);
                 of(last.plan.workload, phase).errors.count(last, 0, weight);
             }
         }

@@ -172,6 +172,7 @@ final class ClusterGrowth {
         endNanos = now;
         endSize(now);
         saturations.removeIf(each -> !each.counts());
+        saturations.sort((one, other) -> Long.compare(one.from, other.from));
         for (Saturation each : saturations) {
             if (each.isLimitedByPool(now)) {
                 each.to = each.saturatedUntil;
@@ -190,11 +191,9 @@ final class ClusterGrowth {
     }
 
     private double overloadSeconds(List<Saturation> periods) {
-        List<Saturation> inOrder = new ArrayList<>(periods);
-        inOrder.sort((one, other) -> Long.compare(one.from, other.from));
         long nanos = 0;
         long counted = 0;
-        for (Saturation each : inOrder) {
+        for (Saturation each : periods) {
             long to = each.reaches(endNanos) ? endNanos : each.to;
             nanos += Math.max(0, to - Math.max(counted, each.from));
             counted = Math.max(counted, to);
@@ -256,7 +255,6 @@ final class ClusterGrowth {
             surges.addAll(surges(fault));
         }
         List<OverloadPeriod> overloads = saturations.stream()
-                .sorted((one, other) -> Long.compare(one.from, other.from))
                 .limit(LISTED_MAX)
                 .map(each -> new OverloadPeriod(
                         each.resource,

@@ -36,8 +36,8 @@ final class ContentionCounts {
     private final List<String> tables;
     private final int[] owners;
 
-    /** By transaction and outcome. */
-    private final ByPhase<long[]> outcomes;
+    /** The attempts of the whole run, by transaction and outcome. */
+    private final long[][] outcomes;
     /** By table. */
     private final ByPhase<long[]> abortsOn;
 
@@ -71,7 +71,7 @@ final class ContentionCounts {
         for (int table = 0; table < owners.length; table++) {
             owners[table] = subjects.ownerOf(table);
         }
-        outcomes = ByPhase.counters(phases, numbers.size() * OUTCOMES.length);
+        outcomes = new long[numbers.size()][OUTCOMES.length];
         abortsOn = ByPhase.counters(phases, owners.length);
         numbers.forEach((name, number) -> batches.add(new ByPhase<>(phases, AbortBatches::new, AbortBatches::add)));
         gaveUp = new long[numbers.size()];
@@ -104,6 +104,7 @@ final class ContentionCounts {
             return;
         }
         count(Phases.WHOLE, transaction, attempt, table, weight);
+        outcomes[transaction][attempt.outcome.ordinal()] += weight;
         if (attempt.outcome == Outcome.COMMITTED) {
             for (int i = plan.reads; i < plan.rows.length; i++) {
                 writes[owners[subjects.tableOf(plan.rows[i])]] += weight;
@@ -120,7 +121,6 @@ final class ContentionCounts {
     }
 
     private void count(int phase, int transaction, Attempt attempt, int table, long weight) {
-        outcomes.get(phase)[transaction * OUTCOMES.length + attempt.outcome.ordinal()] += weight;
         batches.get(transaction).get(phase).add(attempt, weight);
         if (table != UNKNOWN) {
             abortsOn.get(phase)[table] += weight;
@@ -159,10 +159,6 @@ final class ContentionCounts {
         return abortsOn.get(phase)[tables.indexOf(table)];
     }
 
-    private long attempts(int phase, int transaction, Outcome outcome) {
-        return outcomes.get(phase)[transaction * OUTCOMES.length + outcome.ordinal()];
-    }
-
     // ---- the result
 
     Contention result(RowConflicts hotRows) {
@@ -192,7 +188,7 @@ final class ContentionCounts {
         Map<String, Long> aborted = new LinkedHashMap<>();
         long all = 0;
         for (Outcome outcome : OUTCOMES) {
-            long count = attempts(Phases.WHOLE, transaction, outcome);
+            long count = outcomes[transaction][outcome.ordinal()];
             all += count;
             if (outcome.aborted()) {
                 aborted.put(outcome.label(), count);
@@ -203,7 +199,7 @@ final class ContentionCounts {
                 name.substring(0, slash),
                 name.substring(slash + 1),
                 all,
-                attempts(Phases.WHOLE, transaction, Outcome.COMMITTED),
+                outcomes[transaction][Outcome.COMMITTED.ordinal()],
                 gaveUp[transaction],
                 aborts(name, Phases.WHOLE).rate(),
                 aborted);

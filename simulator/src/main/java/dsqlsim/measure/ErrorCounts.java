@@ -13,12 +13,12 @@ import java.util.TreeMap;
 final class ErrorCounts {
     /** The errors that have their own SQLSTATE, by cause. */
     private final Map<String, ErrorCount> specific = new TreeMap<>();
-    /** The attempts with such an error, by the outcome that also counts them. */
-    private final long[] specificAttempts = new long[Outcome.values().length];
-    /** The transactions that failed with such an error, by the outcome that also counts them. */
-    private final long[] specificTransactions = new long[specificAttempts.length];
+    /** The other attempts, by outcome. */
+    private final long[] otherAttempts = new long[Outcome.values().length];
+    /** The other failed transactions, by the outcome of their last attempt. */
+    private final long[] otherTransactions = new long[otherAttempts.length];
 
-    /** Counts an ended attempt if a connection limit or a read-only instance refused it. */
+    /** Counts an ended attempt, or a transaction that failed with it. */
     void count(Attempt attempt, long attempts, long transactions) {
         if (attempts + transactions == 0) {
             return;
@@ -28,17 +28,16 @@ final class ErrorCounts {
         } else if (attempt.isReadOnlyError(attempt.outcome)) {
             merge(new ErrorCount(SqlStates.READ_ONLY_CAUSE, SqlStates.READ_ONLY, null, attempts, transactions));
         } else {
-            return;
+            otherAttempts[attempt.outcome.ordinal()] += attempts;
+            otherTransactions[attempt.outcome.ordinal()] += transactions;
         }
-        specificAttempts[attempt.outcome.ordinal()] += attempts;
-        specificTransactions[attempt.outcome.ordinal()] += transactions;
     }
 
     void add(ErrorCounts other) {
         other.specific.values().forEach(this::merge);
-        for (int i = 0; i < specificAttempts.length; i++) {
-            specificAttempts[i] += other.specificAttempts[i];
-            specificTransactions[i] += other.specificTransactions[i];
+        for (int i = 0; i < otherAttempts.length; i++) {
+            otherAttempts[i] += other.otherAttempts[i];
+            otherTransactions[i] += other.otherTransactions[i];
         }
     }
 
@@ -58,8 +57,8 @@ final class ErrorCounts {
     static List<ErrorCount> of(Tally tally, boolean dsql) {
         List<ErrorCount> all = new ArrayList<>();
         for (Outcome outcome : Outcome.values()) {
-            long attempts = tally.count(outcome) - tally.errors.specificAttempts[outcome.ordinal()];
-            long transactions = tally.gaveUpAfter(outcome) - tally.errors.specificTransactions[outcome.ordinal()];
+            long attempts = tally.errors.otherAttempts[outcome.ordinal()];
+            long transactions = tally.errors.otherTransactions[outcome.ordinal()];
             if (outcome != Outcome.COMMITTED && attempts + transactions > 0) {
                 String code = dsql ? SqlStates.dsqlCode(outcome) : null;
                 all.add(new ErrorCount(outcome.label(), SqlStates.of(outcome, dsql), code, attempts, transactions));

@@ -41,10 +41,11 @@ public final class ExpectationEvaluator {
                     Verdict.MISSED,
                     expected.metric().equals("rpo") ? "all data unavailable" : "not recovered");
         }
-        if (value == null && expected.metric().equals("rto")) {
-            return result(expected, null, Verdict.UNKNOWN, measures.whyRtoIsUnknown(expected.phase()));
+        if (value == null) {
+            String reason = expected.metric().equals("rto") ? measures.whyRtoIsUnknown(expected.phase()) : null;
+            return result(expected, null, Verdict.UNKNOWN, reason);
         }
-        return result(expected, value, verdict(expected, value), null);
+        return result(expected, value, expected.bound().test(value) ? Verdict.MET : Verdict.MISSED, null);
     }
 
     private ExpectationResult safety(Expected expected) {
@@ -52,13 +53,6 @@ public final class ExpectationEvaluator {
         Verdict verdict = found.equals(expected.verdict()) == expected.equal() ? Verdict.MET : Verdict.MISSED;
         boolean unknown = found.equals("unknown") && !"unknown".equals(expected.verdict());
         return result(expected, null, unknown ? Verdict.UNKNOWN : verdict, found);
-    }
-
-    private static Verdict verdict(Expected expected, Double value) {
-        if (value == null) {
-            return Verdict.UNKNOWN;
-        }
-        return expected.bound().test(value) ? Verdict.MET : Verdict.MISSED;
     }
 
     private static ExpectationResult result(Expected expected, Double value, Verdict verdict, String found) {

@@ -10,6 +10,11 @@ import java.util.Set;
 /** Finds the recovery phases of upgrades and blue/green switchovers in the events of a run. */
 final class MaintenancePhases {
     private static final Set<String> FAULT_KINDS = Set.of("upgrade", "blue-green");
+    private static final Set<String> ENDS = Set.of(
+            EventTypes.UPGRADE_DONE,
+            EventTypes.UPGRADE_ROLLED_BACK,
+            EventTypes.BLUE_GREEN_DONE,
+            EventTypes.BLUE_GREEN_ROLLED_BACK);
 
     /**
      * One phase of maintenance.
@@ -30,7 +35,7 @@ final class MaintenancePhases {
         Mark open = null;
         for (Mark mark : marks) {
             boolean starts = name(mark) != null;
-            if (starts || ends(mark)) {
+            if (starts || ENDS.contains(mark.type())) {
                 if (open != null) {
                     phases.add(new MaintenancePhase(name(open), open.at(), mark.at()));
                 }
@@ -51,16 +56,6 @@ final class MaintenancePhases {
             case EventTypes.BLUE_GREEN_STARTED -> RecoveryPhase.GREEN_CATCH_UP;
             case EventTypes.GREEN_CAUGHT_UP -> RecoveryPhase.SWITCHOVER;
             default -> null;
-        };
-    }
-
-    private static boolean ends(Mark mark) {
-        return switch (mark.type()) {
-            case EventTypes.UPGRADE_DONE,
-                    EventTypes.UPGRADE_ROLLED_BACK,
-                    EventTypes.BLUE_GREEN_DONE,
-                    EventTypes.BLUE_GREEN_ROLLED_BACK -> true;
-            default -> false;
         };
     }
 }

@@ -20,11 +20,7 @@ final class NotedEvents implements Observer {
      * @param subject what outside of the database it is about, or null
      * @param detail more of it, or null
      */
-    record Mark(long at, String type, int node, int shard, long epoch, int fault, String subject, String detail) {
-        Mark(long at, String type, int node, int shard, long epoch, int fault) {
-            this(at, type, node, shard, epoch, fault, null, null);
-        }
-    }
+    record Mark(long at, String type, int node, int shard, long epoch, int fault, String subject, String detail) {}
 
     private final List<Mark> marks = new ArrayList<>();
     private long dropped;
@@ -39,7 +35,7 @@ final class NotedEvents implements Observer {
 
     @Override
     public void happened(String type, int node, int shard, long epoch, long now) {
-        add(new Mark(now, type, node, shard, epoch, -1));
+        add(new Mark(now, type, node, shard, epoch, -1, null, null));
     }
 
     @Override
@@ -49,12 +45,12 @@ final class NotedEvents implements Observer {
 
     @Override
     public void injected(int fault, long now) {
-        add(new Mark(now, EventTypes.FAULT_INJECTED, -1, -1, -1, fault));
+        add(new Mark(now, EventTypes.FAULT_INJECTED, -1, -1, -1, fault, null, null));
     }
 
     @Override
     public void healed(int fault, long now) {
-        add(new Mark(now, EventTypes.FAULT_HEALED, -1, -1, -1, fault));
+        add(new Mark(now, EventTypes.FAULT_HEALED, -1, -1, -1, fault, null, null));
     }
 
     private void add(Mark mark) {

@@ -34,7 +34,6 @@ final class OutageMarks {
     private final Period outage;
     private final List<Mark> all;
     private final List<Mark> marks;
-    private final boolean healedAtItsEnd;
 
     OutageMarks(MeasurePlan plan, List<Mark> all, IntUnaryOperator regionOfNode, int region, Period outage) {
         this.plan = plan;
@@ -45,8 +44,6 @@ final class OutageMarks {
         this.marks = all.stream()
                 .filter(mark -> mark.at() >= outage.from() - NOTED_NANOS && mark.at() <= outage.to() + NOTED_NANOS)
                 .toList();
-        this.healedAtItsEnd =
-                all.stream().anyMatch(mark -> isHealing(mark) && Math.abs(mark.at() - outage.to()) <= SECOND_NANOS);
     }
 
     /** The same marks, for what is left of the outage after a time. */
@@ -184,7 +181,7 @@ final class OutageMarks {
 
     /** True if a fault was over about when the outage was. */
     boolean healedAtItsEnd() {
-        return healedAtItsEnd;
+        return all.stream().anyMatch(mark -> isHealing(mark) && Math.abs(mark.at() - outage.to()) <= SECOND_NANOS);
     }
 
     /** The last event of a type at a node of the clients' own region. */
@@ -299,7 +296,7 @@ final class OutageMarks {
         return all.stream()
                 .filter(mark ->
                         byName && mark.type().equals(EventTypes.ENDPOINT_UNHEALTHY) && mark.at() >= outage.from())
-                .filter(mark -> healedUpTo(outage.to()) == NONE && !healedAtItsEnd && struck(outage.to()))
+                .filter(mark -> healedUpTo(outage.to()) == NONE && !healedAtItsEnd() && struck(outage.to()))
                 .findFirst()
                 .map(this::at)
                 .orElse(NONE);

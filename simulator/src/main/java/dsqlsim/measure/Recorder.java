@@ -113,7 +113,7 @@ public final class Recorder implements Observer {
 
     /** Sets the source of the widest bound of a region's clocks just now, in seconds. */
     public void clocks(IntToDoubleFunction bound) {
-        timeline.system.clocks(bound);
+        timeline.system.clockBound = bound;
     }
 
     /** Sets the transactions and tables on which aborts are blamed. */
@@ -321,7 +321,7 @@ public final class Recorder implements Observer {
     @Override
     public void delivered(int place, int shard, long sequence, long timestamp, long attempt, int[] rows, long now) {
         timeline.system.received(place, shard, timestamp, now);
-        clients.delivered(place, shard, sequence, timestamp, attempt, rows, now);
+        clients.duplicates.delivered(shard, sequence, attempt);
     }
 
     @Override

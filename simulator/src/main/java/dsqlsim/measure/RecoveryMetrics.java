@@ -49,7 +49,7 @@ final class RecoveryMetrics {
                             "endpoint-rto",
                             Unit.DURATION,
                             "downtime that a fault caused at a region's endpoint",
-                            part -> worst(part, recovery -> recovery.times().ofEndpoints))
+                            part -> worst(part, times -> times.ofEndpoints))
                     .by(Argument.REGION, Argument.OPERATION)
                     .restrictedTo(Restriction.FAULTS),
             Metric.of(
@@ -96,7 +96,7 @@ final class RecoveryMetrics {
 
     /** Null if a recovery time that is asked for is unknown, unless another one is infinite. */
     private static Double rto(RunPart part) {
-        Double worst = worst(part, recovery -> recovery.times().ofRegions);
+        Double worst = worst(part, times -> times.ofRegions);
         for (int fault : part.faults()) {
             for (SeriesId series : part.recorder.recoveries.of(fault).times().undetermined) {
                 if (isAsked(part, part.recorder.plan.regions().get(series.place()), series.operation())) {
@@ -117,21 +117,15 @@ final class RecoveryMetrics {
         return worst;
     }
 
-    private static Double worst(RunPart part, Function<FaultRecovery, List<RecoveryTime>> times) {
-        Double worst = null;
-        for (int fault : part.faults()) {
-            FaultRecovery recovery = part.recorder.recoveries.of(fault);
-            for (RecoveryTime each : times.apply(recovery)) {
-                if (recovery.times().cutShort.contains(each)) {
-                    continue;
-                }
-                double seconds = each.recovered() ? each.seconds() : Double.POSITIVE_INFINITY;
-                if (isAsked(part, each.region(), each.operation()) && (worst == null || seconds > worst)) {
-                    worst = seconds;
-                }
-            }
-        }
-        return worst;
+    private static Double worst(RunPart part, Function<RecoveryTimes, List<RecoveryTime>> times) {
+        return part.faults().stream()
+                .map(part.recorder.recoveries::of)
+                .flatMap(recovery -> times.apply(recovery.times()).stream()
+                        .filter(each -> !recovery.times().cutShort.contains(each)))
+                .filter(each -> isAsked(part, each.region(), each.operation()))
+                .map(each -> each.recovered() ? each.seconds() : Double.POSITIVE_INFINITY)
+                .max(Double::compare)
+                .orElse(null);
     }
 
     private static boolean isAsked(RunPart part, String region, String operation) {

@@ -16,13 +16,14 @@ import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 public final class ReplicationScalars {
     private static final double BOTH_SIDES = 0.975;
 
-    private final Map<String, Column> columns = new LinkedHashMap<>();
+    /** By name, the values of all replications so far, as {@link #scalar} takes them. */
+    private final Map<String, double[]> columns = new LinkedHashMap<>();
+
     private int count;
 
     /** Adds the next replication. What is null in them never ended; a scalar that some lack is not known there. */
     public void add(Map<String, Double> scalars) {
-        scalars.forEach((name, value) ->
-                columns.computeIfAbsent(name, missing -> new Column()).set(count, value));
+        scalars.forEach((name, value) -> column(name)[count] = value == null ? Double.POSITIVE_INFINITY : value);
         count++;
     }
 
@@ -40,32 +41,22 @@ public final class ReplicationScalars {
 
     private List<Scalar> distributions() {
         List<Scalar> all = new ArrayList<>();
-        columns.forEach((name, column) -> all.add(scalar(name, column.first(count), Replications.SAMPLES_MAX)));
+        for (String name : List.copyOf(columns.keySet())) {
+            all.add(scalar(name, Arrays.copyOf(column(name), count), Replications.SAMPLES_MAX));
+        }
         return all;
     }
 
-    /** One scalar of all replications so far, as {@link #scalar} takes them. */
-    private static final class Column {
-        private double[] values = new double[8];
-        private int filled;
-
-        void set(int replication, Double value) {
-            reach(replication);
-            values[replication] = value == null ? Double.POSITIVE_INFINITY : value;
-            filled = replication + 1;
+    /** Returns the values of a scalar, with room for the next replication. */
+    private double[] column(String name) {
+        double[] values = columns.getOrDefault(name, new double[0]);
+        int known = values.length;
+        if (known <= count) {
+            values = Arrays.copyOf(values, 2 * count + 8);
+            Arrays.fill(values, known, values.length, Double.NaN);
+            columns.put(name, values);
         }
-
-        double[] first(int count) {
-            reach(count);
-            return Arrays.copyOf(values, count);
-        }
-
-        private void reach(int replication) {
-            if (replication >= values.length) {
-                values = Arrays.copyOf(values, Math.max(2 * values.length, replication + 1));
-            }
-            Arrays.fill(values, filled, Math.max(filled, replication), Double.NaN);
-        }
+        return values;
     }
 
     /**

@@ -304,7 +304,7 @@ public final class ResultBuilder {
                 plan.regions().get(load.region()),
                 new Transactions(tally.offered, tally.succeeded, tally.gaveUp, tally.open, tally.duplicates),
                 attempts(tally),
-                tally.abortRate(),
+                tally.aborts.rate(),
                 tally.retryAmplification(),
                 tally.availability(),
                 recorder.clients.availabilityByTime(Scope.workload(index), phase),
@@ -320,7 +320,7 @@ public final class ResultBuilder {
                 plan.regions().get(region),
                 tally.availability(),
                 recorder.clients.availabilityByTime(Scope.region(region), phase),
-                tally.abortRate(),
+                tally.aborts.rate(),
                 throughput(tally, phase),
                 latency(tally),
                 waits(region, phase));

@@ -34,7 +34,15 @@ final class RunPart {
 
     /** The clients that are asked for. */
     Scope clients() {
-        return arguments.isEmpty() ? Scope.ALL : scope(arguments.get(0));
+        if (arguments.isEmpty() || region() >= 0) {
+            return Scope.region(region());
+        }
+        for (int w = 0; w < recorder.plan.workloads().size(); w++) {
+            if (recorder.plan.workloads().get(w).name().equals(argument(0))) {
+                return Scope.workload(w);
+            }
+        }
+        throw new IllegalArgumentException("neither a region nor a workload: " + argument(0));
     }
 
     /** The counts and times of the clients that are asked for. */
@@ -62,18 +70,5 @@ final class RunPart {
             return List.of(fault());
         }
         return IntStream.range(0, recorder.plan.faults().size()).boxed().toList();
-    }
-
-    private Scope scope(String name) {
-        int region = recorder.plan.regions().indexOf(name);
-        if (region >= 0) {
-            return Scope.region(region);
-        }
-        for (int w = 0; w < recorder.plan.workloads().size(); w++) {
-            if (recorder.plan.workloads().get(w).name().equals(name)) {
-                return Scope.workload(w);
-            }
-        }
-        throw new IllegalArgumentException("neither a region nor a workload: " + name);
     }
 }

@@ -142,10 +142,7 @@ final class SettledStates {
     }
 
     private int realConnections(int workload, int simulated) {
-        var scales = slices.scale.workloads();
-        return workload < scales.size()
-                ? (int) Math.round(simulated * scales.get(workload).connections())
-                : simulated;
+        return (int) Math.round(simulated * slices.scale.connections(workload));
     }
 
     /** Returns the most connections that a workload needed before the faults or during one of them; 0 without a measurement. */
@@ -250,7 +247,7 @@ final class SettledStates {
         long attempts = 0;
         for (int w : workloads) {
             steady = steady && backlogTrend(rest, w) == 0 && !latencyShifts(rest, w) && !queueDrifts(rest, w);
-            attempts += sum(rest, w).attempts;
+            attempts += sum(rest, w).aborts.attempts;
         }
         return steady && attempts >= MIN_ATTEMPTS
                 ? new Selection(SettledStatus.SETTLED, rest)

@@ -4,7 +4,6 @@ import static dsqlsim.measure.OutageRules.RULES;
 
 import dsqlsim.measure.Baseline.LatencyLimits;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -116,15 +115,12 @@ final class SlowPeriods {
 
     /** The median latency of the late successes that started in an interval; 0 without any. */
     private long medianOfLate(long from, long to) {
-        long[] late = new long[16];
-        int count = 0;
+        SortedLongs late = new SortedLongs();
         for (long i = next; i < log.next() && log.start(i) < to; i++) {
             if (log.start(i) >= from && isLateSuccess(i)) {
-                late = count == late.length ? Arrays.copyOf(late, 2 * count) : late;
-                late[count++] = log.end(i) - log.start(i);
+                late.add(log.end(i) - log.start(i));
             }
         }
-        Arrays.sort(late, 0, count);
-        return count == 0 ? 0 : late[(count - 1) / 2];
+        return late.size() == 0 ? 0 : late.get((late.size() - 1) / 2);
     }
 }

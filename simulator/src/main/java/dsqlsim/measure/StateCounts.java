@@ -17,8 +17,6 @@ final class StateCounts {
     /** The transactions that ended in this slice after their last attempt was answered. */
     long released;
 
-    /** The committed and aborted attempts, without weights. */
-    long attempts;
     /** The offered transactions, without weights. */
     long arrivals;
     /** The sum over the arrivals of the transactions that were open at that time, without weights. */
@@ -38,7 +36,6 @@ final class StateCounts {
         latencyNanos += other.latencyNanos;
         heldNanos += other.heldNanos;
         released += other.released;
-        attempts += other.attempts;
         arrivals += other.arrivals;
         backlog += other.backlog;
         waitedNanos += other.waitedNanos;
@@ -58,7 +55,7 @@ final class StateCounts {
     /** Unfinished transactions are in flight in a steady state, and unserved in any other. An open loop has 0 {@code clients}. */
     StateFigures figures(long nanos, boolean steady, double clients) {
         StateFigures figures = new StateFigures(
-                attempts,
+                aborts.attempts,
                 null,
                 commits.quantile(50),
                 commits.quantile(99),

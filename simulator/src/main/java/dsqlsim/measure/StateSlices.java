@@ -108,9 +108,6 @@ final class StateSlices {
         StateCounts counts = at(attempt.startedAt).of(attempt.plan.workload);
         if (attempt.outcome == Outcome.COMMITTED) {
             counts.committed += weight;
-            counts.attempts++;
-        } else if (attempt.outcome.aborted()) {
-            counts.attempts++;
         }
         counts.aborts.add(attempt, weight);
         if (wasAnswered(attempt)) {

@@ -97,14 +97,9 @@ final class SystemMetrics {
     }
 
     private static Metric growth(String name, Unit unit, String description, ToDoubleFunction<ClusterGrowth> value) {
-        return Metric.of(
-                        name,
-                        unit,
-                        description,
-                        part -> part.recorder.growth == null
-                                ? null
-                                : (Double) value.applyAsDouble(part.recorder.growth))
-                .restrictedTo(Restriction.NONE);
+        Function<RunPart, Double> ofRun =
+                part -> part.recorder.growth == null ? null : (Double) value.applyAsDouble(part.recorder.growth);
+        return Metric.of(name, unit, description, ofRun).restrictedTo(Restriction.NONE);
     }
 
     private static List<Metric> waits(DatabaseWaits.WaitKind kind, String description) {

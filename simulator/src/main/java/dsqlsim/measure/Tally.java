@@ -33,10 +33,8 @@ final class Tally {
     private final long[] outcomes = new long[OUTCOMES.length];
     /** By operation, then the commits of read-only transactions. Statements exclude reads. Null without samples. */
     private final Latency[] latencies = new Latency[OPERATIONS + 1];
-    /** The transactions that were given up, by the outcome of their last attempt. */
-    private final long[] lastOutcomes = new long[OUTCOMES.length];
 
-    /** The errors that have a more specific cause than their outcome. */
+    /** The errors by cause. */
     final ErrorCounts errors = new ErrorCounts();
 
     /** An attempt ended that meant to write so many rows. */
@@ -60,19 +58,9 @@ final class Tally {
             if (withinDeadline) {
                 inTime += weight;
             }
-
         } else {
             gaveUp += weight;
         }
-    }
-
-    /** Notes the outcome of the last attempt of a transaction that was given up. */
-    void gaveUp(Outcome last, long weight) {
-        lastOutcomes[last.ordinal()] += weight;
-    }
-
-    long gaveUpAfter(Outcome last) {
-        return lastOutcomes[last.ordinal()];
     }
 
     /** The commit latency of transactions that neither write nor lock. */
@@ -111,7 +99,6 @@ final class Tally {
         attempts += other.attempts;
         for (Outcome outcome : OUTCOMES) {
             outcomes[outcome.ordinal()] += other.count(outcome);
-            lastOutcomes[outcome.ordinal()] += other.gaveUpAfter(outcome);
         }
         errors.add(other.errors);
         abandoned += other.abandoned;
@@ -138,10 +125,6 @@ final class Tally {
             sum += outcome.aborted() ? count(outcome) : 0;
         }
         return sum;
-    }
-
-    Double abortRate() {
-        return share(aborted(), count(Outcome.COMMITTED) + aborted());
     }
 
     Double retryAmplification() {

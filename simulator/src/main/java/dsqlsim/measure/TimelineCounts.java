@@ -87,7 +87,9 @@ final class TimelineCounts {
         /** By the same: when it last heard of it. */
         private final long[][] heardAt;
 
-        private IntToDoubleFunction clockBound = region -> Double.NaN;
+        /** Gives the widest bound of a region's clocks just now, in seconds. */
+        IntToDoubleFunction clockBound = region -> Double.NaN;
+
         private int next;
 
         SystemOverTime(MeasurePlan plan) {
@@ -97,11 +99,6 @@ final class TimelineCounts {
             bounds = new double[regions][buckets];
             complete = new long[regions * PLACES][0];
             heardAt = new long[regions * PLACES][0];
-        }
-
-        /** Sets the source of the widest bound of a region's clocks just now, in seconds. */
-        void clocks(IntToDoubleFunction by) {
-            clockBound = by;
         }
 
         /** Takes the buckets that are over. */
@@ -156,13 +153,11 @@ final class TimelineCounts {
 
         private void add(List<Series> all, String name, String region, double[] samples, int filled) {
             List<Double> values = new ArrayList<>(filled);
-            boolean any = false;
             for (int i = 0; i < filled; i++) {
                 boolean none = i >= next || Double.isNaN(samples[i]);
                 values.add(none ? null : (Double) samples[i]);
-                any |= !none;
             }
-            if (any) {
+            if (values.stream().anyMatch(Objects::nonNull)) {
                 all.add(new Series(name, null, region, "s", values));
             }
         }

@@ -8,6 +8,7 @@ import dsqlsim.txn.Outcome;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 
 /** One workload in buckets of time: offers and availability by start, ends of attempts and latencies by end. */
@@ -109,17 +110,17 @@ final class WorkloadOverTime {
     }
 
     private Series rate(String series, int[] counts, int filled) {
-        List<Double> values = new ArrayList<>(filled);
-        for (int i = 0; i < filled; i++) {
-            values.add(counts[i] * 1e9 / bucketNanos);
-        }
-        return new Series(series, name, "1/s", values);
+        return new Series(series, name, "1/s", values(filled, i -> counts[i] * 1e9 / bucketNanos));
     }
 
     private static List<Double> shares(int[] part, IntUnaryOperator whole, int filled) {
-        List<Double> values = new ArrayList<>(filled);
-        for (int i = 0; i < filled; i++) {
-            values.add(Tally.share(part[i], whole.applyAsInt(i)));
+        return values(filled, i -> Tally.share(part[i], whole.applyAsInt(i)));
+    }
+
+    private static <T> List<T> values(int count, IntFunction<T> value) {
+        List<T> values = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            values.add(value.apply(i));
         }
         return values;
     }
@@ -225,11 +226,7 @@ final class WorkloadOverTime {
         }
 
         private static List<Integer> column(int[] column, int lowest, int highest) {
-            List<Integer> rows = new ArrayList<>();
-            for (int row = lowest; row <= highest; row++) {
-                rows.add(column == null ? 0 : column[row]);
-            }
-            return rows;
+            return values(highest - lowest + 1, i -> column == null ? 0 : column[lowest + i]);
         }
 
         static int row(long nanos) {

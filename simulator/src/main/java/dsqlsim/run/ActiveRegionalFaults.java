@@ -1,12 +1,10 @@
 package dsqlsim.run;
 
-import dsqlsim.fault.Action;
 import dsqlsim.fault.Outage;
 import dsqlsim.fault.Partition;
 import dsqlsim.fault.Target;
 import dsqlsim.restore.internal.RegionalFaults;
 import dsqlsim.world.Geography;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Answers the questions of backup copies from the faults that are active in a run. Its timeline need not exist yet. */
@@ -14,25 +12,19 @@ record ActiveRegionalFaults(Experiment run) implements RegionalFaults {
 
     @Override
     public boolean hasPower(String region) {
-        List<Target> down = new ArrayList<>();
-        for (Action each : run.faults.activeActions()) {
-            if (each instanceof Outage) {
-                down.addAll(each.targets());
-            }
-        }
+        List<Target> down = run.faults.active().stream()
+                .filter(each -> each.action instanceof Outage)
+                .flatMap(each -> each.action.targets().stream())
+                .toList();
         return !covers(down, region);
     }
 
     @Override
     public boolean areLinked(String region, String other) {
-        for (Action each : run.faults.activeActions()) {
-            if (each instanceof Partition cut
-                    && !cut.clientsOnly()
-                    && (separates(cut, region, other) || separates(cut, other, region))) {
-                return false;
-            }
-        }
-        return true;
+        return run.faults.active().stream()
+                .noneMatch(each -> each.action instanceof Partition cut
+                        && !cut.clientsOnly()
+                        && (separates(cut, region, other) || separates(cut, other, region)));
     }
 
     private boolean separates(Partition cut, String inside, String outside) {

@@ -49,41 +49,31 @@ final class ClientClock {
 
     /** Schedules an action by this clock. A {@code routine} action does not end an idle period. */
     Event after(long delayNanos, boolean routine, Runnable action) {
-        Event timer = new ClientTimer(now() + Math.min(delayNanos, Simulation.LAST_NANOS), routine, action);
+        long dueNanos = now() + Math.min(delayNanos, Simulation.LAST_NANOS);
+        // The event postpones itself by the time that was skipped since it was scheduled.
+        Event timer = new Event() {
+
+            @Override
+            protected void fire() {
+                long left = dueNanos - now();
+                if (left <= 0) {
+                    action.run();
+                } else {
+                    simulation.after(skipping ? Math.max(left, RECHECK_NANOS) : left, this);
+                }
+            }
+
+            @Override
+            protected boolean routine() {
+                return routine;
+            }
+
+            @Override
+            protected int kind() {
+                return eventKind;
+            }
+        };
         simulation.after(delayNanos, timer);
         return timer;
-    }
-
-    /** An event that postpones itself by the time that was skipped since it was scheduled. */
-    private final class ClientTimer extends Event {
-        private final long dueNanos;
-        private final boolean routine;
-        private final Runnable action;
-
-        ClientTimer(long dueNanos, boolean routine, Runnable action) {
-            this.dueNanos = dueNanos;
-            this.routine = routine;
-            this.action = action;
-        }
-
-        @Override
-        protected void fire() {
-            long left = dueNanos - now();
-            if (left <= 0) {
-                action.run();
-            } else {
-                simulation.after(skipping ? Math.max(left, RECHECK_NANOS) : left, this);
-            }
-        }
-
-        @Override
-        protected boolean routine() {
-            return routine;
-        }
-
-        @Override
-        protected int kind() {
-            return eventKind;
-        }
     }
 }

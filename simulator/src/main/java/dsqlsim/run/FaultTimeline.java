@@ -2,7 +2,6 @@ package dsqlsim.run;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Deployment;
-import dsqlsim.fault.Action;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultSchedule;
 import dsqlsim.fault.FaultSchedule.Occurrence;
@@ -27,6 +26,8 @@ import java.util.function.UnaryOperator;
 
 /** The faults of a scenario on a run's time line, and whether each had anything to do. */
 final class FaultTimeline {
+    private static final int EVENT_KIND = 90;
+
     private final Scenario scenario;
     private final Architecture architecture;
     private final RunningSystem system;
@@ -82,7 +83,7 @@ final class FaultTimeline {
 
     private void schedule(Occurrence each, Simulation simulation, Observer observer, Runnable changed) {
         changes.add(each.at);
-        simulation.at(each.at, new FaultEvent(each.fault, () -> {
+        simulation.at(each.at, event(each.fault, () -> {
             changes.remove();
             observer.injected(each.fault, simulation.now());
             exposures.settle(simulation.now());
@@ -92,7 +93,7 @@ final class FaultTimeline {
         }));
         if (each.until != Occurrence.NEVER) {
             changes.add(each.until);
-            simulation.at(each.until, new FaultEvent(each.fault, () -> {
+            simulation.at(each.until, event(each.fault, () -> {
                 changes.remove();
                 beforeRepair.run();
                 exposures.settle(simulation.now());
@@ -108,7 +109,7 @@ final class FaultTimeline {
     private void scheduleMaintenance(Occurrence each, Simulation simulation, Observer observer, Runnable changed) {
         changes.add(each.at);
         maintenance.prepare(each, simulation);
-        simulation.at(each.at, new FaultEvent(each.fault, () -> {
+        simulation.at(each.at, event(each.fault, () -> {
             changes.remove();
             observer.injected(each.fault, simulation.now());
             maintenance.start(each, simulation, observer, () -> {
@@ -170,11 +171,6 @@ final class FaultTimeline {
     /** Returns the injections that have begun and not ended. */
     List<Occurrence> active() {
         return active;
-    }
-
-    /** The faults that have begun and not ended, at the places that the scenario names. */
-    List<Action> activeActions() {
-        return active.stream().map(each -> each.action).toList();
     }
 
     /**
@@ -249,31 +245,24 @@ final class FaultTimeline {
         return fault.action().targets().stream().allMatch(each -> each.role() != null && known.contains(each.role()));
     }
 
-    /** A fault begins or ends. */
-    static final class FaultEvent extends Event {
-        private static final int KIND = 90;
+    /** Returns the event at which a fault begins or ends. An operator's action has the fault -1. */
+    static Event event(int fault, Runnable action) {
+        return new Event() {
 
-        private final int fault;
-        private final Runnable action;
+            @Override
+            protected void fire() {
+                action.run();
+            }
 
-        FaultEvent(int fault, Runnable action) {
-            this.fault = fault;
-            this.action = action;
-        }
+            @Override
+            protected int kind() {
+                return EVENT_KIND;
+            }
 
-        @Override
-        protected void fire() {
-            action.run();
-        }
-
-        @Override
-        protected int kind() {
-            return KIND;
-        }
-
-        @Override
-        protected int node() {
-            return -2 - fault;
-        }
+            @Override
+            protected int node() {
+                return -2 - fault;
+            }
+        };
     }
 }

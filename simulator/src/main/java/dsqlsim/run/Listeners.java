@@ -27,6 +27,7 @@ final class Listeners {
     /** Audits when nothing is measured, else null. */
     private final AuditAlone alone;
 
+    final DurabilityAudit audit;
     final Fingerprint fingerprint = new Fingerprint();
     private final Options options;
     private final Relay relay = new Relay();
@@ -35,15 +36,11 @@ final class Listeners {
         this.options = options;
         recorder = options.measured() ? new Recorder(plan, relay) : null;
         alone = options.measured() ? null : new AuditAlone(plan.faults().size(), relay);
-        DurabilityAudit audit = audit();
+        audit = options.measured() ? recorder.audit() : alone.audit();
         checkers = options.checks() ? new Checkers(audit, limits, checksReads) : null;
         if (options.observer() != null) {
             audit.tell(options.observer()::lost);
         }
-    }
-
-    DurabilityAudit audit() {
-        return alone == null ? recorder.audit() : alone.audit();
     }
 
     /** The audit asks a deployment that is made after it. */

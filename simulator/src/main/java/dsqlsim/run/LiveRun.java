@@ -238,6 +238,6 @@ public final class LiveRun {
 
     /** After {@link #finish}, the number of recent acknowledged commits that no working component can produce. */
     public long unavailableCommits() {
-        return run.listeners.audit().stillUnavailable();
+        return run.listeners.audit.stillUnavailable();
     }
 }

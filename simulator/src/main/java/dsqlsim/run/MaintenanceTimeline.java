@@ -7,7 +7,6 @@ import dsqlsim.fault.FaultSchedule.Occurrence;
 import dsqlsim.fault.MaintenanceAction;
 import dsqlsim.kernel.Simulation;
 import dsqlsim.report.Figures;
-import dsqlsim.run.FaultTimeline.FaultEvent;
 import dsqlsim.txn.Observer;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +40,7 @@ final class MaintenanceTimeline {
         MaintenanceAction action = (MaintenanceAction) occurrence.action;
         if (maintenance != null) {
             long at = Math.max(0, occurrence.at - action.leadNanos());
-            simulation.at(at, new FaultEvent(occurrence.fault, () -> action.prepare(maintenance)));
+            simulation.at(at, FaultTimeline.event(occurrence.fault, () -> action.prepare(maintenance)));
         }
     }
 
@@ -79,8 +78,7 @@ final class MaintenanceTimeline {
 
     /** Returns the first rejection of a fault that never started. */
     Optional<String> rejection(int fault) {
-        FaultProgress own = progress.get(fault);
-        return own.started ? Optional.empty() : own.problems.stream().findFirst();
+        return progress.get(fault).started ? Optional.empty() : problem(fault);
     }
 
     /** Returns the first rejection or rollback of a fault. */

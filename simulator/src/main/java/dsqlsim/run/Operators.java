@@ -2,7 +2,6 @@ package dsqlsim.run;
 
 import dsqlsim.architecture.Deployment;
 import dsqlsim.event.EventTypes;
-import dsqlsim.run.FaultTimeline.FaultEvent;
 import dsqlsim.surroundings.Order;
 import dsqlsim.world.World;
 import java.util.ArrayList;
@@ -32,7 +31,7 @@ final class Operators {
 
     /** Does an action after so many nanoseconds of deciding. */
     void actAfter(long decisionNanos, String action, Map<String, String> parameters) {
-        world.simulation().after(decisionNanos, new FaultEvent(-1, () -> act(new Order(action, parameters))));
+        world.simulation().after(decisionNanos, FaultTimeline.event(-1, () -> act(new Order(action, parameters))));
     }
 
     /** Does an action now. Empty when it is under way, else why it is refused. */

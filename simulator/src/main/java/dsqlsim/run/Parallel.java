@@ -2,7 +2,6 @@ package dsqlsim.run;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -35,24 +34,20 @@ public final class Parallel {
      */
     public static <T> List<T> map(int count, int threads, IntFunction<T> task, DoubleConsumer progress)
             throws InterruptedException {
-        if (count == 0) {
-            return List.of();
-        }
         ExecutorService pool = Executors.newFixedThreadPool(Math.max(1, Math.min(threads, count)), Parallel::daemon);
         try {
             AtomicInteger done = new AtomicInteger();
             List<Future<T>> all = new ArrayList<>();
             for (int i = 0; i < count; i++) {
                 int number = i;
-                Callable<T> call = () -> {
+                all.add(pool.submit(() -> {
                     T answer = task.apply(number);
                     int finished = done.incrementAndGet();
                     if (progress != null) {
                         progress.accept((double) finished / count);
                     }
                     return answer;
-                };
-                all.add(pool.submit(call));
+                }));
             }
             List<T> answers = new ArrayList<>();
             for (Future<T> each : all) {

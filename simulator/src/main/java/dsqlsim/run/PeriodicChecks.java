@@ -62,7 +62,7 @@ final class PeriodicChecks {
         Scenario scenario = run.scenario;
         return run.options.checks()
                 && run.options.observer() == null
-                && !run.surroundings.hasCache()
+                && scenario.around().cache() == null
                 && scenario.clocks().isEmpty()
                 && scenario.faults().stream()
                         .noneMatch(

@@ -51,8 +51,7 @@ record PoolFindings(Experiment run, ResultBuilder measured) {
     private PoolSize size(int workload) {
         WorkloadSpec load = run.scenario.workloads().get(workload);
         PoolOrigin origin = load.client().poolOrigin();
-        var scales = run.scenario.settings().scale().workloads();
-        double scale = workload < scales.size() ? scales.get(workload).connections() : 1;
+        double scale = run.scenario.settings().scale().connections(workload);
         int size = (int) Math.round(load.connections().pool() * scale);
         int needed = load.arrivals() instanceof ArrivalsSpec.Closed
                 ? origin.needed()

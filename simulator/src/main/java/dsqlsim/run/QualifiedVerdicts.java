@@ -74,7 +74,7 @@ final class QualifiedVerdicts {
     }
 
     private RpoExposure exposure(int index, FaultResult measured) {
-        if (run.listeners.audit().examined() == 0) {
+        if (run.listeners.audit.examined() == 0) {
             return null;
         }
         RpoExposure ofRestore = run.restores == null || index < 0

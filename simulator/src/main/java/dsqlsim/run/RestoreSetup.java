@@ -28,7 +28,7 @@ final class RestoreSetup {
                         scenario.faults())
                 : null;
         if (restores != null) {
-            run.listeners.audit().watch(restores);
+            run.listeners.audit.watch(restores);
             restores.watch(new ActiveRegionalFaults(run));
             if (run.architecture.family() == Architecture.Family.DSQL) {
                 restores.failBackupsWhileIdle(run.surroundings::idleSinceNanos);

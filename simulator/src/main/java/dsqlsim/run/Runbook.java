@@ -2,7 +2,6 @@ package dsqlsim.run;
 
 import dsqlsim.architecture.Deployment;
 import dsqlsim.event.EventTypes;
-import dsqlsim.run.FaultTimeline.FaultEvent;
 import dsqlsim.surroundings.Order;
 import dsqlsim.surroundings.Order.ScheduledOrder;
 import dsqlsim.txn.Observer;
@@ -51,7 +50,8 @@ final class Runbook implements Observer {
         operators = byOperators;
         for (ScheduledOrder each : steps) {
             if (each.after() == null) {
-                world.simulation().after(each.atNanos(), new FaultEvent(-1, () -> perform(each.id(), each.order())));
+                world.simulation()
+                        .after(each.atNanos(), FaultTimeline.event(-1, () -> perform(each.id(), each.order())));
             }
         }
     }
@@ -146,7 +146,7 @@ final class Runbook implements Observer {
         for (ScheduledOrder next : steps) {
             if (step.id.equals(next.after())) {
                 dueNanos.add(world.now() + next.delayNanos());
-                world.simulation().after(next.delayNanos(), new FaultEvent(-1, () -> {
+                world.simulation().after(next.delayNanos(), FaultTimeline.event(-1, () -> {
                     dueNanos.remove();
                     perform(next.id(), next.order());
                 }));

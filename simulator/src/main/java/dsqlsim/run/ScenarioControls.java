@@ -41,14 +41,12 @@ record ScenarioControls(Experiment main, Scenario scenario) implements ControlRu
     /** Returns the scenario without some entries of the plan; null if an alarm orders one of them. */
     private Scenario omitting(Set<Integer> omitted) {
         List<Object> dropped = new ArrayList<>();
-        for (int index = 0; index < main.plan.faults().size(); index++) {
-            if (omitted.contains(index)) {
-                List<?> steps = stepsOf(index);
-                if (steps.isEmpty()) {
-                    return null;
-                }
-                dropped.addAll(steps);
+        for (int index : omitted) {
+            List<?> steps = stepsOf(index);
+            if (steps.isEmpty()) {
+                return null;
             }
+            dropped.addAll(steps);
         }
         List<String> answered = new ArrayList<>();
         for (Response response : responses()) {

@@ -8,7 +8,6 @@ import dsqlsim.fault.Impair;
 import dsqlsim.fault.Impair.Impairment;
 import dsqlsim.fault.Partition;
 import dsqlsim.report.FaultResult;
-import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.ServiceRecovery;
 import dsqlsim.scenario.Scenario;
@@ -117,16 +116,11 @@ final class ServiceFigures {
 
     /** The longest outage of reads or writes; null if one had not ended. */
     private static Double longest(FaultResult fault) {
-        double longest = 0;
-        for (RecoveryTime each : fault.rto()) {
-            if (!each.operation().equals("connect")) {
-                if (each.seconds() == null) {
-                    return null;
-                }
-                longest = Math.max(longest, each.seconds());
-            }
-        }
-        return longest;
+        double longest = fault.rto().stream()
+                .filter(each -> !each.operation().equals("connect"))
+                .mapToDouble(WorstReplications::seconds)
+                .reduce(0, Math::max);
+        return Double.isFinite(longest) ? (Double) longest : null;
     }
 
     /** No application reaches an isolated server, so the external clients that stand for it must not either. */

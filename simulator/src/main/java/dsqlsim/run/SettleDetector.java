@@ -3,6 +3,7 @@ package dsqlsim.run;
 import dsqlsim.architecture.Deployment.Waiting;
 import dsqlsim.architecture.Outlook;
 import dsqlsim.measure.internal.SampleWeights;
+import dsqlsim.scenario.Scenario;
 import dsqlsim.txn.internal.Deadline;
 import dsqlsim.world.Node;
 import java.util.ArrayList;
@@ -89,11 +90,10 @@ final class SettleDetector implements Experiment.EarlyEnd {
     private boolean settled;
 
     /** A run has settled after {@code quietNanos} without a disturbance. */
-    SettleDetector(
-            Experiment run, ClientWatch clients, SteadyConditions conditions, Shortening shortening, long quietNanos) {
+    SettleDetector(Experiment run, ClientWatch clients, Scenario given, Shortening shortening, long quietNanos) {
         this.run = run;
         this.clients = clients;
-        this.conditions = conditions;
+        this.conditions = new SteadyConditions(given);
         this.shortening = shortening;
         this.quietNanos = quietNanos;
         run.sampled = shortening == Shortening.SAMPLED;

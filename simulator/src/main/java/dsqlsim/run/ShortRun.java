@@ -105,8 +105,7 @@ public record ShortRun(
         Experiment experiment = new Experiment(scenario, architecture, seed, options.observing(watch));
         long[] load = new long[1];
         watch.onFirstFault(() -> load[0] = experiment.clients.fingerprint());
-        SettleDetector detector =
-                new SettleDetector(experiment, watch, new SteadyConditions(scenario), shortening, quietNanos);
+        SettleDetector detector = new SettleDetector(experiment, watch, scenario, shortening, quietNanos);
         experiment.play(detector);
         return new ShortRun(
                 new ResultOfRun(experiment).trialOfStudy(),
@@ -129,7 +128,7 @@ public record ShortRun(
     static Experiment sampled(Scenario scenario, Architecture architecture, long seed, Options options) {
         ClientWatch watch = new ClientWatch(scenario, LatencyMargin.strictestNanos(scenario));
         Experiment run = new Experiment(scenario, architecture, seed, options.observing(watch));
-        run.play(new SettleDetector(run, watch, new SteadyConditions(scenario), Shortening.SAMPLED, QUIET_NANOS));
+        run.play(new SettleDetector(run, watch, scenario, Shortening.SAMPLED, QUIET_NANOS));
         if (!run.listeners.recorder.changedBetweenSamples()) {
             return run;
         }
@@ -154,8 +153,7 @@ public record ShortRun(
         ClientWatch watch = new ClientWatch(scenario, LatencyMargin.strictestNanos(scenario));
         Experiment experiment = new Experiment(
                 scenario, main.architecture, main.simulation.seed(), options.observing(watch), main.plan);
-        SettleDetector detector =
-                new SettleDetector(experiment, watch, new SteadyConditions(scenario), shortening, quietNanos);
+        SettleDetector detector = new SettleDetector(experiment, watch, scenario, shortening, quietNanos);
         // A run settles only after a fault. An open-ended control run with operations alone ends with the main run.
         long faultlessEnd = shortening == Shortening.UNTIL_RECOVERED ? main.simulation.now() : Long.MAX_VALUE;
         experiment.play((now, waiting) ->

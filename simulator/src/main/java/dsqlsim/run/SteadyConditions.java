@@ -10,7 +10,6 @@ import dsqlsim.fault.Impair;
 import dsqlsim.fault.Partition;
 import dsqlsim.fault.RandomFaults;
 import dsqlsim.fault.Slow;
-import dsqlsim.kernel.internal.LoadScale.WorkloadScale;
 import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.internal.AcuRange;
 import dsqlsim.run.internal.ScenarioTimers;
@@ -20,7 +19,6 @@ import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.RetrySpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
-import java.util.List;
 
 /** The conditions that a scenario must meet before a quiet run may end early or reduce its load. */
 final class SteadyConditions {
@@ -131,13 +129,12 @@ final class SteadyConditions {
 
     /** True if all pools can replace their connections without a queue, even if those were all opened at once. */
     private boolean expiryIsHarmless() {
-        List<WorkloadScale> scales = scenario.settings().scale().workloads();
         double perSecond = 0;
         for (int i = 0; i < scenario.workloads().size(); i++) {
             ConnectionsSpec pool = scenario.workloads().get(i).connections();
             if (expires(scenario.workloads().get(i))) {
                 double wave = pool.pool() * 1e9 / (pool.maxAgeNanos() * pool.maxAgeJitter());
-                double real = wave * (i < scales.size() ? scales.get(i).connections() : 1);
+                double real = wave * scenario.settings().scale().connections(i);
                 if (wave > EXPIRING_SHARE * pool.pool() || (pool.policy().keptFull() && real > REFILL_RATE)) {
                     return false;
                 }

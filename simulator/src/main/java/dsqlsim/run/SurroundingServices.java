@@ -201,10 +201,6 @@ final class SurroundingServices {
         return cache == null ? observer : new Observers(observer, cache);
     }
 
-    boolean hasCache() {
-        return cache != null;
-    }
-
     /** True if DNS or health checks route any workload or its users. */
     boolean hasNames() {
         return route53 != null || application.hasStandby();

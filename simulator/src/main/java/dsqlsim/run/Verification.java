@@ -7,7 +7,9 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Runs something twice, at once, and finds the first event in which the two differ. */
 public final class Verification {
@@ -23,8 +25,13 @@ public final class Verification {
     public static Verification of(Function<EventListener, Trial> first, Function<EventListener, Trial> second) {
         Lockstep lockstep = new Lockstep();
         Lockstep.Follower follower = lockstep.new Follower();
-        CompletableFuture<Trial> other = new CompletableFuture<>();
-        Parallel.daemon(() -> complete(other, second, follower)).start();
+        Supplier<Trial> following = () -> {
+            try (follower) {
+                return second.apply(follower);
+            }
+        };
+        Executor thread = task -> Parallel.daemon(task).start();
+        CompletableFuture<Trial> other = CompletableFuture.supplyAsync(following, thread);
         Trial one;
         try (Lockstep.LeadingRun leader = lockstep.new LeadingRun()) {
             one = first.apply(leader);
@@ -34,17 +41,6 @@ public final class Verification {
         } catch (CompletionException e) {
             throw Parallel.unchecked(e.getCause());
         }
-    }
-
-    private static void complete(
-            CompletableFuture<Trial> future, Function<EventListener, Trial> run, Lockstep.Follower follower) {
-        Trial trial = null;
-        try (follower) {
-            trial = run.apply(follower);
-        } catch (RuntimeException | Error e) {
-            future.completeExceptionally(e);
-        }
-        future.complete(trial); // Does nothing after a failure.
     }
 
     private static Difference difference(Lockstep.Follower follower, Trial one, Trial other) {

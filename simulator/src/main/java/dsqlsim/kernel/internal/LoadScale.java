@@ -58,6 +58,11 @@ public record LoadScale(List<WorkloadScale> workloads, long heartbeatNanos, bool
         return workload < workloads.size() ? workloads.get(workload).types.get(kind).weight : 1;
     }
 
+    /** Returns the real connections that one simulated connection of a workload stands for. */
+    public double connections(int workload) {
+        return workload < workloads.size() ? workloads.get(workload).connections : 1;
+    }
+
     /** Returns the real transactions per simulated one, among some types of all workloads. */
     public double weightOf(Predicate<TypeScale> counted) {
         return meanWeight(workloads, counted);
