@@ -30,12 +30,6 @@ public record RunEstimate(
         closeCalls = Frozen.list(closeCalls);
     }
 
-    /** Creates one without close calls. */
-    public RunEstimate(
-            double scale, List<ShortenedPeriod> shortened, List<String> omittedChecks, String exact, String unscaled) {
-        this(scale, shortened, omittedChecks, exact, unscaled, List.of());
-    }
-
     /** A period at reduced load, in seconds since the start of the run. */
     public record ShortenedPeriod(
             @JsonProperty(required = true) double from,

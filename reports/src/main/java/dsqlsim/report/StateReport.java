@@ -326,12 +326,6 @@ final class StateReport {
         return figures.abortRate() == null ? Figures.NONE : AbortSample.text(figures.interval());
     }
 
-    /** Returns both intervals, and says so if they show no change. */
-    static String error(StateChange change) {
-        return (change.abortTrend() == 0 ? NO_CHANGE + "; " : "") + "intervals (95 %) " + interval(change.before())
-                + ", then " + interval(change.after());
-    }
-
     /** Returns the worst workload; empty if the state is null or that workload lacks an abort rate. */
     static Optional<StateChange> rated(SettledState state) {
         return Optional.ofNullable(state)

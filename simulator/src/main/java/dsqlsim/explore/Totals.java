@@ -79,10 +79,6 @@ public final class Totals {
         return findings;
     }
 
-    Coverage coverage() {
-        return coverage;
-    }
-
     /** How often, of each part and kind of fault, transactions were in each phase. */
     public Map<String, long[]> cells() {
         return coverage.rows();

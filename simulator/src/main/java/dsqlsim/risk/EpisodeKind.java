@@ -50,11 +50,6 @@ final class EpisodeKind {
         return other == NONE;
     }
 
-    /** True if a source fails in them for certain. */
-    boolean has(int hazard) {
-        return one == hazard || other == hazard;
-    }
-
     long key(int run) {
         return Randomness.key(key, run);
     }

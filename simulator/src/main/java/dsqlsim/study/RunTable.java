@@ -118,10 +118,6 @@ final class RunTable {
         return ((Long) replication.get(row)).intValue();
     }
 
-    long seed(int row) {
-        return (Long) seed.get(row);
-    }
-
     String metric(int row) {
         return (String) metric.get(row);
     }

@@ -10,7 +10,6 @@ final class AuroraKinds {
     static final int FILLED = 305;
     static final int BEAT = 306;
     static final int ORDER = 307;
-    static final int PROMOTED = 308;
     static final int REDO = 309;
     static final int SHIPMENT = 310;
     static final int RECEIVED = 311;

@@ -369,11 +369,6 @@ final class GlobalDatabase {
         private final List<LogBranch> lines = new ArrayList<>(List.of(new LogBranch(-1, 0)));
         private int current;
 
-        /** The line that counts now. */
-        int current() {
-            return current;
-        }
-
         int count() {
             return lines.size();
         }

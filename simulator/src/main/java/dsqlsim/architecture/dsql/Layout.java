@@ -137,11 +137,6 @@ final class Layout {
         return shardSplits.map().shardOf(row);
     }
 
-    /** The present owner of a row. Query processors and replicas use their own, possibly older, map instead. */
-    int partitionOf(int row) {
-        return storage.partitionOf(row);
-    }
-
     /** The partition that owned a row at the start of the run. */
     int historyOf(int row) {
         return byPartitions.remainder(row / BLOCK);

@@ -101,11 +101,6 @@ final class Store {
             this.seen = seen;
         }
 
-        /** The vector of a row that nobody has written yet. */
-        static long[] nothing(int origins) {
-            return new long[origins];
-        }
-
         /** The vector of a writer that has read this. */
         long[] context() {
             long[] context = seen.clone();
