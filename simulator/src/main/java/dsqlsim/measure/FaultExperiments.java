@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Charges outages to faults by experiment. A control run has the same seed and lacks some faults, so it is identical up to the first of
@@ -142,13 +143,9 @@ final class FaultExperiments {
     }
 
     private Set<Integer> injected(IntPredicate test) {
-        Set<Integer> found = new TreeSet<>();
-        for (int each = 0; each < firstAt.length; each++) {
-            if (firstAt[each] != NEVER && test.test(each)) {
-                found.add(each);
-            }
-        }
-        return found;
+        return IntStream.range(0, firstAt.length)
+                .filter(each -> firstAt[each] != NEVER && test.test(each))
+                .collect(TreeSet::new, Set::add, Set::addAll);
     }
 
     private boolean overlapsLater(int fault, Set<Integer> later) {
@@ -224,10 +221,8 @@ final class FaultExperiments {
                                 ? new Charge(since, List.of(own), NEVER)
                                 : contested(series, since, incident, own, decisive);
                         Charge joint = decisive ? joint(series, outage, own, suspects, charge != null) : null;
-                        if (joint != null) {
-                            charges.add(joint);
-                        } else if (charge != null) {
-                            charges.add(charge);
+                        if (joint != null || charge != null) {
+                            charges.add(joint != null ? joint : charge);
                         }
                     }
                 }
@@ -274,26 +269,23 @@ final class FaultExperiments {
                 MeasuredSeries series, ServiceOutage outage, Period incident, Injection own, boolean decisive) {
             List<Injection> suspects = timing.suspects(incident);
             boolean ordered = suspects.stream().allMatch(each -> firstAt[each.fault()] <= firstAt[fault]);
-            MeasuredSeries without = ordered ? withoutFault(series, decisive) : null;
-            if (without == null) {
+            RunOutages control = ordered ? withoutFault(decisive) : null;
+            if (control == null) {
                 return timing.byTiming(own, outage, incident);
             }
+            MeasuredSeries without = control.series(series.id());
             ServiceOutage same = counterpart(without, outage, decisive);
             boolean meets = timing.meets(own, incident);
             if (same == null && (meets ? isChance(series, without, outage) : isUsual(series, without, outage))) {
                 return null;
             }
-            List<Injection> causes = new ArrayList<>(List.of(own));
-            for (Injection each : suspects) {
-                if (each.fault() != fault && (same != null || each.at() == own.at())) {
-                    causes.add(each);
-                }
-            }
+            List<Injection> causes = new ArrayList<>(suspects);
+            causes.removeIf(each -> each.fault() == fault || (same == null && each.at() != own.at()));
+            causes.add(0, own);
             if (same == null) {
                 return new Charge(outage, causes, NEVER);
             }
-            long addedNanos = !same.ended() ? 0 : outage.ended() ? outage.to() - same.to() : NEVER;
-            if (addedNanos > slackNanos(outage)) {
+            if (same.ended() && outage.to() - control.latestEnd(series.id(), same) > slackNanos(outage)) {
                 return new Charge(meets && decisive ? caused(series, outage, same) : outage, causes, NEVER);
             }
             // Simultaneous faults must not excuse each other for an outage that begins later.
@@ -322,10 +314,8 @@ final class FaultExperiments {
                 return outage;
             }
             long aloneNanos = aloneNanos(series);
-            if (aloneNanos < 0 || aloneNanos >= without.to() - outage.from()) {
-                return outage;
-            }
-            return series.profile().part(outage, without.to() - aloneNanos, outage.to());
+            boolean whole = aloneNanos < 0 || aloneNanos >= without.to() - outage.from();
+            return whole ? outage : series.profile().part(outage, without.to() - aloneNanos, outage.to());
         }
 
         /** The outage of a control run that is in progress when this one starts, and about as severe; null if there is none. */
@@ -378,13 +368,13 @@ final class FaultExperiments {
                             && each.subject().startsWith(entry.kind()));
         }
 
-        /** The same series in the run without this fault and the later ones; null if there is no such run. */
-        private MeasuredSeries withoutFault(MeasuredSeries series, boolean mayRun) {
+        /** The run without this fault and the later ones; null if there is no such run. */
+        private RunOutages withoutFault(boolean mayRun) {
             Set<Integer> lacking = later(fault);
             lacking.addAll(omitted);
             lacking.add(fault);
             Recorder control = mayRun ? control(lacking) : controls.get(lacking);
-            return control == null ? null : outagesIn(control, fault).series(series.id());
+            return control == null ? null : outagesIn(control, fault);
         }
 
         /** The longest outage of a series in the run without any other fault; -1 if there is no such run. */

@@ -1,5 +1,7 @@
 package dsqlsim.measure;
 
+import static dsqlsim.measure.OutageRules.RULES;
+
 import dsqlsim.measure.FaultWindows.Injection;
 import dsqlsim.measure.SeriesId.SeriesSource;
 import java.util.ArrayList;
@@ -91,12 +93,10 @@ record RunOutages(
      * outage of the region's transactions counts from the start of that one.
      */
     Period incident(SeriesId id, ServiceOutage outage) {
-        long from = outage.from();
-        for (ServiceOutage each : outagesBeside(id)) {
-            if (each.to() > outage.from()) {
-                from = Math.min(from, each.from());
-            }
-        }
+        long from = outagesBeside(id).stream()
+                .filter(each -> each.to() > outage.from())
+                .mapToLong(ServiceOutage::from)
+                .reduce(outage.from(), Math::min);
         return new Period(from, outage.to());
     }
 
@@ -118,13 +118,23 @@ record RunOutages(
         return revealed ? onset : outage.from();
     }
 
+    /** The latest end of a finished outage. If a new connection ended it while almost all others failed, it could have lasted as long as they did. */
+    long latestEnd(SeriesId id, ServiceOutage outage) {
+        long withinNanos = series(id).profile().withinNanos();
+        Period end = new Period(outage.to() - withinNanos, outage.to() + withinNanos);
+        return known(each -> each.ofClients() && each.carriesConnections() && each.place() == id.place()).stream()
+                .filter(each -> id.carriesTransactions())
+                .filter(each -> each.grid().sample(end).requests() > each.grid().sample(end).unserved())
+                .flatMap(each -> each.outages().stream())
+                .filter(each -> each.from() < end.from() && each.ended() && each.unserved() >= RULES.downShare())
+                .mapToLong(ServiceOutage::to)
+                .reduce(outage.to(), Math::max);
+    }
+
     /** For a series of connections, the outages of the transactions of its region; otherwise none. */
     private List<ServiceOutage> outagesBeside(SeriesId id) {
-        if (!id.carriesConnections()) {
-            return List.of();
-        }
         return transactionsOfRegions().stream()
-                .filter(each -> each.id().place() == id.place())
+                .filter(each -> id.carriesConnections() && each.id().place() == id.place())
                 .flatMap(each -> each.outages().stream())
                 .toList();
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.internal.CellMeasurement;
 import dsqlsim.report.Verdict;
-import java.util.List;
+import dsqlsim.report.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -142,13 +142,21 @@ class FoundSystemsTest {
         new ObjectiveOnlyJudgesRowTest().checkStored("shrinking-pool");
     }
 
-    /** A known limitation: a shorter run does not have this outage, so these systems violate the property of rows. */
+    /** A known limitation: a shorter run does not have this outage, so this system violates the property of rows. */
     @Test
     void aQueueLongAfterTheFaultHasAWarning() {
-        for (String name : List.of("late-queue-1", "late-queue-2")) {
-            CellMeasurement row =
-                    ObjectiveOnlyJudgesRowTest.row(StoredSystem.read(name).system(), "rto: 10m");
-            assertThat(row.evidence().outage()).contains("A busy pool also queues without a fault.");
-        }
+        assertThat(row("late-queue-1").evidence().outage()).contains("A busy pool also queues without a fault.");
+    }
+
+    /** Without faults, the median latency is 0.43 s and the 99th percentile is 1.9 s. Over 1 % of the reads are thus late. */
+    @Test
+    void aPoolThatQueuesTooOftenWithoutFaultsCannotPass() {
+        CellMeasurement row = row("late-queue-2");
+        assertThat(row.verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(row.evidence().outage()).contains("the load fails without any fault");
+    }
+
+    private static CellMeasurement row(String name) {
+        return ObjectiveOnlyJudgesRowTest.row(StoredSystem.read(name).system(), "rto: 10m");
     }
 }

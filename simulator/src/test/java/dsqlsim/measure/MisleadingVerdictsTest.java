@@ -132,6 +132,7 @@ class MisleadingVerdictsTest {
                 "duration=260s",
                 "workload=[{name: w, arrivals: 2/min, timeout: 2s, transactions: {writes: 1}, routing: {failover: [us-east-2]}}]",
                 faults(REGION_LOST.replace("60s", "100s")),
+                "aurora-global.failover-time=26s",
                 "objectives={region: {rto: 42s}}");
 
         assertThat(fault(result, "dark").rtoUnknown()).contains("the first ones met an outage");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architectures;
 import dsqlsim.failure.internal.ArchitectureChange;
+import dsqlsim.report.FaultDetail.FailingLoad;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SettledState.StateFigures;
@@ -131,8 +132,8 @@ class FittedPoolTest {
                         "faults: [{at: 3s, zone-outage: us-east-1b}]")
                 .lasting(40_000_000_000L));
         assertThat(result.warnings()).anyMatch(each -> each.contains("dead connections"));
-        assertThat(OutageCause.of(result, lasting(result).orElseThrow()).clause())
-                .containsPattern("pool = 4.*needs [56] ");
+        assertThat(result.warnings()).anyMatch(each -> each.matches(".*the 4 connections.*needs [56] .*"));
+        assertThat(FailingLoad.of(result).orElseThrow().remedy()).containsPattern("pool from 4 to more than [56]$");
     }
 
     @Test

@@ -90,14 +90,24 @@ class VerdictEvidenceTest {
 
     @Test
     void connectionsThatFailDuringAnOutageBelongToItsCause() {
-        RunResult result = VerdictCases.run(
+        RunResult result = duringZoneOutage("for: 2s, " + LOAD);
+        assertThat(rto(fault(result, "zone"), "us-east-1", "connect").seconds()).isGreaterThan(10);
+        assertThat(RunStatus.of(result)).isEqualTo(RunStatus.PASS);
+    }
+
+    @Test
+    void failingConnectionsDoNotExcuseAHarmfulFault() {
+        RunResult result = duringZoneOutage("for: 30s, disruption: application, pause: {role: storage}");
+        assertThat(fault(result, "busy").objective().verdict()).isEqualTo(Verdict.MISSED);
+    }
+
+    private static RunResult duringZoneOutage(String fault) {
+        return VerdictCases.run(
                 "{architecture: aurora-multi-az, regions: [us-east-1]}",
                 "{name: orders, region: us-east-1, transactions: {writes: 1}, clients: {count: 20, think: 1s}}",
                 "duration=60s",
-                "faults=[{id: zone, at: 10s, zone-outage: us-east-1a}, {id: busy, at: 13s, for: 2s, " + LOAD + "}]",
+                "faults=[{id: zone, at: 10s, zone-outage: us-east-1a}, {id: busy, at: 13s, " + fault + "}]",
                 "objectives={zone: {rto: 1m}, application: {rto: 5s}}");
-        assertThat(rto(fault(result, "zone"), "us-east-1", "connect").seconds()).isGreaterThan(10);
-        assertThat(RunStatus.of(result)).isEqualTo(RunStatus.PASS);
     }
 
     @Test

@@ -126,7 +126,7 @@ public final class RangeStudy {
         }
         if (demotionApart
                 && Stream.of(RecoveryPhase.ELECT, RecoveryPhase.DNS).anyMatch(each -> each.isIn(typical.parts()))) {
-            coverDemotion();
+            coverDemotion(endSeeds);
         }
         boolean noOutage = high == 0 && Collections.max(seeds) == 0;
         // The length of a backlog varies with the seed, and no parameter covers it.
@@ -172,9 +172,9 @@ public final class RangeStudy {
         double median = sorted.get(sorted.size() / 2);
         double most = Math.max(typical.seconds(), sorted.get(sorted.size() - 1));
         boolean wide = Double.isFinite(most) && most > WIDE_SPREAD * least;
-        double slow = end(true, wide ? extremeSeed(true, endSeeds) : middleSeed());
+        double slow = end(true, wide ? extremeSeed(List.copyOf(varied), true, endSeeds) : middleSeed());
         int fastest = seedsDiffer() ? seeds.indexOf(sorted.get(0)) : 0;
-        double fast = least == 0 ? 0 : end(false, wide ? extremeSeed(false, endSeeds) : fastest);
+        double fast = least == 0 ? 0 : end(false, wide ? extremeSeed(List.copyOf(varied), false, endSeeds) : fastest);
         List.of(least, most, slow, fast).forEach(this::cover);
         coverSlowEnd(slow);
         if (Double.isFinite(fast)) {
@@ -196,13 +196,14 @@ public final class RangeStudy {
     }
 
     /** Reads resume with the DNS update or with the return of the old writer, whichever is first. Each hides the other's slow end. */
-    private void coverDemotion() {
+    private void coverDemotion(int endSeeds) {
         varied.add(DEMOTION);
         List<String> dns = parameters(RecoveryPhase.DNS);
-        double both = run(Stream.concat(dns.stream(), Stream.of(DEMOTION)).toList(), true, middleSeed())
-                .seconds();
+        List<String> ids = Stream.concat(dns.stream(), Stream.of(DEMOTION)).toList();
+        double both = run(ids, true, middleSeed()).seconds();
         if (both > high && differ(both, run(dns, true, middleSeed()).seconds())) {
             named.add(DEMOTION);
+            both = Math.max(both, run(ids, true, extremeSeed(ids, true, endSeeds)).seconds());
         }
         cover((1 + MINOR_SHARE) * both);
     }
@@ -212,9 +213,8 @@ public final class RangeStudy {
     }
 
     /** Runs an end with several seeds, and returns the one that takes it furthest. The slow end tries those around the median. */
-    private int extremeSeed(boolean slow, int count) {
-        Comparator<Integer> byEnd = Comparator.comparingDouble(
-                each -> run(List.copyOf(varied), slow, each).seconds());
+    private int extremeSeed(List<String> ids, boolean slow, int count) {
+        Comparator<Integer> byEnd = Comparator.comparingDouble(each -> run(ids, slow, each).seconds());
         List<Integer> ranked = IntStream.range(0, seeds.size())
                 .boxed()
                 .sorted(Comparator.comparing(seeds::get))
