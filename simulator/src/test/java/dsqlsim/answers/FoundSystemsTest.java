@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.internal.CellMeasurement;
 import dsqlsim.report.Verdict;
-import dsqlsim.report.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
