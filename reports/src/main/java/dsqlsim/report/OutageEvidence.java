@@ -12,7 +12,7 @@ import java.util.Map;
  * @param subjects by recovery phase, the contended row or the resource that requests queued for
  * @param remedies the changes that the scenario has not made and that could shorten the outage; see the constants of this class
  * @param without the ids of the faults that were left out of the control run in which the outage was measured; empty for the run itself
- * @param cause the phase that was under way when the run ended during the outage; null for other outages
+ * @param cause the longest phase of an outage that did not end, and so has no {@code parts}; null for other outages
  * @param soFar the phases of an outage that did not end, in seconds up to the end of the run; empty for other outages
  * @param waitedFor what the recovery waited for; null in older files, and for the figures of workloads and endpoints
  * @param spread the 5th, 10th and so on up to the 95th percentile of the outage's seconds, if the timers that ran are sampled again; empty

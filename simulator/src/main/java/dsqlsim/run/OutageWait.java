@@ -110,7 +110,7 @@ final class OutageWait {
                 evidence.subjects(),
                 evidence.remedies(),
                 evidence.without(),
-                current == null ? null : current.id(),
+                current == null ? null : RecoveryPhase.longest(parts).id(),
                 current == null ? Map.of() : parts,
                 named ? describe(clientWait(phase), timers) : null,
                 named ? evidence.spread() : List.of());

@@ -9,6 +9,8 @@ import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.OutageParts;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.internal.OutageCause;
+import dsqlsim.report.internal.Outages;
+import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
 import java.util.Map;
@@ -99,6 +101,13 @@ class ShortenedWaitTest implements AnswerProperty {
         assertThat(OutageCause.waitOf(open).setting())
                 .as("%s %s: %s; with %s: %s", cell, overrides[0], OutageParts.sum(whole), end, OutageParts.sum(open))
                 .isEqualTo(wait.setting());
+        RecoveryTime late = writes(cell.run(ObjectArrays.concat(
+                overrides, "duration=" + Math.round(1e3 * (whole.from() + whole.seconds() - MARGIN_SECONDS)) + "ms")));
+        if (late != null && late.seconds() == null) {
+            assertThat(Outages.evidence(late).cause())
+                    .as("the key 'cause' is the longest phase, and not the last")
+                    .isEqualTo(RecoveryPhase.longest(Outages.parts(late)).id());
+        }
         return wait.setting();
     }
 

@@ -147,8 +147,7 @@ record CauseExperiment(
         Double was = state.before().commitP50();
         Double is = state.after().commitP50();
         String commits = was != null && is != null && is > RISE * was
-                ? "commits take " + (pool ? Figures.duration(is) + " instead of " + Figures.duration(was) : "longer")
-                        + ", so "
+                ? "commits take longer" + (pool ? " (" + Figures.duration(is) + ")" : "") + ", so "
                 : "";
         return "After the failure, " + commits
                 + (pool

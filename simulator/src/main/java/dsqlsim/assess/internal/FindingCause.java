@@ -133,7 +133,8 @@ record FindingCause(String kind, String title) {
             sentences.add("The RPO objective is " + Figures.duration(trial.row().rpoSeconds()) + ".");
             return String.join(" ", sentences);
         }
-        sentences.add(worst.evidence().outage());
+        // Only the run without failures gives figures of normal operation.
+        sentences.add(worst.evidence().outage().replaceAll("(commits took) \\S+ \\w+ instead of \\S+ \\w+", "$1 longer"));
         if (worst.lostOnlyRegion() && ApplicationStandby.isMissing(worst)) {
             sentences.add("The application has no standby in another region.");
         }

@@ -220,7 +220,7 @@ class PlantedFlawsTest {
     /** By Little's law, the commits of 20 requests a second give a lower bound. The pool that works gives an upper bound. */
     private static void statesThePoolsDemand(String mechanism) {
         Matcher stated = Pattern.compile(
-                        "commits take (\\S+) ms instead of .*needs (\\d+) connections and has 1\\..* pool to (\\d+)")
+                        "commits take longer \\((\\S+) ms.*needs (\\d+) connections and has 1\\..* pool to (\\d+)")
                 .matcher(mechanism);
         assertThat(stated.find()).as(mechanism).isTrue();
         assertThat(Double.parseDouble(stated.group(2)))
