@@ -178,7 +178,7 @@ public record FaultDetail(
                     pool.limit() != null
                             ? "lower the load, or raise " + pool.limit()
                             : "increase connections.pool from " + Figures.count(pool.size())
-                                    + (pool.needed() == null || pool.needed() < pool.size()
+                                    + (pool.needed() == null || pool.needed() <= pool.size()
                                             ? ""
                                             : " to more than " + Figures.count(pool.needed()));
                 case "conflicts" -> "spread the writes over more rows";

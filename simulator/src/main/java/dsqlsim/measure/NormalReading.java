@@ -35,11 +35,13 @@ final class NormalReading {
         double tolerated = series.profile().tolerated();
         Sample before = series.normal().sample();
         long recovered = series.outages().stream().mapToLong(ServiceOutage::to).reduce(firstFault, Math::max);
-        Sample after = series.grid().sample(new Period(Math.min(recovered, run.runEnd()), run.runEnd()));
+        Period rest = new Period(Math.min(recovered, run.runEnd()), run.runEnd());
+        Sample after = series.grid().sample(rest);
+        int stragglers = rest.nanos() > 0 && series.waits().conflicts(rest) > 0 ? 0 : 2;
         // A closed loop is judged by client time, which a count of requests does not show.
-        return (before.unserved() > 1
-                        && (before.share() > tolerated / 2 || series.id().clients() > 0))
-                || (recovered < run.runEnd() && after.unserved() > 2 && after.share() > tolerated)
+        return before.share() > tolerated / 2
+                || (before.unserved() > 1 && series.id().clients() > 0)
+                || (recovered < run.runEnd() && after.unserved() > stragglers && after.share() > tolerated)
                 || series.trend().growsUntil(firstFault)
                 || series.outages().stream().anyMatch(each -> mayNeedNoFault(each, series, run));
     }
@@ -54,11 +56,10 @@ final class NormalReading {
                 outage.from() - Math.max(firstFault, series.profile().windows().last(outage.from()))
                         > series.profile().withinNanos();
         boolean queued = state == WaitState.POOL || state == WaitState.SLOW;
-        boolean unobserved = !outage.ended() && queued && firstFault < RULES.lastingNanos();
         return state == WaitState.CONFLICT
                 || ((before.unserved() > 0 || !outage.ended())
                         && !outage.sample().differsFrom(before))
-                || unobserved
+                || (!outage.ended() && queued && firstFault < RULES.lastingNanos())
                 || (late && (state == WaitState.POOL || !outage.ended()));
     }
 

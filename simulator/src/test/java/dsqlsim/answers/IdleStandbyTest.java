@@ -88,6 +88,23 @@ class IdleStandbyTest implements AnswerProperty {
                 .isEqualTo(status);
     }
 
+    /** Conflicts fail about 3 % of the requests with 7 keys, and 0.3 % with 60. One run has about 120 requests. */
+    @ParameterizedTest
+    @CsvSource({"7, 2, UNKNOWN", "7, 3, UNKNOWN", "7, 7, UNKNOWN", "60, 1, PASS"})
+    void singleFailuresOfASparseLoadAreJudgedWithoutFaults(int keys, int seed, PassStatus status)
+            throws InvalidScenario {
+        RunResult result = new LoggedRun("""
+                dsqlsim: 1
+                seed: %d
+                duration: 60s
+                topology: {architecture: dsql-single-region, regions: [us-east-1]}
+                workload: [{name: api, arrivals: 2/s, transactions: {reads: 1, writes: 1, work: 100ms}, retry: none, keys: {space: %d}}]
+                faults: [{at: 20s, %s}]
+                objectives: {infrastructure: {rto: 30s}}
+                """.formatted(seed, keys, CRASH)).result;
+        assertThat(PassStatus.of(result)).as(Gist.of(result)).isEqualTo(status);
+    }
+
     private static RunResult run(String load, int at, String... overrides) throws InvalidScenario {
         return new LoggedRun(HotterKeysTest.SYSTEM.formatted(1, load, at, CRASH), overrides).result;
     }
