@@ -18,7 +18,7 @@ final class VerdictDoubt {
             return " Only the exact run can decide, because " + Story.listed(estimate.closeCalls()) + ".";
         }
         String luck = result.replications().count() < RUNS ? luck(result) : "";
-        return luck + assumed(result, luck.isEmpty());
+        return luck + assumed(result);
     }
 
     /** Returns a sentence if the timers that ran give the other verdict in more than one run of twenty. */
@@ -70,17 +70,14 @@ final class VerdictDoubt {
     }
 
     /** Returns a sentence if the range of an RTO lies on both sides of its objective, and an assumed parameter moves it. */
-    private static String assumed(RunResult result, boolean alsoWithoutRange) {
+    private static String assumed(RunResult result) {
         for (FaultResult fault : result.faults()) {
             Double limit = fault.objective() == null ? null : fault.objective().rto();
             List<FaultResult.RecoveryRange> ranges = fault.rto().stream()
                     .map(FaultResult.RecoveryTime::range)
                     .filter(Objects::nonNull)
                     .toList();
-            if (alsoWithoutRange
-                    && limit != null
-                    && ranges.isEmpty()
-                    && missesOnlyByAssumedPhases(result, fault, limit)) {
+            if (limit != null && ranges.isEmpty() && missesOnlyByAssumedPhases(result, fault, limit)) {
                 return " An assumed parameter may decide the verdict on the RTO: check it with --ranges, or measure '"
                         + fault.id() + "' with 'dsqlsim drill'.";
             }

@@ -22,9 +22,13 @@ final class JsonKeys {
         return new JsonMapper().readTree(file.toFile());
     }
 
-    /** The keys in {@code parts} and {@code coverage} name what happened in one run, so they are omitted. */
+    /** The keys in {@code parts} and {@code coverage} name what happened in one run, so they are omitted. In {@code so-far}, any phase counts. */
     static SortedSet<String> ofDocument(Path file) throws IOException {
-        return KeyPaths.of(file, "parts", "coverage");
+        SortedSet<String> paths = new TreeSet<>();
+        for (String each : KeyPaths.of(file, "parts", "coverage")) {
+            paths.add(each.replaceFirst("\\.so-far\\..+", ".so-far.*"));
+        }
+        return paths;
     }
 
     /** Maps each key path that a schema allows to whether the key is required. */
