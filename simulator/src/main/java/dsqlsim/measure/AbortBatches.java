@@ -30,7 +30,7 @@ final class AbortBatches {
         if (weight > 0 && (attempt.outcome == Outcome.COMMITTED || attempt.outcome.aborted())) {
             cover(attempt.offeredAt, attempt.offeredAt);
             attempts++;
-            count(attempt.offeredAt, attempt.outcome.aborted() ? weight : 0, weight);
+            count(attempt.offeredAt, attempt.outcome.aborted() ? (double) weight : 0, (double) weight);
         }
     }
 
