@@ -71,23 +71,32 @@ final class LongRun {
         return status;
     }
 
-    /** Prints the expected time of each scenario whose runs take over a minute at full size. */
+    /** Prints the expected time of each scenario whose runs take over a minute. */
     static void announce(CommandSpec spec, List<Scenario> scenarios, int threads) {
         int cores = Math.min(threads, Runtime.getRuntime().availableProcessors());
         for (Scenario each : scenarios) {
-            double seconds = Math.ceil((double) each.repeat() / cores) * RunSize.steps(each) / STEPS_PER_SECOND;
-            if (seconds <= 60) {
-                continue;
-            }
-            String time = rounded(seconds);
-            Optional<String> notice = each.isEstimate()
-                    ? new EstimatedRun(each, each.topology().design())
-                            .obstacle()
-                            .map(reason -> "up to " + time + ". The load cannot be scaled, because " + reason + ".")
-                    : Optional.of("about " + time + ". For a faster answer, add --estimate.");
-            notice.ifPresent(
-                    text -> Output.error(spec.commandLine().getErr(), "Expected time of " + each.name() + ": " + text));
+            expectedTime(each, cores)
+                    .ifPresent(text ->
+                            Output.error(spec.commandLine().getErr(), "Expected time of " + each.name() + ": " + text));
         }
+    }
+
+    /** Returns the expected time of a scenario's runs with its reason or remedy, if it exceeds a minute. */
+    static Optional<String> expectedTime(Scenario scenario, int cores) {
+        double seconds = Math.ceil((double) scenario.repeat() / cores) * RunSize.steps(scenario) / STEPS_PER_SECOND;
+        if (seconds <= 60) {
+            return Optional.empty();
+        }
+        if (!scenario.isEstimate()) {
+            return Optional.of("about " + rounded(seconds) + ". For a faster answer, add --estimate.");
+        }
+        EstimatedRun run = new EstimatedRun(scenario, scenario.topology().design());
+        double left = seconds / run.scale() * RunSize.unshortenedShare(run.simulated());
+        return run.obstacle()
+                .map(reason -> "up to " + rounded(seconds) + ". The load cannot be scaled, because " + reason + ".")
+                .or(() -> left <= 60
+                        ? Optional.empty()
+                        : Optional.of("about " + rounded(left) + ". Samples cannot stand for all of this run."));
     }
 
     private static String rounded(double seconds) {

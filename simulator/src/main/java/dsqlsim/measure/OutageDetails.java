@@ -74,8 +74,9 @@ final class OutageDetails {
                 found.worst().stream().allMatch(each -> each.outage().nanosUntil(run.runEnd()) / 1e9 < sum / 2);
         RecoveryPhase current = recurs ? RecoveryPhase.longest(parts) : phases.current();
         ServiceGrid grid = series.grid();
+        SeriesId id = series.id();
         Downtime downtime = new Downtime(
-                series.id().transaction(),
+                id.transaction(),
                 found.charges().size(),
                 found.charges().stream()
                                 .mapToLong(each -> each.outage().nanosUntil(run.runEnd()))
@@ -84,8 +85,8 @@ final class OutageDetails {
                 found.charges().get(0).outage().from() / 1e9,
                 outage.unserved(),
                 outage.unserved() * grid.failedOfUnserved(outage.period()),
-                grid.hungClients(outage.period()),
-                series.id().clients(),
+                evidence.scale().clients(id.workload(), grid.hungClients(outage.period()), id.clients()),
+                evidence.scale().clients(id.workload(), id.clients(), id.clients()),
                 longest.causes().stream().skip(1).map(each -> id(each.fault())).toList(),
                 timers,
                 service,

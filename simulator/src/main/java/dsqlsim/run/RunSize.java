@@ -39,6 +39,15 @@ public final class RunSize {
                 * (scenario.stopAttempts() > 0 ? Math.min(seconds, scenario.stopAttempts() / transactions) : seconds);
     }
 
+    /** Returns the share of a run that an estimate cannot shorten, apart from recoveries. This is not meant for users. */
+    public static double unshortenedShare(Scenario scenario) {
+        SteadyConditions conditions = new SteadyConditions(scenario);
+        return IntStream.range(0, 100)
+                .mapToLong(percent -> scenario.durationNanos() / 100 * percent)
+                .mapToDouble(at -> conditions.canSample(at) && conditions.activeFaultsAreConstant(at) ? 0 : 0.01)
+                .sum();
+    }
+
     private static double heartbeatsPerSecond(Scenario scenario) {
         if (scenario.topology().design().family() != Family.DSQL) {
             return 0;

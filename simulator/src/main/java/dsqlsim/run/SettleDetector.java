@@ -200,7 +200,10 @@ final class SettleDetector implements Experiment.EarlyEnd {
         boolean staysDown = downSinceNanos >= 0 && now - downSinceNanos >= backlogLeadNanos;
         long rampNanos = conditions.rampNanos();
         if (now >= cycleEndNanos) {
-            long left = nextChangeNanos - now - (staysDown ? backlogLeadNanos : quietNanos);
+            // Every request that can still wait for a connection at the recovery is simulated.
+            double queued = conditions.requestLifeNanos(each -> (double) each.connections().waitNanos());
+            long lead = staysDown ? Math.max(backlogLeadNanos, Math.min(endNanos, (long) queued)) : quietNanos;
+            long left = nextChangeNanos - now - lead;
             long length = Math.min(left, Math.max(2 * MIN_CYCLE_NANOS, endNanos / CYCLES));
             boolean continues = sampling && clients.quietSinceNanos() < cycleStartNanos;
             // The backlog of a failed replica grows with the load, and can decide a later failure.

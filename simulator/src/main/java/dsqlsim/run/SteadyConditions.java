@@ -19,6 +19,7 @@ import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.RetrySpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
+import java.util.function.ToDoubleFunction;
 
 /** The conditions that a scenario must meet before a quiet run may end early or reduce its load. */
 final class SteadyConditions {
@@ -153,18 +154,20 @@ final class SteadyConditions {
 
     /** Returns the time in which the clients' backlog reaches its steady size during an outage. It is twice the life of a request, and at least a minute. */
     double backlogBuildsNanos() {
+        return Math.max(60e9, 2 * requestLifeNanos(WorkloadSpec::timeoutNanos));
+    }
+
+    /** Returns the longest life of a request whose attempts all fail after a given time. */
+    double requestLifeNanos(ToDoubleFunction<WorkloadSpec> attemptNanos) {
         double longest = 0;
         for (WorkloadSpec each : scenario.workloads()) {
             double pause = each.retry().backoff() instanceof RetrySpec.ExponentialBackoff backoff
                     ? 2.0 * backoff.capNanos()
                     : ((RetrySpec.Delay) each.retry().backoff()).delay().quantile(ScenarioTimers.BOUND);
-            longest = Math.max(
-                    longest,
-                    Math.min(
-                            (double) each.deadlineNanos(),
-                            each.retry().attempts() * ((double) each.timeoutNanos() + pause)));
+            double life = each.retry().attempts() * (attemptNanos.applyAsDouble(each) + pause);
+            longest = Math.max(longest, Math.min((double) each.deadlineNanos(), life));
         }
-        return Math.max(60e9, 2 * longest);
+        return longest;
     }
 
     /** True if a lasting fault drops every connection to an endpoint of Aurora. Only a recovery step gives its clients another writer. */

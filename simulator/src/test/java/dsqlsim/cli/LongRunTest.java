@@ -27,6 +27,19 @@ class LongRunTest {
     }
 
     @Test
+    void aRunOfOverAMinuteIsAnnounced() throws Exception {
+        assertThat(notice("arrivals: 2000/s", "off")).contains("add --estimate");
+        assertThat(notice("arrivals: 2000/s", "on")).isEmpty();
+        assertThat(notice("clients: {count: 2000, think: 1s}", "on")).startsWith("about");
+    }
+
+    private static String notice(String load, String estimate) throws Exception {
+        String workload = "workload=[{name: api, " + load + ", transactions: {writes: 1}}]";
+        List<Scenario> day = regionLoss("duration=24h", workload, "expect=[]", Scenario.ESTIMATE + "=" + estimate);
+        return LongRun.expectedTime(day.get(0), 1).orElse("");
+    }
+
+    @Test
     void heartbeatsMakeAQuietHourLong() throws Exception {
         String quiet = "workload=[{name: api, region: us-east-1, arrivals: 5/s, transactions: {writes: 1}}]";
         assertThat(LongRun.isLong(regionLoss("duration=1h", quiet, "expect=[]")))

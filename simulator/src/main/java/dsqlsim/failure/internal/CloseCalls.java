@@ -54,6 +54,7 @@ final class CloseCalls {
     private static final long RARE_STALL_NANOS = 400_000_000L;
 
     private static final String BY_CHANCE = "the outage depends on when a pool opens a connection";
+    private static final String FULL_POOL = "a pool is almost fully used";
 
     private final Scenario scenario;
     private final RunResult sample;
@@ -119,12 +120,15 @@ final class CloseCalls {
             if (requestSeconds(fault) <= limit && FailureOutcome.downtimeSeconds(fault) > limit) {
                 return BY_CHANCE;
             }
+            if (poolUse() > 1 / STEADY_ERROR && poolUse() <= STEADY_ERROR && !mostlyFailed(fault, limit)) {
+                return FULL_POOL;
+            }
             LongestOutage outage = LongestOutage.of(sample, fault);
             boolean clear = outage.kind() == CauseKind.OTHER || outage.isPersistent(fault) || poolUse() > STEADY_ERROR;
             return clear ? null : "queues or conflicts caused the outage";
         }
         if (poolUse() > 1 / STEADY_ERROR) {
-            return "a pool is almost fully used";
+            return FULL_POOL;
         }
         double lasted = Objects.requireNonNullElse(fault.healed(), sample.run().simulated()) - fault.at();
         if (sparesOpenConnections(fault) && downtime(lasted).most() > limit) {
@@ -141,6 +145,13 @@ final class CloseCalls {
         boolean uncovered = fault.objective() != null
                 && sample.faults().stream().anyMatch(each -> each.objective() == null && disturbs(each));
         return uncovered ? "a fault without an objective may cause an outage" : null;
+    }
+
+    /** Returns true if most requests failed for longer than a limit. A pool that is slightly too small only delays most of them. */
+    private static boolean mostlyFailed(FaultResult fault, double limit) {
+        return fault.rto().stream()
+                .map(FaultResult.RecoveryTime::downtime)
+                .anyMatch(each -> each != null && each.failed() > 0.5 && each.failed() * each.total() > limit);
     }
 
     /** Returns the downtime of reads and writes; infinite if it has no end. */
@@ -227,7 +238,7 @@ final class CloseCalls {
                         value / ERROR, loss(Math.max(value, secondsAtRisk())).most());
             case "lost", "unavailable", "overwritten" -> secondsAtRisk() > 0 ? count(value) : around(value, ERROR, 0);
             case "cost" -> around(value, STEADY_ERROR, 0);
-            case "throughput" -> around(value, STEADY_ERROR, value * (ERROR - 1) * (1 - value("availability", of)));
+            case "throughput" -> throughput(of, value);
             case "abort-rate" -> {
                 List<Double> ends =
                         measures.abortRateInterval(of.arguments(), of.phase()).orElse(List.of(0.0, 1.0));
@@ -243,6 +254,15 @@ final class CloseCalls {
             }
             default -> rangeByUnit(of, value);
         };
+    }
+
+    /** The samples can hold few transactions of a rare workload, or none. */
+    private MeasuredRange throughput(Expectation of, double value) {
+        double noise = DEVIATIONS * Math.sqrt(weight / offered(of, of.phase()));
+        double slack = value * (ERROR - 1) * (1 - value("availability", of));
+        return Double.isInfinite(noise)
+                ? new MeasuredRange(0, Double.POSITIVE_INFINITY)
+                : around(value, Math.max(STEADY_ERROR, 1 + noise + noise * noise), slack);
     }
 
     private MeasuredRange rangeByUnit(Expectation of, double value) {

@@ -70,6 +70,11 @@ public final class EstimatedRun {
         return simulated;
     }
 
+    /** Returns the real transactions per simulated one. */
+    public double scale() {
+        return model.factor(RunFidelity.SCALED);
+    }
+
     /** Returns the reason why a heavy load is not scaled, as a clause. */
     public Optional<String> obstacle() {
         return Optional.ofNullable(model.obstacle());
@@ -82,7 +87,7 @@ public final class EstimatedRun {
         CloseCalls calls = new CloseCalls(simulated, sample, measures, weights.highest());
         RunResult judged = model.scalesLoad() || sparse || !periods.isEmpty() ? calls.judged() : sample;
         RunEstimate estimate = new RunEstimate(
-                model.factor(RunFidelity.SCALED),
+                scale(),
                 periods,
                 sparse ? LoadScale.READ_CHECKS : List.of(),
                 Reproduction.exact(stated, sample.run().seed(), checks),

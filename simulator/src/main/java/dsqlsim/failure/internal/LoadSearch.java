@@ -271,7 +271,10 @@ final class LoadSearch {
                         .filter(each -> !exact.contains(each))
                         .forEach(each -> folds.merge(each, type.weight(), Math::max));
             }
-            scales.add(new WorkloadScale(types, connections(workload, types, minPool, SmallerLoad.room(keepsPoolUse))));
+            scales.add(new WorkloadScale(
+                    types,
+                    connections(workload, types, minPool, SmallerLoad.room(keepsPoolUse)),
+                    workload.arrivals() instanceof ArrivalsSpec.Closed closed ? closed.count() : 0));
         }
         return new SmallerLoad(
                 new LoadScale(scales, 0, keepsPoolUse, false),

@@ -27,8 +27,9 @@ public record LoadScale(List<WorkloadScale> workloads, long heartbeatNanos, bool
      *
      * @param types in the order of its mix
      * @param connections the real connections that one simulated connection stands for
+     * @param clients the real clients of a closed loop; 0 for an open loop
      */
-    public record WorkloadScale(List<TypeScale> types, double connections) implements Serializable {
+    public record WorkloadScale(List<TypeScale> types, double connections, int clients) implements Serializable {
         /** Returns the real transactions per simulated one, among some types. */
         public double weightOf(Predicate<TypeScale> counted) {
             return meanWeight(List.of(this), counted);
@@ -61,6 +62,13 @@ public record LoadScale(List<WorkloadScale> workloads, long heartbeatNanos, bool
     /** Returns the real connections that one simulated connection of a workload stands for. */
     public double connections(int workload) {
         return workload < workloads.size() ? workloads.get(workload).connections : 1;
+    }
+
+    /** Returns the real clients behind {@code part} of the {@code simulated} clients of a closed loop. */
+    public int clients(int workload, int part, int simulated) {
+        return part == 0 || workload >= workloads.size()
+                ? part
+                : (int) ((long) part * workloads.get(workload).clients / simulated);
     }
 
     /** Returns the real transactions per simulated one, among some types of all workloads. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dsqlsim.architecture.Architecture;
+import dsqlsim.report.Downtime;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult;
@@ -95,6 +96,66 @@ class EstimatedRunTest {
         assertThat(result.safety())
                 .extracting(SafetyResult::check)
                 .doesNotContainAnyElementsOf(result.run().estimate().omittedChecks());
+    }
+
+    @Test
+    void theBacklogOfALongOutageHasItsRealSize() throws InvalidScenario {
+        Scenario scenario = scenario(
+                "duration=15m",
+                "topology={architecture: dsql-single-region, regions: [us-east-1]}",
+                "adjudicator.promise-interval=100ms",
+                "workload=[{name: api, arrivals: 40/s, transactions: {writes: 1, work: 40ms}, timeout: 1s,"
+                        + " retry: {attempts: 10, delay: 100ms}, connections: {pool: 8}}]",
+                "faults=[{at: 20s, for: 10m, region-outage: us-east-1}]");
+        RunResult sampled = run(scenario);
+        RunResult exact = run(scenario.exact());
+
+        assertThat(sampled.run().estimate().shortened()).anyMatch(each -> each.to() < 620);
+        for (String metric : List.of("rto", "gave-up")) {
+            assertThat(sampled.metrics().get(metric)).isCloseTo(exact.metrics().get(metric), withinPercentage(10));
+        }
+    }
+
+    @Test
+    void hungClientsAreThoseOfTheRealLoad() throws InvalidScenario {
+        RunResult result =
+                run(scenario("workload=[{name: api, clients: {count: 1999, think: 1s}, transactions: {writes: 1}}]"));
+
+        assertThat(result.run().estimate().scale()).isGreaterThan(4);
+        assertThat(result.faults().get(0).rto()).anySatisfy(each -> {
+            Downtime downtime = each.downtime();
+            assertThat(downtime).isNotNull();
+            assertThat(downtime.clients()).isEqualTo(1_999);
+            assertThat(downtime.hungClients()).isBetween(1_000, 1_999);
+        });
+    }
+
+    @Test
+    void aFewSampledTransactionsProveNoThroughput() throws InvalidScenario {
+        RunResult result = run(scenario(
+                "duration=1h",
+                "topology={architecture: aurora-multi-az, regions: [us-east-1]}",
+                "workload=[{name: api, arrivals: 10/s, transactions: {writes: 1}},"
+                        + " {name: admin, arrivals: 0.05/s, transactions: {writes: 1}}]",
+                "faults=[]",
+                "expect=[throughput(api) > 5/s, throughput(admin) > 0.04/s, throughput(admin) < 0.06/s]"));
+
+        assertThat(result.expectations())
+                .extracting(ExpectationResult::verdict)
+                .containsExactly(Verdict.MET, Verdict.UNKNOWN, Verdict.UNKNOWN);
+    }
+
+    @Test
+    void aPoolThatIsSlightlyTooSmallIsACloseCall() throws InvalidScenario {
+        RunResult result = run(scenario(
+                "duration=90s",
+                "workload=[{name: api, arrivals: 1000/s, transactions: {writes: 1}, timeout: 2s,"
+                        + " connections: {pool: 95}, routing: {failover: [us-east-2]}}]",
+                "faults=[{at: 5s, for: 40s, region-outage: us-east-1}]",
+                "objectives={rto: 20s}"));
+
+        assertThat(result.faults().get(0).downtime().seconds()).isGreaterThan(40);
+        assertThat(result.run().estimate().closeCalls()).containsExactly("a pool is almost fully used");
     }
 
     @Test

@@ -23,7 +23,7 @@ class TypeEvidenceTest {
     private static final Plan PLAN = new Plan(0, 0, new int[] {0}, 1, 0, false, 1, 0);
     private static final int NONE = -1;
     private static final LoadScale THINNED =
-            new LoadScale(List.of(new WorkloadScale(List.of(new TypeScale(100, 2000, false)), 1)), 0, false, false);
+            new LoadScale(List.of(new WorkloadScale(List.of(new TypeScale(100, 2000, false)), 1, 0)), 0, false, false);
 
     @Test
     void aTypeAtItsRealRateNeedsFiveRequests() throws InvalidScenario {
