@@ -28,6 +28,25 @@ final class AssumedParameters {
                 result, parts, timers(result, time), seconds, time.seconds() == null ? "the outage so far" : "the RTO");
     }
 
+    /** True if the assumption of an outage names the setting that the outage waited for. */
+    static boolean namesWait(RunResult result, RecoveryTime time) {
+        OutageEvidence.DecidingWait wait = Outages.evidence(time).waitedFor();
+        if (wait == null || wait.setting() == null) {
+            return false;
+        }
+        if (time.range() != null) {
+            return time.range().restsOn().contains(wait.setting());
+        }
+        Map<String, Double> parts = Outages.parts(time);
+        Map<String, String> timers = timers(result, time);
+        double seconds = parts.getOrDefault(wait.phase(), 0.0);
+        return wait.setting().equals(timers.get(wait.phase()))
+                && parts.values().stream().allMatch(each -> each <= seconds)
+                && of(result, time).isPresent()
+                && of(result, Map.of(wait.phase(), seconds), timers, seconds, "")
+                        .isPresent();
+    }
+
     /** Returns the length of an outage's phases that an assumed parameter governs. */
     static double seconds(RunResult result, RecoveryTime time) {
         Map<String, String> timers = timers(result, time);

@@ -202,9 +202,7 @@ final class Summarizer {
     private List<String> cause(WorstOutage outage) {
         List<String> lines = new ArrayList<>();
         if (outage.cause().isPresent()) {
-            OutageEvidence.DecidingWait wait = OutageCause.waitOf(outage.time());
-            boolean assumed =
-                    wait != null && assumed().stream().anyMatch(each -> each.contains(wait.setting() + " = "));
+            boolean assumed = AssumedParameters.namesWait(result, outage.time());
             OutageCause cause =
                     assumed ? OutageCause.withoutSetting(result, outage.time()) : OutageCause.of(result, outage.time());
             lines.add((hasSeveralFaults() ? outage.fault().id() + ": " + cause.clause() : cause.title()) + "."
