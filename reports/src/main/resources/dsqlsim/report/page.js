@@ -12,12 +12,6 @@
   var heated = 0; // Which heat map is shown.
   var view = [data.from, end];
   var charts = {};
-
-  // A figure in the heading keeps its unit on its line. The text itself stays as it is, so that it can be copied.
-  var mainHeading = document.querySelector('h1');
-  mainHeading.replaceChildren.apply(mainHeading, mainHeading.textContent.split(/(\d[\d.,]* (?:m?s|min|h|%)(?!\w))/).map(function (text, i) {
-    return i % 2 ? Object.assign(document.createElement('span'), {textContent: text, style: 'white-space: nowrap'}) : text;
-  }));
   var POINTS = 200;
   var GRID_TOP = 38;
   var STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
