@@ -19,6 +19,7 @@ import java.util.Map;
  * @param refused entries that cannot be set to an end of their range alone
  * @param model identifier of the simulation model; null (and omitted) in files from before identifiers existed
  * @param summary that of the unchanged scenario; null (and left out) in older files
+ * @param ranges the finding of {@code run --ranges}; null (and left out) unless all parameters were ranked by the RTO
  */
 @JsonPropertyOrder({
     "dsqlsim-impact",
@@ -49,7 +50,8 @@ public record Impact(
         @JsonProperty(required = true) List<Tornado> metrics,
         @JsonProperty(required = true) List<Refused> refused,
         @JsonProperty(required = true) String reproduce,
-        @JsonInclude(JsonInclude.Include.NON_NULL) StudySummary summary) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) StudySummary summary,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String ranges) {
     /** The version of the file that this program writes. */
     public static final int FORMAT = 1;
 
@@ -86,6 +88,7 @@ public record Impact(
                 metrics,
                 refused,
                 reproduce,
+                null,
                 null);
     }
 

@@ -37,6 +37,8 @@ public final class ImpactReport {
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(new ReportText("Legend: | baseline, - change at the low value, = change at the high value.")
                 .only(Importance.BRIEF));
+        blocks.add(new ReportText("A figure can be the mean of more seeds than the baseline has. "
+                + "The change in parentheses compares equal seeds."));
         impact.metrics().forEach(each -> blocks.add(report.tornado(each)));
         List<ReportText> skipped = impact.refused().stream()
                 .map(each ->
@@ -62,6 +64,11 @@ public final class ImpactReport {
                         new Section("again", "Reproduce", again)));
     }
 
+    /** Returns what the report of a run says about the range of its RTO. */
+    public static String ranges(RunResult ranged) {
+        return (Story.certainty(ranged).orElse("") + VerdictDoubt.sentence(ranged)).strip();
+    }
+
     private String answer(StudySummary summary) {
         Set<String> deciding = new LinkedHashSet<>();
         impact.metrics()
@@ -72,7 +79,8 @@ public final class ImpactReport {
         return (deciding.isEmpty() ? "" : "The verdict depends on " + Story.listed(List.copyOf(deciding)) + ". ")
                 + "Baseline: RTO " + PeriodTable.text(summary.downtime()) + ", data at risk "
                 + PeriodTable.text(summary.dataAtRisk()) + ", " + Figures.value(summary.cost(), "USD") + " a month"
-                + (summary.reason() == null ? "." : "; " + summary.reason() + ".");
+                + (summary.reason() == null ? "." : "; " + summary.reason() + ".")
+                + (impact.ranges() == null ? "" : " " + impact.ranges()).stripTrailing();
     }
 
     /** Returns the measurable change at one end. An older file has only the plain difference. */
@@ -133,7 +141,9 @@ public final class ImpactReport {
         if (end.effect() == null) {
             return end.value() == null ? "no value" : Figures.value(end.value(), unit);
         }
+        double change = end.effect().mean().startsWith("at least") ? 0 : end.effect().change();
         return end.effect().mean().replace("at least", ">=")
+                + (change == 0 ? "" : (change > 0 ? " (+" : " (") + Figures.value(change, unit) + ")")
                 + (end.effect().status() == null ? "" : " " + end.effect().status());
     }
 

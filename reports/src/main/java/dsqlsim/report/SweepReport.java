@@ -167,6 +167,9 @@ public final class SweepReport {
                 ? "No run has the requested metrics."
                 : "No metric changes measurably as " + ends + "."
                         + (sweep.repeat() == 1 ? " To find small changes, use --repeat." : "");
+        if (metrics.stream().anyMatch(this::isCutShort)) {
+            none = "The effect of " + path + " is unknown, because some figures are lower bounds.";
+        }
         return verdicts(path, line) + (moves.isEmpty() ? none : "As " + ends + ", " + moves.get(0) + ".");
     }
 
@@ -501,8 +504,8 @@ public final class SweepReport {
         header.addAll(
                 List.of("metric", "count", "mean", "sd", "min", "max", "p50", "p90", "p95", "p99", "low", "high"));
         boolean bounds = sweep.points().stream()
-                .anyMatch(point ->
-                        point.openLosses() > 0 || point.scalars().stream().anyMatch(each -> each.never() > 0));
+                .anyMatch(point -> point.openLosses() > 0
+                        || point.scalars().stream().anyMatch(each -> point.isLowerBound(each.name())));
         if (bounds) {
             header.add("kind");
         }

@@ -9,6 +9,7 @@ import dsqlsim.measure.ReplicationScalars;
 import dsqlsim.report.Impact;
 import dsqlsim.report.Impact.Bar;
 import dsqlsim.report.Impact.End;
+import dsqlsim.report.ImpactReport;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.AssumptionUse;
 import dsqlsim.report.internal.ParameterEffect;
@@ -80,6 +81,12 @@ public final class ImpactStudy {
         Map<String, Double> known = new LinkedHashMap<>();
         metrics.forEach(each ->
                 known.compute(each, (name, none) -> standard.series(repeat).complete(name)));
+        StudySummary summary = StudySummary.of(result); // Unlike the variants, this run is not followed past its end.
+        for (int r = 1; r < repeat; r++) {
+            Trial other = Experiment.trial(base, base.topology().design(), Experiment.seedOf(seed, r), options);
+            summary = summary.and(other.summary());
+        }
+        boolean ranged = prefix.isEmpty() && metrics.contains(RTO) && !base.isEstimate();
         return new Impact(
                 Impact.FORMAT,
                 result.scenario(),
@@ -96,7 +103,8 @@ public final class ImpactStudy {
                         .toList(),
                 refused,
                 reproduce(prefix),
-                standard.series(repeat).summary().with(StudySummary.of(result).first()));
+                summary,
+                ranged ? ImpactReport.ranges(RecoveryRanges.add(result, base, seed, threads)) : null);
     }
 
     private String reproduce(String prefix) {

@@ -20,11 +20,11 @@ import dsqlsim.report.internal.SampledRuns;
 import dsqlsim.report.internal.Significance;
 import dsqlsim.report.internal.StudySummary;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /** Judges every verdict and metric of a run against an earlier one. A regression exceeds both chance and a tolerance. */
 public final class Regressions {
@@ -69,11 +69,11 @@ public final class Regressions {
     }
 
     DiffOutcome outcome() {
-        Stream<ChangeKind> decisive =
-                changes.stream().filter(JudgedChange::decisive).map(JudgedChange::change);
-        boolean byVerdict =
-                changes.stream().anyMatch(each -> each.decisive() && each.name().equals("verdict"));
-        ChangeKind all = (byVerdict ? decisive : decisive.sorted()).findFirst().orElse(ChangeKind.NOT_MEASURABLE);
+        ChangeKind all = changes.stream()
+                .filter(JudgedChange::decisive)
+                .min(Comparator.comparing(JudgedChange::rank).thenComparing(JudgedChange::change))
+                .map(JudgedChange::change)
+                .orElse(ChangeKind.NOT_MEASURABLE);
         return new DiffOutcome(all, tolerance, test.a().summary(), test.b().summary(), List.copyOf(changes));
     }
 

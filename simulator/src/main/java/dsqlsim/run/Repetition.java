@@ -238,7 +238,7 @@ public final class Repetition {
         List<RunVerdict> others = verdicts.subList(1, verdicts.size());
         if (others.contains(RunVerdict.MISSED)) {
             warnings.add(Collections.frequency(others, RunVerdict.MISSED) + " of the other " + others.size()
-                    + " replications missed an expectation or objective. Reproduce the first of them with --seed "
+                    + " replications did not meet an expectation or objective. Reproduce the first with --seed "
                     + all.seed(1 + others.indexOf(RunVerdict.MISSED)) + " --set repeat=1");
         }
         RunResult judged = verdicts.size() == 1 ? first : judged(first, all);

@@ -8,6 +8,7 @@ import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.StudyPlan;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.internal.SettledText;
 import dsqlsim.report.internal.StudySummary;
 import dsqlsim.run.Trial;
 import dsqlsim.run.Trial.Judgements;
@@ -39,6 +40,7 @@ public record StudyRun(int point, int replication, long seed, List<RunFinding> f
     static final String RPO = " rpo";
     static final String SUMMARY = "summary";
     static final String SETTLED = "settled ";
+    static final String STATE = "state ";
 
     public StudyRun {
         findings = List.copyOf(findings);
@@ -75,10 +77,13 @@ public record StudyRun(int point, int replication, long seed, List<RunFinding> f
             all.add(new RunFinding(
                     safety(each.check()), (double) each.examined(), word(each.verdict()), anomalies(each)));
         }
-        if (plan.repeat() > 1 && replication < Replications.SAMPLES_MAX) {
-            trial.settledStates().forEach((fault, state) -> all.add(json(SETTLED + fault, state)));
+        if (replication == 0) { // These rows must come first, because the settled rows are read with them.
+            trial.settledStates().forEach((fault, state) -> all.add(text(STATE + fault, ResultJson.line(state))));
         }
-        all.add(json(SUMMARY, replication == 0 ? StudySummary.of(trial.result()) : trial.summary()));
+        if (replication < Replications.SAMPLES_MAX) {
+            trial.settledStates().forEach((fault, state) -> all.add(text(SETTLED + fault, SettledText.of(state))));
+        }
+        all.add(text(SUMMARY, ResultJson.line(replication == 0 ? StudySummary.of(trial.result()) : trial.summary())));
         return new StudyRun(point, replication, trial.seed(), all);
     }
 
@@ -88,8 +93,8 @@ public record StudyRun(int point, int replication, long seed, List<RunFinding> f
                 point, replication, seed, List.of(new RunFinding(VERDICT, null, FAILED, String.valueOf(mistake))));
     }
 
-    private static RunFinding json(String name, Object content) {
-        return new RunFinding(name, null, "ok", ResultJson.line(content));
+    private static RunFinding text(String name, String content) {
+        return new RunFinding(name, null, "ok", content);
     }
 
     static String objective(String fault) {

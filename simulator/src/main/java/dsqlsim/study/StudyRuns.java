@@ -3,6 +3,7 @@ package dsqlsim.study;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunStatus;
 import dsqlsim.report.SettledState;
+import dsqlsim.report.internal.SettledText;
 import dsqlsim.report.internal.StudySummary;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -55,9 +56,8 @@ final class StudyRuns {
         while (study.isPrecise() && batch <= study.lastBatchOf(point) && store.has(batch)) {
             batch++;
         }
-        return study.isPrecise()
-                ? study.firstOf(batch) - point * study.plan().repeat()
-                : study.plan().repeat();
+        int repeat = study.plan().repeat();
+        return study.isPrecise() ? study.firstOf(batch) - point * repeat : repeat;
     }
 
     private void rows(int point, RowVisitor visitor) throws IOException {
@@ -67,8 +67,7 @@ final class StudyRuns {
                 latest = RunTable.read(store.read(batch));
                 latestBatch = batch;
             }
-            int end = latest.from(point + 1);
-            for (int row = latest.from(point); row < end; row++) {
+            for (int row = latest.from(point), end = latest.from(point + 1); row < end; row++) {
                 visitor.visit(latest, row);
             }
         }
@@ -111,14 +110,16 @@ final class StudyRuns {
         }
     }
 
-    /** Returns the states of a point's runs, by fault. */
+    /** Returns the states of a point's runs, by fault. Only the first run stores a whole state. */
     Map<String, List<SettledState>> settled(int point) throws IOException {
         Map<String, List<SettledState>> all = new LinkedHashMap<>();
         rows(point, (table, row) -> {
-            if (table.metric(row).startsWith(StudyRun.SETTLED)
-                    && table.found(row).startsWith("{")) {
-                all.computeIfAbsent(table.metric(row).substring(StudyRun.SETTLED.length()), none -> new ArrayList<>())
-                        .add(ResultJson.readLine(table.found(row), SettledState.class));
+            String name = table.metric(row);
+            String fault = name.substring(name.indexOf(' ') + 1);
+            if (name.startsWith(StudyRun.STATE)) {
+                all.put(fault, new ArrayList<>(List.of(ResultJson.readLine(table.found(row), SettledState.class))));
+            } else if (name.startsWith(StudyRun.SETTLED) && table.replication(row) > 0 && all.containsKey(fault)) {
+                all.get(fault).add(SettledText.read(all.get(fault).get(0), table.found(row)));
             }
         });
         return all;
@@ -140,9 +141,8 @@ final class StudyRuns {
         RunStatus met = words.contains("met") ? RunStatus.PASS : RunStatus.NOTHING_EXPECTED;
         RunStatus status =
                 words.contains("run violated") ? RunStatus.FAIL : words.contains("run missed") ? missed : met;
-        return merged[0] != null
-                ? merged[0]
-                : StudySummary.of(status, study.plan().seed());
+        long seed = study.plan().seed();
+        return merged[0] != null ? merged[0] : StudySummary.of(status, seed);
     }
 
     /** The verdicts on one thing that was judged in all replications of a point. */

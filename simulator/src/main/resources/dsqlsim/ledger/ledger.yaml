@@ -1380,9 +1380,9 @@ aurora.reader-lag-per:
   inferred: "'read' follows probabilistically bounded staleness (VLDB 2012)"
 
 aurora.heartbeat:
-  note: Interval between heartbeats from instances to the control plane.
+  note: Interval between heartbeats from instances to the control plane. Keep it below aurora.failover-detect.
   duration: 1s
-  plausible: 100ms to 10s
+  plausible: 100ms to 2s
 
 aurora.failover-detect:
   note: Time without a heartbeat from the writer after which a reader is promoted.

@@ -2,13 +2,19 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.compare.ImpactStudy;
 import dsqlsim.compare.Metrics;
+import dsqlsim.compare.RecoveryRanges;
 import dsqlsim.compare.Regressions;
+import dsqlsim.compare.RunDiff;
+import dsqlsim.report.Impact;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunStatus;
+import dsqlsim.report.Story;
 import dsqlsim.report.SweepReport;
 import dsqlsim.report.SweepResult;
 import dsqlsim.report.TerminalReport;
+import dsqlsim.report.internal.DiffOutcome;
 import dsqlsim.report.internal.StudySummary;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
@@ -159,5 +165,42 @@ class StudyPropertiesTest {
                 .contains("verdict: PASS before, FAIL now");
         RunResult open = run(MULTI_AZ, 1, 1, "aurora.dns-update=5m");
         assertThat(regressions(before, open)).anyMatch(each -> each.matches("rto: .* at least .* now"));
+    }
+
+    @Test
+    void anOutageThatNowEndsIsBetter() throws Exception {
+        RunResult open = run(GLOBAL, 1, 1, "faults.switch.failover.decision-time=5m");
+        RunResult ended = run(GLOBAL, 1, 1);
+        DiffOutcome outcome = RunDiff.ofFiles("a", open, "b", ended).diff().outcome();
+        assertThat(outcome.change()).isEqualTo(DiffOutcome.ChangeKind.BETTER);
+        assertThat(regressions(open, ended)).noneMatch(each -> each.contains(".p99"));
+        assertThat(regressions(ended, open)).anyMatch(each -> each.startsWith("availability: "));
+    }
+
+    @Test
+    void aBacklogFromASmallerPoolIsNoChance() throws Exception {
+        String light = "workload.web.arrivals=15/s";
+        assertThat(regressions(run(DSQL, 1, 1, light), run(DSQL, 1, 1, light, "workload.web.connections.pool=2")))
+                .anyMatch(each -> each.startsWith("rto: "));
+    }
+
+    @Test
+    void aSmallSampleShowsThatAllRequestsAreSlower() throws Exception {
+        RunResult before = run(CONTENDED, 1, 1, "query-processor.statement-time=10ms");
+        assertThat(regressions(before, run(CONTENDED, 1, 1, "query-processor.statement-time=12500us")))
+                .anyMatch(each -> each.startsWith("latency.statement.p50: "));
+    }
+
+    @Test
+    void anImpactStudyHasTheVerdictAndTheRangeOfTheRun() throws Exception {
+        Scenario cut = scenario(MULTI_AZ, "duration=15s", "objectives={rto: 60s}");
+        Options options = Options.STANDARD.withoutChecks();
+        Impact open = new ImpactStudy(cut, 1, 2, List.of("rpo"), options).run("aurora.heartbeat", 1, null);
+        assertThat(open.summary().status()).isEqualTo(RunStatus.UNKNOWN);
+        String light = "workload.web.arrivals=2/s";
+        Scenario whole = scenario(MULTI_AZ, light);
+        Impact impact = new ImpactStudy(whole, 1, 1, List.of("rto"), options).run("", 1, null);
+        RunResult ranged = RecoveryRanges.add(run(MULTI_AZ, 1, 1, light), whole, 1, 1);
+        assertThat(impact.ranges()).contains(Story.certainty(ranged).orElseThrow());
     }
 }

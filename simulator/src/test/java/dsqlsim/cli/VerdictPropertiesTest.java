@@ -110,7 +110,7 @@ class VerdictPropertiesTest {
         result.expectations().forEach(each -> rows.add(PassStatus.of(each.verdict())));
         if (output.status == 3
                 || output.text.contains("No objective covers")
-                || (badge == PassStatus.FAIL && output.text.contains("replications missed"))) {
+                || (badge == PassStatus.FAIL && output.text.contains("replications did not meet"))) {
             rows.add(PassStatus.FAIL);
         }
         assertThat(Stream.of(PassStatus.FAIL, PassStatus.UNKNOWN, PassStatus.PASS)

@@ -74,6 +74,14 @@ class StudyTest {
     }
 
     @Test
+    void aSettledRowKeepsItsReleasedFormat() throws Exception {
+        assertThat(new Study(plan(1, 1)).run(0, 0).findings())
+                .filteredOn(each -> each.metric().equals("settled crash"))
+                .singleElement()
+                .matches(each -> each.found().matches("[A-Z_]+( [0-9.E-]+){6}"));
+    }
+
+    @Test
     void everyCombinationIsAPointAndTheLastPathVariesFastest() throws Exception {
         SweepResult result = result(new Study(plan(1, 1)), StudyStore.inMemory(), 2);
         assertThat(result.points())

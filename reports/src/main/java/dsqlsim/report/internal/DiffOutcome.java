@@ -9,7 +9,7 @@ import java.util.Locale;
 /**
  * The judgement of run b against run a.
  *
- * @param change that of the verdict; without one, worse if any decisive change is
+ * @param change the worst of the decisive changes with the lowest rank
  * @param changes the verdicts and metrics that differ
  */
 public record DiffOutcome(
@@ -45,7 +45,13 @@ public record DiffOutcome(
      * @param open true if a run ended before the value was final
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record JudgedChange(String name, String a, String b, ChangeKind change, boolean decisive, boolean open) {}
+    public record JudgedChange(String name, String a, String b, ChangeKind change, boolean decisive, boolean open) {
+        /** Returns 0 for the verdict, 1 for more data at risk or an outage that only one side leaves open, and otherwise 2. */
+        public int rank() {
+            boolean riskier = name.equals(StudySummary.DATA_AT_RISK) && change == ChangeKind.WORSE;
+            return name.equals("verdict") ? 0 : riskier || (open && name.equals("rto")) ? 1 : 2;
+        }
+    }
 
     /** Returns the decisive changes of one kind. */
     public List<JudgedChange> decisive(ChangeKind kind) {

@@ -1,8 +1,11 @@
 package dsqlsim.report.internal;
 
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.RunInputs;
+import dsqlsim.report.RunInputs.WorkloadInputs;
 import dsqlsim.report.RunResult;
 import java.util.List;
+import java.util.Objects;
 
 /** The part of the difference between the outages of two results that chance explains. */
 public record OutageDrift(RunResult before, RunResult now) {
@@ -18,6 +21,7 @@ public record OutageDrift(RunResult before, RunResult now) {
 
     /** Returns the largest share by which the random phases of an outage differ between the first runs. */
     public double share(boolean paired) {
+        boolean excusesClients = !paired || !clientsChanged();
         double drift = 0;
         for (int i = 0; i < Math.min(before.faults().size(), now.faults().size()); i++) {
             RecoveryTime a = Outages.longest(before.faults().get(i)).orElse(null);
@@ -33,7 +37,7 @@ public record OutageDrift(RunResult before, RunResult now) {
             for (RecoveryPhase phase : RecoveryPhase.values()) {
                 double moved = (phase.secondsIn(b.parts()) - phase.secondsIn(a.parts())) / shorter;
                 if (CLIENT_PHASES.contains(phase.id())) {
-                    clients += moved;
+                    clients += excusesClients ? moved : 0;
                 } else if (!paired && isRandom(phase, b)) {
                     timers += Math.abs(moved);
                 }
@@ -41,6 +45,19 @@ public record OutageDrift(RunResult before, RunResult now) {
             drift = Math.max(drift, timers + Math.min(DRIFT_MAX, Math.abs(clients) + (paired ? 0 : SEED_DRIFT)));
         }
         return drift;
+    }
+
+    /** Returns true if the same requests meet other client settings. A longer client phase is then their effect. */
+    private boolean clientsChanged() {
+        return Objects.equals(before.run().workloadFingerprint(), now.run().workloadFingerprint())
+                && !clients(before).equals(clients(now));
+    }
+
+    private static List<List<String>> clients(RunResult result) {
+        RunInputs inputs = result.scenario().inputs();
+        return inputs == null
+                ? List.of()
+                : inputs.workloads().stream().map(WorkloadInputs::stated).toList();
     }
 
     /** Returns true if both results draw a phase from one distribution. A changed parameter of the same component is no chance. */

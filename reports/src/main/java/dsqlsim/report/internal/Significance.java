@@ -55,6 +55,11 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
     }
 
     private boolean rises(String name) {
+        // The requests that an open outage stalls never finish, so the tail of a latency lacks them.
+        boolean tail = STATISTIC.matcher(name).matches() && !name.contains(".p50") && !name.contains(" during ");
+        if (tail && mean(open(a.scalar("rto"))) == 1 && !b.isOpen("rto")) {
+            return false;
+        }
         boolean downtime = name.equals(StudySummary.DOWNTIME);
         List<Double> openA = open(a.scalar(downtime ? "rto" : name));
         List<Double> openB = open(b.scalar(downtime ? "rto" : name));
@@ -144,7 +149,11 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
             case "lost", "unavailable", "overwritten" ->
                 isFirstLoss(name)
                         || ((a.mean("rpo") > UNNOTICED_SECONDS || exceedsError("rpo")) && countRises(low, high, drift));
-            case "availability", "availability-time", "cache-hit-ratio" ->
+            case "availability" -> {
+                double offered = sample / Math.max(low, 0.01); // The sample lacks the transactions that failed.
+                yield countRises((1 - high) * offered, (1 - low) * offered, 2 * drift);
+            }
+            case "availability-time", "cache-hit-ratio" ->
                 countRises((1 - high) * sample, (1 - low) * sample, 2 * drift);
             case "abort-rate", "stale-read-rate", "versions-behind" -> countRises(low * sample, high * sample, drift);
             case "retry-amplification" ->
@@ -223,7 +232,8 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
         // A percentile between two modes jumps by chance. It must therefore pass a neighbour, or move the mean.
         boolean sampled = count * (1 - RANKS[at]) >= errors() * errors();
         boolean passes = (sampled && high[at] > 1.05 * low[at + 1]) || (at > 0 && high[at - 1] > 1.05 * low[at]);
-        return quantile(high, RANKS[at] - ranks) > ceiling && (passes || meanRises);
+        boolean shifted = at == 0 && passes && high[0] < JITTER_SECONDS; // The median lies above the former p90.
+        return shifted || (quantile(high, RANKS[at] - ranks) > ceiling && (passes || meanRises));
     }
 
     /** Interpolates between the known percentiles. */
