@@ -60,7 +60,8 @@ record NormalService(
 
     /** Returns true if some unserved requests, which were mostly in one state, need no fault to explain them. */
     boolean explains(Sample requests, WaitState state) {
-        boolean alike = waits != null && state != null && state == waits.state();
+        // A rare conflict can be absent from the run without faults.
+        boolean alike = waits != null && state == (waits.state() == null ? WaitState.CONFLICT : waits.state());
         boolean queued = state == WaitState.POOL || state == WaitState.SLOW || state == null;
         // The length of an overloaded queue depends on the time, so the shares of two periods cannot be compared.
         boolean overloaded = queueGrows || (alike && queued && sample.share() > 1 - RULES.windowShare() && fails);

@@ -90,8 +90,8 @@ class IdleStandbyTest implements AnswerProperty {
 
     /** Conflicts fail about 3 % of the requests with 7 keys, and 0.3 % with 60. One run has about 120 requests. */
     @ParameterizedTest
-    @CsvSource({"7, 2, UNKNOWN", "7, 3, UNKNOWN", "7, 7, UNKNOWN", "60, 1, PASS"})
-    void singleFailuresOfASparseLoadAreJudgedWithoutFaults(int keys, int seed, PassStatus status)
+    @CsvSource({"7, 2, UNKNOWN", "7, 3, UNKNOWN", "7, 7, UNKNOWN", "60, 1, PASS", "60, 153594574681787883, PASS"})
+    void singleFailuresOfASparseLoadAreJudgedWithoutFaults(int keys, long seed, PassStatus status)
             throws InvalidScenario {
         RunResult result = new LoggedRun("""
                 dsqlsim: 1
