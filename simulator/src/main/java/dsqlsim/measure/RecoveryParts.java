@@ -294,7 +294,12 @@ final class RecoveryParts {
         long readmitted = marks.lastInRegion(EventTypes.READMITTED);
         long chosen = marks.rerouted(true);
         long away = marks.first(EventTypes.ENDPOINT_UNHEALTHY, EventTypes.ENDPOINT_TAKEN_OUT);
-        if (readmitted != NONE) {
+        if (readmitted > reached && isQueueing(readmitted)) {
+            marks = marks.until(Math.max(reached, marks.healedUpTo(readmitted) - 1));
+            steps();
+            byEvidence(readmitted, Stage.IMPAIRED);
+            explained = true;
+        } else if (readmitted != NONE) {
             part(FAULT, marks.healedUpTo(readmitted));
             part(READMIT, readmitted);
             explained = true;
@@ -328,6 +333,12 @@ final class RecoveryParts {
                 step(DNS, end);
             }
         }
+    }
+
+    /** Returns true if the database answered just before a time, and requests waited only for their pool. */
+    private boolean isQueueing(long at) {
+        WaitSlice slice = waits.slices(at - RULES.lastingNanos(), at - SOON_NANOS, 1, 1).get(0);
+        return slice.from() >= reached && slice.state() == WaitState.POOL && slice.moving();
     }
 
     /** An outage that began behind a schema change lasts until that leaves the lock queue, whenever its fault ends. */

@@ -246,7 +246,7 @@ final class OutageWait {
                         && (!workload.routing().failover().isEmpty()
                                 || saw(EventTypes.FAILOVER_DONE)
                                 || obstacle().isEmpty());
-            case READMISSION -> step.subject().equals(workload.routing().home());
+            case READMISSION -> step.subject().equals(workload.routing().home()) && seen != RecoveryPhase.SATURATION;
             case REBUILD -> step.subject().equals(time.region()) || seen == RecoveryPhase.LAG_LIMIT;
             case APPLICATION -> workload.hosted();
             default -> true;

@@ -48,6 +48,7 @@ class ShortenedWaitTest implements AnswerProperty {
             SELF_MANAGED | self-managed.decide         | zone-outage: eu-west-1a  | self-managed.standby=async; self-managed.detect=5s; self-managed.decide=70s; self-managed.promote-time=2s; self-managed.repoint=2s
             DSQL_PEERS   | membership.detect           | region-outage: eu-west-2 | membership.detect=30s; adjudicator.takeover-timeout=60s; topology.shards=4; workload.app.transactions.writes=8; duration=70s
             DSQL_PEERS   | connections.pool            | region-outage: eu-west-1 | workload.app.routing={failover: [eu-west-2]}; workload.app.connections.pool=1; workload.app.arrivals=11/s
+            DSQL_PEERS   | connections.pool            | for: 20s, region-outage: eu-west-1 | workload.app.routing={failover: [eu-west-2]}; workload.app.connections.pool=1; workload.app.arrivals=13/s
             """)
     void holdsForLongWaits(GridSystem system, String setting, String fault, String override) throws InvalidScenario {
         assertThat(check(new GridCell(system, fault), ("duration=200s; " + override).split("; ", -1)))
