@@ -159,7 +159,8 @@ final class AnswerPicture {
     // ---- the figures, and what they rest on
 
     private void cards() {
-        List<Headline> figures = new RunFigures(result).all().stream().limit(CARDS_MAX).toList();
+        List<Headline> figures =
+                new RunFigures(result).all().stream().limit(CARDS_MAX).toList();
         double gap = 10;
         double width = (RIGHT - LEFT - gap * (figures.size() - 1)) / Math.max(1, figures.size());
         for (int i = 0; i < figures.size(); i++) {

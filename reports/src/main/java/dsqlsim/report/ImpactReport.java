@@ -141,7 +141,8 @@ public final class ImpactReport {
         if (end.effect() == null) {
             return end.value() == null ? "no value" : Figures.value(end.value(), unit);
         }
-        double change = end.effect().mean().startsWith("at least") ? 0 : end.effect().change();
+        double change =
+                end.effect().mean().startsWith("at least") ? 0 : end.effect().change();
         return end.effect().mean().replace("at least", ">=")
                 + (change == 0 ? "" : (change > 0 ? " (+" : " (") + Figures.value(change, unit) + ")")
                 + (end.effect().status() == null ? "" : " " + end.effect().status());

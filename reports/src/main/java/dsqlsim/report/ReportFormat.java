@@ -80,8 +80,8 @@ public enum ReportFormat {
             String gist = MarkdownReport.escaped(PassStatus.of(result).label() + ": " + Gist.of(result));
             String asked = MarkdownReport.escaped(result.scenario().question());
             String faults = result.faults().stream().map(AnswerNote::fault).collect(Collectors.joining("; "));
-            String figures =
-                    new RunFigures(result).all().stream().map(AnswerNote::figure).collect(Collectors.joining("; "));
+            String figures = new RunFigures(result)
+                    .all().stream().map(AnswerNote::figure).collect(Collectors.joining("; "));
             String sure = Story.certainty(result)
                     .map(certainty -> MarkdownReport.escaped(certainty) + " ")
                     .orElse("");

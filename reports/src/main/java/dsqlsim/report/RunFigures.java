@@ -1,6 +1,5 @@
 package dsqlsim.report;
 
-import java.util.function.Function;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.internal.BilledInstances;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /** The key figures of a run. Each is that of the worst workload and, with replications, of the worst run. */

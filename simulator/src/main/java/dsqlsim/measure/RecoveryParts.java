@@ -337,7 +337,8 @@ final class RecoveryParts {
 
     /** Returns true if the database answered just before a time, and requests waited only for their pool. */
     private boolean isQueueing(long at) {
-        WaitSlice slice = waits.slices(at - RULES.lastingNanos(), at - SOON_NANOS, 1, 1).get(0);
+        WaitSlice slice =
+                waits.slices(at - RULES.lastingNanos(), at - SOON_NANOS, 1, 1).get(0);
         return slice.from() >= reached && slice.state() == WaitState.POOL && slice.moving();
     }
 
@@ -512,7 +513,8 @@ final class RecoveryParts {
                     boolean answered = slice.state() == WaitState.SLOW && (slice.moving() || isBetweenAnswers(slice));
                     yield answered && impaired == FAULT ? RecoveryPhase.SLOW : impaired;
                 }
-                boolean connecting = slice.state() == WaitState.POOL && !slice.moving();
+                boolean connecting = (slice.state() == WaitState.POOL || (open && slice.state() == WaitState.RETRIED))
+                        && !slice.moving();
                 if ((slice.state() == WaitState.FAILED || connecting) && latest == DNS) {
                     yield DNS; // The name has changed, but clients still have the old answer.
                 }

@@ -124,7 +124,8 @@ record RunOutages(
         Period end = new Period(outage.to() - withinNanos, outage.to() + withinNanos);
         return known(each -> each.ofClients() && each.carriesConnections() && each.place() == id.place()).stream()
                 .filter(each -> id.carriesTransactions())
-                .filter(each -> each.grid().sample(end).requests() > each.grid().sample(end).unserved())
+                .filter(each -> each.grid().sample(end).requests()
+                        > each.grid().sample(end).unserved())
                 .flatMap(each -> each.outages().stream())
                 .filter(each -> each.from() < end.from() && each.ended() && each.unserved() >= RULES.downShare())
                 .mapToLong(ServiceOutage::to)

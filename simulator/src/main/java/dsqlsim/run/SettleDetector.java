@@ -201,7 +201,8 @@ final class SettleDetector implements Experiment.EarlyEnd {
         long rampNanos = conditions.rampNanos();
         if (now >= cycleEndNanos) {
             // Every request that can still wait for a connection at the recovery is simulated.
-            double queued = conditions.requestLifeNanos(each -> (double) each.connections().waitNanos());
+            double queued = conditions.requestLifeNanos(
+                    each -> (double) each.connections().waitNanos());
             long lead = staysDown ? Math.max(backlogLeadNanos, Math.min(endNanos, (long) queued)) : quietNanos;
             long left = nextChangeNanos - now - lead;
             long length = Math.min(left, Math.max(2 * MIN_CYCLE_NANOS, endNanos / CYCLES));

@@ -147,12 +147,12 @@ record WaitSettings(Scenario scenario, WorkloadSpec workload, RecoveryTime time,
         double cached = last(EventTypes.DNS_CACHE_EXPIRED)
                         .orElse(time.from() + time.downtime().total())
                 - last(EventTypes.REROUTED).orElse(Double.MAX_VALUE);
-        double half = RecoveryPhase.DNS.secondsIn(Outages.parts(time)) / 2;
-        return timer.endsWith("dns-update")
-                        && cached > half
-                        && scenario.settings().nanos("aurora.dns-ttl") / 1e9 > half
-                ? "aurora.dns-ttl"
-                : timer;
+        double update = RecoveryPhase.DNS.secondsIn(Outages.parts(time)) - Math.max(0, cached);
+        double ttl = timer.endsWith("dns-update") ? scenario.settings().nanos("aurora.dns-ttl") / 1e9 : 0;
+        // An answer that is still cached lasts for half of the remaining TTL on average.
+        boolean running =
+                time.seconds() == null && last(EventTypes.DNS_CACHE_EXPIRED).isEmpty();
+        return Math.min(ttl, running ? (cached + ttl) / 2 : cached) > Math.max(0, update) ? "aurora.dns-ttl" : timer;
     }
 
     private String operatorTimer() {

@@ -74,7 +74,8 @@ class ClientPartitionEndsTest implements AnswerProperty {
         long attempt = Math.min(
                 Math.min(clients.timeoutNanos(), clients.deadlineNanos()), Math.min(deadAfter, 30_000_000_000L));
         long connect = Math.min(clients.timeoutNanos(), clients.connections().connectTimeoutNanos());
-        long validation = pool.validationNanos() == WorkloadSpec.NONE ? 0 : Math.min(pool.validationNanos(), 30_000_000_000L);
+        long validation =
+                pool.validationNanos() == WorkloadSpec.NONE ? 0 : Math.min(pool.validationNanos(), 30_000_000_000L);
         long refillBackoff = pool.keptFull() ? 5_000_000_000L : 0;
         long retryBackoff = clients.retry().backoff() instanceof RetrySpec.Delay delay
                 ? delay.delay().median()

@@ -39,6 +39,7 @@ class ShortenedWaitTest implements AnswerProperty {
             RDS          | rds.promotion-time          | zone-outage: eu-west-1a  | rds.promotion-time=90s
             AURORA       | aurora.failover-detect      | zone-outage: eu-west-1a  | aurora.failover-detect=60s
             AURORA       | aurora.dns-ttl              | crash: {role: writer}    | aurora.dns-ttl=60s
+            AURORA       | aurora.dns-ttl              | zone-outage: eu-west-1a  | aurora.dns-ttl=120s; workload.app.timeout=3s
             AURORA       | aurora.minor-upgrade-time   | upgrade: minor           | aurora.minor-upgrade-time=50s
             AURORA       | connections.dead-after      | zone-outage: eu-west-1a  | workload.app.connections={pool: 2, dead-after: 90s}
             AURORA       | backup.restore-time         | drop-table: main         | backup.restore-time=80s; aurora.instance-creation=5s; backup.repoint=5s; backup.point-in-time-lag=1s; operations=[{at: 30s, restore: {}}]

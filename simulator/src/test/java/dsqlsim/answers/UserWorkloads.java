@@ -76,12 +76,14 @@ final class UserWorkloads {
         return switch (choices.feature("pool", "default", "small", "hikaricp")) {
             case "default" -> size;
             case "hikaricp" -> size + ", client: " + choices.any("hikaricp", "[dsql-jdbc, hikaricp]");
-            default ->
-                ", connections: {pool: 5" + choices.sometimes("wait: 10s") + choices.sometimes("connect-timeout: 2s")
-                        + choices.sometimes("max-age: 30s, max-age-jitter: 20%", "idle-timeout: 5s", "max-age: 0s")
-                        + choices.sometimes(
-                                "fill: full", "reuse: lifo", "validation-timeout: 1s", "validation-timeout: tcp")
+            default -> {
+                String waits = choices.sometimes("wait: 10s") + choices.sometimes("connect-timeout: 2s");
+                String age = choices.sometimes("max-age: 30s, max-age-jitter: 20%", "idle-timeout: 5s", "max-age: 0s");
+                String fill = age.endsWith(" 0s") ? "fill: on-demand" : "fill: full";
+                yield ", connections: {pool: 5" + waits + age
+                        + choices.sometimes(fill, "reuse: lifo", "validation-timeout: 1s", "validation-timeout: tcp")
                         + choices.sometimes("on-read-only: keep", "dead-after: 20s") + "}";
+            }
         };
     }
 

@@ -170,9 +170,7 @@ class SummaryTest {
     void aQueueIsNotCalledUnavailable() throws InvalidScenario {
         RunResult result = run("workload.0.connections.pool=1");
         assertThat(screen(result)).contains("Succeeded in period");
-        assertThat(Summary.of(result).headline())
-                .contains("requests queued")
-                .doesNotContain("unavailable");
+        assertThat(Summary.of(result).headline()).contains("requests queued").doesNotContain("unavailable");
     }
 
     @Test

@@ -203,7 +203,8 @@ public final class RangeStudy {
         double both = run(ids, true, middleSeed()).seconds();
         if (both > high && differ(both, run(dns, true, middleSeed()).seconds())) {
             named.add(DEMOTION);
-            both = Math.max(both, run(ids, true, extremeSeed(ids, true, endSeeds)).seconds());
+            both = Math.max(
+                    both, run(ids, true, extremeSeed(ids, true, endSeeds)).seconds());
         }
         cover((1 + MINOR_SHARE) * both);
     }
@@ -214,7 +215,8 @@ public final class RangeStudy {
 
     /** Runs an end with several seeds, and returns the one that takes it furthest. The slow end tries those around the median. */
     private int extremeSeed(List<String> ids, boolean slow, int count) {
-        Comparator<Integer> byEnd = Comparator.comparingDouble(each -> run(ids, slow, each).seconds());
+        Comparator<Integer> byEnd =
+                Comparator.comparingDouble(each -> run(ids, slow, each).seconds());
         List<Integer> ranked = IntStream.range(0, seeds.size())
                 .boxed()
                 .sorted(Comparator.comparing(seeds::get))
