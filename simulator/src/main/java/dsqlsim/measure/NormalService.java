@@ -13,15 +13,16 @@ import java.util.Arrays;
  * @param fails true if it misses the required share, or its queue grows
  * @param burst see {@link ServiceGrid#burst}
  * @param conflicts see {@link WaitLog#conflicts}
+ * @param queues true if its unserved requests waited for the pool for a lasting time in total
  * @param waits what its unserved requests met; null without a run that shows it
  */
 record NormalService(
-        Sample sample, boolean fails, boolean queueGrows, double burst, double conflicts, WaitSlice waits) {
+        Sample sample, boolean fails, boolean queueGrows, double burst, double conflicts, boolean queues, WaitSlice waits) {
 
     /** Reads the requests before the first fault. Failures that ended before the {@code latest} of them belong to the start of the run. */
     static NormalService before(Sample all, Sample latest, double tolerated) {
         boolean lasts = latest.requests() == 0 || latest.share() > tolerated;
-        return new NormalService(all, all.mostlyUnserved() || (all.exceeds(tolerated) && lasts), false, 1, 0, null);
+        return new NormalService(all, all.mostlyUnserved() || (all.exceeds(tolerated) && lasts), false, 1, 0, false, null);
     }
 
     /** Reads a series of the run without faults. */
@@ -36,6 +37,7 @@ record NormalService(
                 grows,
                 series.grid().burst(judged),
                 series.waits().conflicts(judged),
+ series.waits().seconds(WaitState.POOL, judged) > RULES.lastingNanos() / 1e9,
                 run.evidence().mainWait(series.waits(), judged));
     }
 
@@ -44,7 +46,7 @@ record NormalService(
         Period rest = new Period(run.injections().get(0).at(), run.runEnd());
         return queueGrows(series, run, rest.from())
                 ? new NormalService(
-                        series.normal().sample, true, true, 1, 0, run.evidence().mainWait(series.waits(), rest))
+                        series.normal().sample, true, true, 1, 0, true, run.evidence().mainWait(series.waits(), rest))
                 : series.normal();
     }
 
@@ -68,6 +70,11 @@ record NormalService(
         return overloaded
                 ? alike || queued
                 : alike && !requests.inGroupsOf(burst).differsFrom(sample.inGroupsOf(burst));
+    }
+
+    /** Returns true if a load that cannot pass also has bursts of waiting in this state without faults. */
+    boolean hasBursts(WaitState state) {
+        return fails && queues && state == WaitState.POOL;
     }
 
     /** Returns the cause as a result states it. */

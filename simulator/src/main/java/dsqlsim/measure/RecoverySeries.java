@@ -196,10 +196,14 @@ final class RecoverySeries {
         NormalService normal = read != null
                 ? read
                 : NormalService.before(requests.normal(), requests.grid().sample(latest), 1 - rules.servedShare());
-        Predicate<ServiceOutage> needsFault = each -> read == null
-                || !read.explains(
-                        each.sample(),
-                        evidence.mainWait(waits, each.period().until(end)).state());
+        Predicate<ServiceOutage> needsFault = each -> {
+            if (read == null) {
+                return true;
+            }
+            WaitLog.WaitState state = evidence.mainWait(waits, each.period().until(end)).state();
+            boolean late = each.from() - windows.last(each.from()) > rules.withinNanos();
+            return !read.explains(each.sample(), state) && !(late && read.hasBursts(state));
+        };
         ServiceProfile profile = new ServiceProfile(
                 requests.grid(),
                 windows,

@@ -59,9 +59,12 @@ final class WaitLog {
 
     /** Returns the mean number of requests that conflicts held up in a period. */
     double conflicts(Period period) {
-        return of(WaitState.CONFLICT).between(new long[] {period.from(), period.to()})[0]
-                * 1e9
-                / Math.max(1, period.nanos());
+        return seconds(WaitState.CONFLICT, period) * 1e9 / Math.max(1, period.nanos());
+    }
+
+    /** Returns the time that all requests spent in a state. */
+    double seconds(WaitState state, Period period) {
+        return of(state).between(new long[] {period.from(), period.to()})[0];
     }
 
     /** Counts a request that lost on a row, or that may have waited for the lock of one of these rows. */
