@@ -17,12 +17,19 @@ import java.util.Arrays;
  * @param waits what its unserved requests met; null without a run that shows it
  */
 record NormalService(
-        Sample sample, boolean fails, boolean queueGrows, double burst, double conflicts, boolean queues, WaitSlice waits) {
+        Sample sample,
+        boolean fails,
+        boolean queueGrows,
+        double burst,
+        double conflicts,
+        boolean queues,
+        WaitSlice waits) {
 
     /** Reads the requests before the first fault. Failures that ended before the {@code latest} of them belong to the start of the run. */
     static NormalService before(Sample all, Sample latest, double tolerated) {
         boolean lasts = latest.requests() == 0 || latest.share() > tolerated;
-        return new NormalService(all, all.mostlyUnserved() || (all.exceeds(tolerated) && lasts), false, 1, 0, false, null);
+        return new NormalService(
+                all, all.mostlyUnserved() || (all.exceeds(tolerated) && lasts), false, 1, 0, false, null);
     }
 
     /** Reads a series of the run without faults. */
@@ -37,7 +44,7 @@ record NormalService(
                 grows,
                 series.grid().burst(judged),
                 series.waits().conflicts(judged),
- series.waits().seconds(WaitState.POOL, judged) > RULES.lastingNanos() / 1e9,
+                series.waits().seconds(WaitState.POOL, judged) > RULES.lastingNanos() / 1e9,
                 run.evidence().mainWait(series.waits(), judged));
     }
 
@@ -46,7 +53,13 @@ record NormalService(
         Period rest = new Period(run.injections().get(0).at(), run.runEnd());
         return queueGrows(series, run, rest.from())
                 ? new NormalService(
-                        series.normal().sample, true, true, 1, 0, true, run.evidence().mainWait(series.waits(), rest))
+                        series.normal().sample,
+                        true,
+                        true,
+                        1,
+                        0,
+                        true,
+                        run.evidence().mainWait(series.waits(), rest))
                 : series.normal();
     }
 

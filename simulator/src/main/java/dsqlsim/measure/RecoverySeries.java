@@ -200,7 +200,8 @@ final class RecoverySeries {
             if (read == null) {
                 return true;
             }
-            WaitLog.WaitState state = evidence.mainWait(waits, each.period().until(end)).state();
+            WaitLog.WaitState state =
+                    evidence.mainWait(waits, each.period().until(end)).state();
             boolean late = each.from() - windows.last(each.from()) > rules.withinNanos();
             return !read.explains(each.sample(), state) && !(late && read.hasBursts(state));
         };
