@@ -54,7 +54,7 @@ class OneAnswerTest {
     @Tag("long")
     void theExperimentNamesTheCauseAndItsFix() {
         assertThat(AnswerChecks.open(AssessmentReport.markdown(assess(COPIES, "region", AssessmentStage.ADVICE))))
-                .contains("Backups are too far apart", "settings.backup.every");
+                .contains("Backups are too far apart", "settings: {backup.every: 5h");
     }
 
     @Test
