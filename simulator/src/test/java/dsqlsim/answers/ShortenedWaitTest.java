@@ -51,6 +51,7 @@ class ShortenedWaitTest implements AnswerProperty {
             DSQL_PEERS   | connections.pool            | region-outage: eu-west-1 | workload.app.routing={failover: [eu-west-2]}; workload.app.connections.pool=1; workload.app.arrivals=11/s
             DSQL_PEERS   | connections.pool            | for: 20s, region-outage: eu-west-1 | workload.app.routing={failover: [eu-west-2]}; workload.app.connections.pool=1; workload.app.arrivals=13/s
             """)
+    @Tag("long")
     void holdsForLongWaits(GridSystem system, String setting, String fault, String override) throws InvalidScenario {
         assertThat(check(new GridCell(system, fault), ("duration=200s; " + override).split("; ", -1)))
                 .endsWith(setting);

@@ -61,6 +61,7 @@ class SummaryTest {
                 "for: 15s, impair: {isolate: [us-east-2], loss: 20%}",
                 "clock: {region: us-east-1, lose-sync: true}"
             })
+    @Tag("long")
     void oneFaultAndOneWorkloadFitAScreen(String fault) throws InvalidScenario {
         SplittableRandom random = new SplittableRandom(fault.hashCode());
         for (int i = 0; i < 4; i++) {

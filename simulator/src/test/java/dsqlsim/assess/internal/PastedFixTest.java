@@ -116,7 +116,7 @@ class PastedFixTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void onlyTheWorkloadThatMissesIsChanged() {
         String text = """
                 dsqlsim: 1
