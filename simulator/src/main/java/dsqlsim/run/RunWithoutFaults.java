@@ -6,7 +6,7 @@ import dsqlsim.run.internal.NormalScenario;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
 
-/** Runs the {@link NormalScenario} of an experiment. Its recorder is told of a fault, so that it judges the requests as it does after one. */
+/** Runs the {@link NormalScenario} of an experiment. The recorder receives a dummy fault, so that it applies the usual outage rules. */
 record RunWithoutFaults(Experiment main, Scenario normal) implements NormalRun {
 
     /** The first of so many parts of the run gives the usual latency, and is not judged. Pools fill during it. */

@@ -11,7 +11,7 @@ import java.util.List;
 
 /** The row of one scenario in the overview of a folder. It quotes the summary and the cards of the scenario's page. */
 public record RunOverview(String name, Summary summary, List<Headline> figures) {
-    /** The markup by which an overview is told from a user's own page. */
+    /** The markup that distinguishes an overview from a user's own page. */
     public static final String MARKER = "<meta name=\"generator\" content=\"dsqlsim overview\">";
 
     /** Returns the row of a result in the subfolder {@code name}. */
