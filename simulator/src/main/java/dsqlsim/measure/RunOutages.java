@@ -123,10 +123,13 @@ record RunOutages(
         long withinNanos = series(id).profile().withinNanos();
         Period end = new Period(outage.to() - withinNanos, outage.to() + withinNanos);
         return known(each -> each.ofClients() && each.carriesConnections() && each.place() == id.place()).stream()
-                .filter(each -> id.carriesTransactions())
+                .filter(each -> id.ofClients())
                 .filter(each -> each.grid().sample(end).requests()
                         > each.grid().sample(end).unserved())
-                .flatMap(each -> each.outages().stream())
+                .filter(each -> each.grid().sample(end).unserved() >= RULES.fewestUnserved())
+                // A reported outage of connections ends with that of the transactions. The detected period does not.
+                .flatMap(each -> each.profile().exact().stream())
+                .filter(each -> !each.endsInSilence(runEnd))
                 .filter(each -> each.from() < end.from() && each.ended() && each.unserved() >= RULES.downShare())
                 .mapToLong(ServiceOutage::to)
                 .reduce(outage.to(), Math::max);

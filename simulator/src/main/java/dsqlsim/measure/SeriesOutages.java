@@ -133,7 +133,9 @@ record SeriesOutages(ServiceProfile profile, List<ServiceOutage> outages, List<S
         if (!servedAgain) {
             return outage;
         }
-        if (profile.grid().sample(rest).unserved() < RULES.fewestUnserved()) {
+        // Attempts that began just as service returned do not show that connections kept failing.
+        Period later = back > outage.from() ? new Period(back + profile.withinNanos(), outage.to()) : rest;
+        if (profile.grid().sample(later).unserved() < RULES.fewestUnserved()) {
             return profile.part(outage, outage.from(), back);
         }
         return outage.endsInSilence(profile.runEnd())

@@ -17,6 +17,9 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.RunStatus;
 import dsqlsim.report.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -90,22 +93,34 @@ class VerdictEvidenceTest {
 
     @Test
     void connectionsThatFailDuringAnOutageBelongToItsCause() {
-        RunResult result = duringZoneOutage("for: 2s, " + LOAD);
+        RunResult result = duringZoneOutage("for: 2s, " + LOAD, "seed=1");
         assertThat(rto(fault(result, "zone"), "us-east-1", "connect").seconds()).isGreaterThan(10);
         assertThat(RunStatus.of(result)).isEqualTo(RunStatus.PASS);
     }
 
+    /** With the first seed, ten connection attempts reach the old address just before service returns. */
+    @Test
+    void theSeedDoesNotMakeAHarmlessFaultProlongAnOutage() {
+        List<Long> seeds = new ArrayList<>(List.of(5765646870572033188L));
+        LongStream.range(0, 10).forEach(seeds::add);
+        for (long seed : seeds) {
+            RunResult result = duringZoneOutage("for: 2s, " + LOAD, "seed=" + seed);
+            assertThat(RunStatus.of(result)).as("seed " + seed).isEqualTo(RunStatus.PASS);
+        }
+    }
+
     @Test
     void failingConnectionsDoNotExcuseAHarmfulFault() {
-        RunResult result = duringZoneOutage("for: 30s, disruption: application, pause: {role: storage}");
+        RunResult result = duringZoneOutage("for: 30s, disruption: application, pause: {role: storage}", "seed=1");
         assertThat(fault(result, "busy").objective().verdict()).isEqualTo(Verdict.MISSED);
     }
 
-    private static RunResult duringZoneOutage(String fault) {
+    private static RunResult duringZoneOutage(String fault, String seed) {
         return VerdictCases.run(
                 "{architecture: aurora-multi-az, regions: [us-east-1]}",
                 "{name: orders, region: us-east-1, transactions: {writes: 1}, clients: {count: 20, think: 1s}}",
                 "duration=60s",
+                seed,
                 "faults=[{id: zone, at: 10s, zone-outage: us-east-1a}, {id: busy, at: 13s, " + fault + "}]",
                 "objectives={zone: {rto: 1m}, application: {rto: 5s}}");
     }
