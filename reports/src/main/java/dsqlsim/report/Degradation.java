@@ -75,7 +75,7 @@ public record Degradation(
 
     /**
      * The degradation as a lower-case clause: {@code 61 % of redeem (workload shop; 1.2 % of all requests) failed on promotion(1) for
-     * 100 s, because commits took 80 ms instead of 29 ms}.
+     * 100 s, because the median commit took 80 ms instead of 29 ms}.
      */
     public String text() {
         return text(ended ? " for " + Figures.duration(seconds) : " until the run ended");
@@ -110,7 +110,7 @@ public record Degradation(
         return switch (RecoveryPhase.of(cause.kind).orElse(RecoveryPhase.UNEXPLAINED)) {
             case CONTENTION ->
                 commitsAreSlower()
-                        ? ", because commits took " + Figures.duration(cause.commitAfter) + " instead of "
+                        ? ", because the median commit took " + Figures.duration(cause.commitAfter) + " instead of "
                                 + Figures.duration(cause.commitBefore)
                         : ", because transactions conflicted";
             case SATURATION ->

@@ -165,7 +165,7 @@ public final class SweepReport {
         }
         String none = metrics.stream().allMatch(this::isMissing)
                 ? "No run has the requested metrics."
-                : "No metric changes measurably as " + ends + "."
+                : (asked.isEmpty() ? "No metric" : "No requested metric") + " changes measurably as " + ends + "."
                         + (sweep.repeat() == 1 ? " To find small changes, use --repeat." : "");
         if (metrics.stream().anyMatch(this::isCutShort)) {
             none = "The effect of " + path + " is unknown, because some figures are lower bounds.";

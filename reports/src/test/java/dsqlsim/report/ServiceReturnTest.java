@@ -13,7 +13,7 @@ class ServiceReturnTest {
     void theSentenceHasBothFiguresAndTheCause() {
         assertThat(new ServiceReturn(10.0, redeem(false)).sentence())
                 .isEqualTo("Back after 10 s; then 61 % of redeem (workload shop; 1.2 % of all requests) failed on"
-                        + " promotion(1) until the run ended, because commits took 80 ms instead of 29 ms.");
+                        + " promotion(1) until the run ended, because the median commit took 80 ms instead of 29 ms.");
         assertThat(new ServiceReturn(0.0, redeem(true)).sentence())
                 .startsWith("Service continued, but 61 %")
                 .contains("for 100 s");

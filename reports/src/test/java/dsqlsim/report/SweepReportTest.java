@@ -42,7 +42,8 @@ class SweepReportTest {
                 moving.reproduce());
         assertThat(page(still, Map.of("rto", "s"), List.of("rto")))
                 .contains(
-                        "Unchanged: rto.", "No metric changes measurably as membership.detect goes from 1500ms to 3s.")
+                        "Unchanged: rto.",
+                        "No requested metric changes measurably as membership.detect goes from 1500ms to 3s.")
                 .doesNotContain("<svg");
     }
 

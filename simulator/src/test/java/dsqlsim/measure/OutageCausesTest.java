@@ -67,7 +67,7 @@ class OutageCausesTest {
         assertThat(rest.shares().ofAll()).isCloseTo(rest.shares().unserved() / 3, within(0.03));
         assertThat(rest.cause().commitAfter()).isGreaterThan(1.5 * rest.cause().commitBefore());
         assertThat(service.sentence())
-                .contains("of redeem", "on promotion(1) until the run ended, because commits took");
+                .contains("of redeem", "on promotion(1) until the run ended, because the median commit took");
         assertThat(dark.objective().rtoVerdict()).isEqualTo(Verdict.MISSED);
         assertThat(run.trial.away()).hasSize(2);
         assertThat(run.trial.away().get(1).unserved()).isCloseTo(rest.shares().ofWorkload(), within(0.03));

@@ -134,8 +134,9 @@ record FindingCause(String kind, String title) {
             return String.join(" ", sentences);
         }
         // Only the run without failures gives figures of normal operation.
-        sentences.add(
-                worst.evidence().outage().replaceAll("(commits took) \\S+ \\w+ instead of \\S+ \\w+", "$1 longer"));
+        sentences.add(worst.evidence()
+                .outage()
+                .replaceAll("the median commit took \\S+ \\w+ instead of \\S+ \\w+", "commits took longer"));
         if (worst.lostOnlyRegion() && ApplicationStandby.isMissing(worst)) {
             sentences.add("The application has no standby in another region.");
         }
