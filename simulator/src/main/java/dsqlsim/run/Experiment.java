@@ -53,6 +53,9 @@ public final class Experiment {
     /** True if the run has {@link Shortening#SAMPLED}, as its control runs then do. */
     boolean sampled;
 
+    /** True if a shortened run simulates the whole {@link OutageBacklog}. */
+    boolean keepsBacklog;
+
     final Simulation simulation;
     final World world;
     final Keyspace keyspace;

@@ -20,12 +20,6 @@ final class SettleDetector implements Experiment.EarlyEnd {
     /** The database must be down for this long before the load is reduced. Failures within this time count as current. */
     private static final long DOWN_NANOS = 10 * SECOND;
 
-    /** Full load returns at most this long before a recovery step, because draining the clients' backlog is part of the RTO. */
-    private static final long BACKLOG_LEAD_NANOS = 300 * SECOND;
-
-    /** After an outage of this length, the time to drain the backlog is negligible. */
-    private static final long LONG_OUTAGE_NANOS = 1_800 * SECOND;
-
     /** In a settled run, full load returns this long before a repair. */
     private static final long REPAIR_LEAD_NANOS = 10 * SECOND;
 
@@ -68,7 +62,7 @@ final class SettleDetector implements Experiment.EarlyEnd {
     private final Shortening shortening;
     private final long quietNanos;
     private final long endNanos;
-    private final long backlogLeadNanos;
+    final OutageBacklog backlog;
     private final List<Long> interrupted = new ArrayList<>();
 
     /** Null unless the run is sampled. */
@@ -99,7 +93,7 @@ final class SettleDetector implements Experiment.EarlyEnd {
         run.sampled = shortening == Shortening.SAMPLED;
         this.weights = run.sampled ? run.listeners.recorder.weighAll() : null;
         this.endNanos = run.scenario.durationNanos();
-        this.backlogLeadNanos = (long) Math.min((double) BACKLOG_LEAD_NANOS, conditions.backlogBuildsNanos());
+        this.backlog = new OutageBacklog(conditions, run.keepsBacklog);
     }
 
     @Override
@@ -164,8 +158,8 @@ final class SettleDetector implements Experiment.EarlyEnd {
 
         if (shortening == Shortening.UNTIL_RECOVERED && faultChange >= endNanos) {
             settled = quiet && deadline == Outlook.NONE;
-            boolean stuck =
-                    now - Math.max(lastDeadlineSeenNanos, seenFaultChangeNanos) > Math.max(STUCK_NANOS, 2 * quietNanos);
+            long patience = Math.max(backlog.leadNanos(), Math.max(STUCK_NANOS, 2 * quietNanos));
+            boolean stuck = now - Math.max(lastDeadlineSeenNanos, seenFaultChangeNanos) > patience;
             boolean willEnd = (run.restores != null && run.restores.deadlineNanos() < endNanos)
                     || run.surroundings.application.scalesUp();
             if (fullLoadNanos > MAX_FULL_LOAD_NANOS && willEnd) {
@@ -192,18 +186,20 @@ final class SettleDetector implements Experiment.EarlyEnd {
         long next = Math.min(deadline, faultChange);
         double whileDown = next < endNanos && next - now > FAR_NANOS ? FAR_RATE : DOWN_RATE;
         setRate(now, steady ? SETTLED_RATE : staysDown(now, next) ? whileDown : FULL_RATE);
+        if (idle && next < endNanos) {
+            backlog.countSecond(rate != FULL_RATE);
+        }
         return false;
     }
 
     /** Sets the load of a sampled run. It is reduced between the samples of a period in which clients are all served, or all down. */
     private void sample(long now, boolean quiet, long deadline, long nextChangeNanos) {
-        boolean staysDown = downSinceNanos >= 0 && now - downSinceNanos >= backlogLeadNanos;
+        boolean staysDown = downSinceNanos >= 0 && now - downSinceNanos >= backlog.leadNanos();
         long rampNanos = conditions.rampNanos();
         if (now >= cycleEndNanos) {
             // Every request that can still wait for a connection at the recovery is simulated.
-            double queued = conditions.requestLifeNanos(
-                    each -> (double) each.connections().waitNanos());
-            long lead = staysDown ? Math.max(backlogLeadNanos, Math.min(endNanos, (long) queued)) : quietNanos;
+            long lead =
+                    staysDown ? Math.max(backlog.leadNanos(), Math.min(endNanos, backlog.queuedNanos())) : quietNanos;
             long left = nextChangeNanos - now - lead;
             long length = Math.min(left, Math.max(2 * MIN_CYCLE_NANOS, endNanos / CYCLES));
             boolean continues = sampling && clients.quietSinceNanos() < cycleStartNanos;
@@ -252,7 +248,7 @@ final class SettleDetector implements Experiment.EarlyEnd {
             return false;
         }
         boolean longWait =
-                nextChangeNanos - now > backlogLeadNanos || (down && now - downSinceNanos > LONG_OUTAGE_NANOS);
+                nextChangeNanos - now > backlog.leadNanos() || (down && backlog.staysReduced(now - downSinceNanos));
         return nextChangeNanos >= endNanos || shortening != Shortening.SETTLED && longWait;
     }
 

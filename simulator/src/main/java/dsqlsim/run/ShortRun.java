@@ -85,13 +85,13 @@ public record ShortRun(
     /** Runs a scenario once. If the shortened run leaves an RTO open, it is repeated with a much longer quiet period. */
     public static ShortRun of(
             Scenario scenario, Architecture architecture, long seed, Options options, Shortening shortening) {
-        ShortRun run = of(scenario, architecture, seed, options, shortening, QUIET_NANOS);
+        ShortRun run = of(scenario, architecture, seed, options, shortening, QUIET_NANOS, false);
         if (!run.settled || run.measuredEveryRecovery()) {
             return run;
         }
         return shortening == Shortening.UNTIL_RECOVERED
-                ? of(scenario, architecture, seed, options, shortening, LONG_QUIET_NANOS)
-                : of(scenario, architecture, seed, options, Shortening.NONE, QUIET_NANOS);
+                ? of(scenario, architecture, seed, options, shortening, LONG_QUIET_NANOS, false)
+                : of(scenario, architecture, seed, options, Shortening.NONE, QUIET_NANOS, false);
     }
 
     private static ShortRun of(
@@ -100,15 +100,21 @@ public record ShortRun(
             long seed,
             Options options,
             Shortening shortening,
-            long quietNanos) {
+            long quietNanos,
+            boolean keepsBacklog) {
         ClientWatch watch = new ClientWatch(scenario, LatencyMargin.strictestNanos(scenario));
         Experiment experiment = new Experiment(scenario, architecture, seed, options.observing(watch));
+        experiment.keepsBacklog = keepsBacklog;
         long[] load = new long[1];
         watch.onFirstFault(() -> load[0] = experiment.clients.fingerprint());
         SettleDetector detector = new SettleDetector(experiment, watch, scenario, shortening, quietNanos);
         experiment.play(detector);
+        Trial trial = new ResultOfRun(experiment).trialOfStudy();
+        if (!keepsBacklog && detector.backlog.understates(trial.result())) {
+            return of(scenario, architecture, seed, options, shortening, quietNanos, true);
+        }
         return new ShortRun(
-                new ResultOfRun(experiment).trialOfStudy(),
+                trial,
                 detector.settled(),
                 detector.firstReducedNanos() < 0 ? Double.POSITIVE_INFINITY : detector.firstReducedNanos() / 1e9,
                 detector.down(),
@@ -153,6 +159,7 @@ public record ShortRun(
         ClientWatch watch = new ClientWatch(scenario, LatencyMargin.strictestNanos(scenario));
         Experiment experiment = new Experiment(
                 scenario, main.architecture, main.simulation.seed(), options.observing(watch), main.plan);
+        experiment.keepsBacklog = main.keepsBacklog;
         SettleDetector detector = new SettleDetector(experiment, watch, scenario, shortening, quietNanos);
         // A run settles only after a fault. An open-ended control run with operations alone ends with the main run.
         long faultlessEnd = shortening == Shortening.UNTIL_RECOVERED ? main.simulation.now() : Long.MAX_VALUE;
