@@ -108,9 +108,7 @@ class VerdictPropertiesTest {
                 .filter(Objects::nonNull)
                 .forEach(rows::add);
         result.expectations().forEach(each -> rows.add(PassStatus.of(each.verdict())));
-        if (output.status == 3
-                || output.text.contains("No objective covers")
-                || (badge == PassStatus.FAIL && output.text.contains("replications did not meet"))) {
+        if (output.status == 3 || output.text.matches("(?is).*no\\s+objective\\s+covers.*")) {
             rows.add(PassStatus.FAIL);
         }
         assertThat(Stream.of(PassStatus.FAIL, PassStatus.UNKNOWN, PassStatus.PASS)
