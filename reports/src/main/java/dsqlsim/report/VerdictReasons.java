@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import java.util.Comparator;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.internal.StudySummary;
 import java.util.ArrayList;
@@ -23,6 +24,8 @@ final class VerdictReasons {
         if (runs != null && runs.reason() != null && runs.seed() != result.run().seed()) {
             reasons.add(runs.verdict() + ", as with --seed " + runs.seed() + ": " + runs.reason() + ".");
         }
+        // A full screen keeps only the first reasons, and they must explain a FAIL.
+        reasons.sort(Comparator.comparing(each -> each.startsWith(word(Verdict.UNKNOWN), each.indexOf(' ') + 1)));
         if (reasons.isEmpty() && result.verdict() != RunVerdict.MET) {
             // Only a warning reports that another replication failed.
             List<String> ofRuns = result.warnings().stream()

@@ -40,7 +40,7 @@ record FaultVerdicts(MeasurePlan plan, List<ObjectiveTarget> objectives) {
         }
         MeasurePlan.FaultEntry entry = plan.faults().get(fault);
         String stated =
-                objectives.stream().map(each -> "'" + each.disruption() + "'").collect(Collectors.joining(", "));
+                objectives.stream().map(each -> "'" + each.disruption() + "'").distinct().collect(Collectors.joining(", "));
         String relabel = entry.order() != null
                 ? ""
                 : ", or set 'disruption: " + objectives.get(0).disruption() + "' on the fault";
