@@ -1,9 +1,9 @@
 package dsqlsim.report;
 
-import java.util.Comparator;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.internal.StudySummary;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;

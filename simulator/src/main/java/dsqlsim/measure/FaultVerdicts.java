@@ -39,8 +39,10 @@ record FaultVerdicts(MeasurePlan plan, List<ObjectiveTarget> objectives) {
             return null;
         }
         MeasurePlan.FaultEntry entry = plan.faults().get(fault);
-        String stated =
-                objectives.stream().map(each -> "'" + each.disruption() + "'").distinct().collect(Collectors.joining(", "));
+        String stated = objectives.stream()
+                .map(each -> "'" + each.disruption() + "'")
+                .distinct()
+                .collect(Collectors.joining(", "));
         String relabel = entry.order() != null
                 ? ""
                 : ", or set 'disruption: " + objectives.get(0).disruption() + "' on the fault";
