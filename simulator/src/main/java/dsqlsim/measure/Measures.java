@@ -101,6 +101,11 @@ public final class Measures {
         return recorder.refusedConnections(ConnectionLimit.NUMBER) > 0;
     }
 
+    /** Returns true if the limit on the rate of new connections refused one. */
+    public boolean reachedConnectionRate() {
+        return recorder.refusedConnections(ConnectionLimit.RATE) > 0;
+    }
+
     /** The verdict of a safety check as results write it. */
     public String verdict(String check) {
         return check(check)

@@ -130,6 +130,9 @@ final class CloseCalls {
         if (poolUse() > 1 / STEADY_ERROR) {
             return FULL_POOL;
         }
+        if (measures.reachedConnectionRate() && fault.downtime().seconds() + refillSeconds() > limit) {
+            return "the connection rate limit was reached";
+        }
         double lasted = Objects.requireNonNullElse(fault.healed(), sample.run().simulated()) - fault.at();
         if (sparesOpenConnections(fault) && downtime(lasted).most() > limit) {
             return BY_CHANCE;
@@ -167,6 +170,14 @@ final class CloseCalls {
                 .anyMatch(each -> each.id().equals(fault.id())
                         && each.action() instanceof ConnectionFailure failure
                         && failure.mode().equals("refuse"));
+    }
+
+    /** Returns the time to fill all pools at the rate limit. Until then, a burst that the sample lacks can prolong an outage. */
+    private double refillSeconds() {
+        double connections = scenario.workloads().stream()
+                .mapToDouble(each -> each.connections().pool())
+                .sum();
+        return connections / scenario.settings().number("router.connect-rate");
     }
 
     /** Returns the highest share of its pool that an open loop needs. */

@@ -45,6 +45,34 @@ class EstimateAgreementTest {
             "latency.commit.p50 < %.6fs",
             "latency.transaction.p99 < %.6fs");
 
+    /** The exact run refuses connections for 7.5 s, and the sample for 2.1 s. */
+    @Test
+    @FullOnly
+    void aPassLeavesTimeToFillThePoolAtTheRateLimit() throws Exception {
+        String text = """
+                dsqlsim: 1
+                seed: 26
+                duration: 36s
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
+                workload:
+                  - name: api
+                    region: us-east-1
+                    arrivals: 5243/s
+                    transactions: [{name: order, weight: 3, reads: 1, writes: 1, work: 10ms}, {name: lookup, weight: 1, reads: 1}]
+                    keys: {space: 1000000}
+                    timeout: 2s
+                    retry: {attempts: 1}
+                    connections: {pool: 1384}
+                    routing: {failover: [us-east-2]}
+                faults: [{at: 8s, for: 15s, partition: {isolate: [us-east-2]}}]
+
+                objectives: {rto: 12s, rpo: 0s}
+                """;
+        String on = Scenario.ESTIMATE + "=on";
+        assertThat(verdict(run(text, List.of(on)))).isEqualTo(Verdict.UNKNOWN);
+        assertThat(verdict(run(text, List.of(on, "objectives={rto: 25s}")))).isEqualTo(Verdict.MET);
+    }
+
     @Test
     @FullOnly
     void noEstimatePassesWhereTheExactRunFails() throws Exception {
