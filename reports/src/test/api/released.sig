@@ -176,14 +176,17 @@ CLSS abstract interface dsqlsim.json.package-info
 CLSS public final dsqlsim.report.AssessmentAdvice
 cons public init(java.lang.String,java.util.List<dsqlsim.report.AssessmentAdvice$RemedyOption>,java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.AssessmentAdvice$AttainableObjective>,java.util.List<dsqlsim.report.AssessmentAdvice$UnjudgedRisk>)
 cons public init(java.lang.String,java.util.List<dsqlsim.report.AssessmentAdvice$RemedyOption>,java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.AssessmentAdvice$AttainableObjective>,java.util.List<dsqlsim.report.AssessmentAdvice$UnjudgedRisk>,double)
+cons public init(java.lang.String,java.util.List<dsqlsim.report.AssessmentAdvice$RemedyOption>,java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.AssessmentAdvice$AttainableObjective>,java.util.List<dsqlsim.report.AssessmentAdvice$UnjudgedRisk>,double,java.lang.String)
 innr public final static !enum OptionMerit
 innr public final static AttainableObjective
+innr public final static LineEdit
 innr public final static RemedyOption
 innr public final static UnjudgedRisk
 meth public double assumedCost()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.String billedInstances()
 meth public java.lang.String reason()
 meth public java.lang.String rule()
 meth public java.util.List<dsqlsim.report.AssessmentAdvice$AttainableObjective> attainable()
@@ -191,7 +194,7 @@ meth public java.util.List<dsqlsim.report.AssessmentAdvice$RemedyOption> options
 meth public java.util.List<dsqlsim.report.AssessmentAdvice$UnjudgedRisk> risks()
 meth public java.util.List<java.lang.String> considered()
 supr java.lang.Record
-hfds assumedCost,attainable,considered,options,reason,risks,rule
+hfds assumedCost,attainable,billedInstances,considered,options,reason,risks,rule
 
 CLSS public final static dsqlsim.report.AssessmentAdvice$AttainableObjective
  outer dsqlsim.report.AssessmentAdvice
@@ -205,6 +208,19 @@ meth public java.lang.String disruption()
 meth public java.util.List<java.lang.String> impossible()
 supr java.lang.Record
 hfds disruption,impossible,rpo,rto
+
+CLSS public final static dsqlsim.report.AssessmentAdvice$LineEdit
+ outer dsqlsim.report.AssessmentAdvice
+cons public init(int,int,java.util.List<java.lang.String>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int after()
+meth public int replaces()
+meth public java.util.List<java.lang.String> lines()
+meth public java.util.List<java.lang.String> printed()
+supr java.lang.Record
+hfds after,lines,replaces
 
 CLSS public final static !enum dsqlsim.report.AssessmentAdvice$OptionMerit
  outer dsqlsim.report.AssessmentAdvice
@@ -220,11 +236,13 @@ CLSS public final static dsqlsim.report.AssessmentAdvice$RemedyOption
 cons public init(java.util.List<dsqlsim.report.AssessmentAdvice$OptionMerit>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,dsqlsim.report.AssessmentResult$RecommendedChanges)
 cons public init(java.util.List<dsqlsim.report.AssessmentAdvice$OptionMerit>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,dsqlsim.report.AssessmentResult$RecommendedChanges,boolean)
 cons public init(java.util.List<dsqlsim.report.AssessmentAdvice$OptionMerit>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,dsqlsim.report.AssessmentResult$RecommendedChanges,boolean,java.util.List<java.lang.String>,java.util.List<java.lang.String>)
+cons public init(java.util.List<dsqlsim.report.AssessmentAdvice$OptionMerit>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,dsqlsim.report.AssessmentResult$RecommendedChanges,boolean,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.AssessmentAdvice$LineEdit>)
 meth public boolean screened()
 meth public dsqlsim.report.AssessmentResult$RecommendedChanges changed()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.AssessmentAdvice$LineEdit> patch()
 meth public java.util.List<dsqlsim.report.AssessmentAdvice$OptionMerit> merits()
 meth public java.util.List<java.lang.String> caveats()
 meth public java.util.List<java.lang.String> edits()
@@ -232,7 +250,7 @@ meth public java.util.List<java.lang.String> settings()
 meth public java.util.List<java.lang.String> summary()
 meth public java.util.List<java.lang.String> worse()
 supr java.lang.Record
-hfds caveats,changed,edits,merits,screened,settings,summary,worse
+hfds caveats,changed,edits,merits,patch,screened,settings,summary,worse
 
 CLSS public final static dsqlsim.report.AssessmentAdvice$UnjudgedRisk
  outer dsqlsim.report.AssessmentAdvice
@@ -359,6 +377,7 @@ CLSS public final static dsqlsim.report.AssessmentResult$AssessmentFinding
  outer dsqlsim.report.AssessmentResult
 cons public init(int,java.lang.String,java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect,java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy>)
 cons public init(int,java.lang.String,java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect,java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy>,java.lang.String)
+cons public init(int,java.lang.String,java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect,java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy>,java.lang.String,java.lang.String)
 meth public dsqlsim.report.AssessmentResult$FailureEffect effect()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -366,6 +385,7 @@ meth public final java.lang.String toString()
 meth public int number()
 meth public java.lang.String architecture()
 meth public java.lang.String cause()
+meth public java.lang.String evidence()
 meth public java.lang.String kind()
 meth public java.lang.String mechanism()
 meth public java.lang.String objective()
@@ -374,7 +394,7 @@ meth public java.lang.String title()
 meth public java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy> remedies()
 meth public java.util.List<java.lang.String> failures()
 supr java.lang.Record
-hfds architecture,cause,effect,failures,kind,mechanism,number,objective,remedies,target,title
+hfds architecture,cause,effect,evidence,failures,kind,mechanism,number,objective,remedies,target,title
 
 CLSS public final static dsqlsim.report.AssessmentResult$ClientGroup
  outer dsqlsim.report.AssessmentResult
@@ -853,6 +873,7 @@ innr public abstract interface static ReportBlock
 innr public final static !enum Importance
 innr public final static !enum Tone
 innr public final static CommandToRepeat
+innr public final static FileLines
 innr public final static KeyFigures
 innr public final static Phrase
 innr public final static Picture
@@ -881,6 +902,18 @@ meth public final java.lang.String toString()
 meth public java.lang.String text()
 supr java.lang.Record
 hfds text
+
+CLSS public final static dsqlsim.report.ComposedReport$FileLines
+ outer dsqlsim.report.ComposedReport
+cons public init(java.util.List<java.lang.String>)
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public boolean isEmpty()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<java.lang.String> lines()
+supr java.lang.Record
+hfds lines
 
 CLSS public final static !enum dsqlsim.report.ComposedReport$Importance
  outer dsqlsim.report.ComposedReport
@@ -1231,7 +1264,7 @@ meth public int format()
 meth public java.util.List<dsqlsim.report.MetricDifference> metrics()
 meth public java.util.List<java.lang.String> warnings()
 supr java.lang.Record
-hfds a,b,firstEvent,format,metrics,transactions,warnings
+hfds a,b,firstEvent,format,metrics,outcome,transactions,warnings
 
 CLSS public final static dsqlsim.report.Diff$FirstEvent
  outer dsqlsim.report.Diff
@@ -1318,7 +1351,7 @@ hfds attempts,causes,outcome,seconds
 CLSS public final dsqlsim.report.DiffReport
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Diff)
 supr java.lang.Object
-hfds METRICS_SHOWN,TRANSACTIONS_SHOWN,diff
+hfds METRICS_NAMED,METRICS_SHOWN,TRANSACTIONS_SHOWN,diff,outcome
 
 CLSS public final dsqlsim.report.Downtime
 cons public init(java.lang.String,int,double,double,double,double,int,int,java.util.List<java.lang.String>,java.util.Map<java.lang.String,java.lang.String>)
@@ -1623,13 +1656,23 @@ hfds application,dataLoss,detector,downtime,exposure,failingLoad,notCompleted,op
 CLSS public final static dsqlsim.report.FaultDetail$FailingLoad
  outer dsqlsim.report.FaultDetail
 cons public init(double,double)
+cons public init(double,double,java.lang.String,java.lang.String,boolean,java.lang.String,java.lang.String)
+meth public boolean queueGrows()
 meth public double required()
 meth public double unserved()
+meth public dsqlsim.report.FaultDetail$FailingLoad withRemedy(dsqlsim.report.PoolSize)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.String cause()
+meth public java.lang.String clause()
+meth public java.lang.String operation()
+meth public java.lang.String remedy()
+meth public java.lang.String sentences()
+meth public java.lang.String workload()
+meth public static java.util.Optional<dsqlsim.report.FaultDetail$FailingLoad> of(dsqlsim.report.RunResult)
 supr java.lang.Record
-hfds required,unserved
+hfds cause,operation,queueGrows,remedy,required,unserved,workload
 
 CLSS public final dsqlsim.report.FaultResult
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,java.lang.Double,java.util.List<dsqlsim.report.FaultResult$FaultWindow>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,dsqlsim.report.FaultResult$RecoveryPoint,dsqlsim.report.FaultResult$ObjectiveResult)
@@ -1863,7 +1906,7 @@ meth public static java.lang.String of(dsqlsim.report.AssessmentResult)
 meth public static java.lang.String of(dsqlsim.report.RunResult)
 meth public static java.util.List<java.lang.String> sentences(dsqlsim.report.RunResult)
 supr java.lang.Object
-hfds NOTABLE_ABORT_RATE,SAME_SHARE,SLOWDOWN_MIN,SLOW_SECONDS
+hfds NOTABLE_ABORT_RATE,SLOWDOWN_MIN,SLOW_SECONDS
 
 CLSS public final dsqlsim.report.Headline
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.ComposedReport$Tone)
@@ -1901,17 +1944,20 @@ meth public java.lang.String picture()
 meth public java.lang.String places()
 meth public java.lang.String placesCaption()
 meth public java.lang.String placesData()
+meth public java.lang.String quorum()
 meth public java.lang.String spaceTime(dsqlsim.report.Exemplar)
 meth public java.lang.String style()
 meth public java.util.List<dsqlsim.report.ComposedReport$Section> chapters()
 meth public java.util.List<dsqlsim.report.ComposedReport$Section> sections()
 meth public java.util.List<dsqlsim.report.Exemplar> exemplars()
+meth public java.util.List<java.lang.String> anchors(dsqlsim.report.ComposedReport$Section)
 meth public java.util.List<java.lang.String> scripts()
+meth public java.util.Optional<dsqlsim.report.Exemplar> normalCommit()
 meth public static java.lang.String render(dsqlsim.report.RunResult)
 meth public static java.lang.String render(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Exemplar>,java.util.List<dsqlsim.report.Requirement>)
 meth public static java.lang.String render(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Exemplar>,java.util.List<dsqlsim.report.Requirement>,java.lang.String)
 supr java.lang.Object
-hfds CHART_LIBRARY,SHOWN,TIME_ROWS_MAX,exemplars,failover,library,link,moments,report,result,topology
+hfds CHART_LIBRARY,SHOWN,TIME_ROWS_MAX,chapters,exemplars,failover,library,link,moments,report,result,topology
 
 CLSS public final dsqlsim.report.Impact
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,int,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.Impact$Tornado>,java.util.List<dsqlsim.report.Impact$Refused>,java.lang.String)
@@ -1930,6 +1976,7 @@ meth public int repeat()
 meth public int runs()
 meth public java.lang.String architecture()
 meth public java.lang.String model()
+meth public java.lang.String ranges()
 meth public java.lang.String reproduce()
 meth public java.lang.String version()
 meth public java.util.List<dsqlsim.report.Impact$Refused> refused()
@@ -1937,7 +1984,7 @@ meth public java.util.List<dsqlsim.report.Impact$Tornado> metrics()
 meth public java.util.Map<java.lang.String,java.lang.Double> base()
 meth public long seed()
 supr java.lang.Record
-hfds architecture,base,format,metrics,model,refused,repeat,reproduce,runs,scenario,seed,version
+hfds architecture,base,format,metrics,model,ranges,refused,repeat,reproduce,runs,scenario,seed,summary,version
 
 CLSS public final static dsqlsim.report.Impact$Bar
  outer dsqlsim.report.Impact
@@ -1963,7 +2010,7 @@ meth public final java.lang.String toString()
 meth public java.lang.Double value()
 meth public java.lang.String setting()
 supr java.lang.Record
-hfds setting,value
+hfds effect,setting,value
 
 CLSS public final static dsqlsim.report.Impact$Refused
  outer dsqlsim.report.Impact
@@ -1991,9 +2038,9 @@ hfds entries,metric,unit
 
 CLSS public final dsqlsim.report.ImpactReport
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Impact)
+meth public static java.lang.String ranges(dsqlsim.report.RunResult)
 supr java.lang.Object
-hfds SHOWN,impact
-hcls BarScale
+hfds HALF_BAR,SHOWN,impact
 
 CLSS public final dsqlsim.report.JUnitReport
 meth public static java.lang.String render(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
@@ -2001,8 +2048,10 @@ supr java.lang.Object
 hcls Ending,JUnitCase
 
 CLSS public final dsqlsim.report.Judge
+meth public static dsqlsim.report.ExpectationResult closeCall(dsqlsim.report.ExpectationResult)
 meth public static dsqlsim.report.ExpectationResult unverified(dsqlsim.report.ExpectationResult,java.lang.String)
 meth public static dsqlsim.report.FaultResult beforeDeadline(dsqlsim.report.FaultResult,boolean)
+meth public static dsqlsim.report.FaultResult closeCall(dsqlsim.report.FaultResult,boolean,boolean)
 meth public static dsqlsim.report.FaultResult neverRecovers(dsqlsim.report.FaultResult)
 meth public static dsqlsim.report.FaultResult qualified(dsqlsim.report.FaultResult)
 meth public static dsqlsim.report.FaultResult unaudited(dsqlsim.report.FaultResult)
@@ -2143,6 +2192,7 @@ supr java.lang.Enum<dsqlsim.report.OpenQuestions$RtoDoubt>
 CLSS public final dsqlsim.report.OutageEvidence
 cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String)
 cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.OutageEvidence$DecidingWait)
+cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.OutageEvidence$DecidingWait,java.util.List<java.lang.Double>)
 fld public final static java.lang.String CONNECTION_LIMIT = "connection limit"
 fld public final static java.lang.String FAILOVER_ROUTING = "failover-routing"
 fld public final static java.lang.String POOL = "connection pool"
@@ -2156,12 +2206,13 @@ meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String cause()
+meth public java.util.List<java.lang.Double> spread()
 meth public java.util.List<java.lang.String> remedies()
 meth public java.util.List<java.lang.String> without()
 meth public java.util.Map<java.lang.String,java.lang.Double> soFar()
 meth public java.util.Map<java.lang.String,java.lang.String> subjects()
 supr java.lang.Record
-hfds cause,remedies,soFar,subjects,waitedFor,without
+hfds cause,remedies,soFar,spread,subjects,waitedFor,without
 
 CLSS public final static dsqlsim.report.OutageEvidence$DecidingWait
  outer dsqlsim.report.OutageEvidence
@@ -2234,6 +2285,18 @@ meth public java.lang.String style()
 supr java.lang.Record
 hfds name,style
 
+CLSS public final dsqlsim.report.PoolSize
+cons public init(int,java.lang.String,java.lang.Integer,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int size()
+meth public java.lang.Integer needed()
+meth public java.lang.String limit()
+meth public java.lang.String source()
+supr java.lang.Record
+hfds limit,needed,size,source
+
 CLSS public final dsqlsim.report.Replications
 cons public init(int,java.util.List<dsqlsim.report.Replications$Scalar>)
 cons public init(int,java.util.List<dsqlsim.report.Replications$Scalar>,java.util.List<dsqlsim.report.Replications$WorstRun>)
@@ -2244,6 +2307,7 @@ innr public final static Interval
 innr public final static Samples
 innr public final static Scalar
 innr public final static WorstRun
+meth public dsqlsim.report.Replications completed(java.util.List<dsqlsim.report.Replications$WorstRun>,java.util.Map<java.lang.String,dsqlsim.report.SettledState>,dsqlsim.report.RunEstimate)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -2253,7 +2317,7 @@ meth public java.util.List<dsqlsim.report.Replications$Scalar> varied()
 meth public java.util.List<dsqlsim.report.Replications$WorstRun> worst()
 meth public java.util.Map<java.lang.String,dsqlsim.report.SettledState> settled()
 supr java.lang.Record
-hfds count,scalars,settled,worst
+hfds count,scalars,settled,summary,worst
 
 CLSS public final static dsqlsim.report.Replications$Interval
  outer dsqlsim.report.Replications
@@ -2281,6 +2345,7 @@ CLSS public final static dsqlsim.report.Replications$Scalar
 cons public init(java.lang.String,int,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,dsqlsim.report.Replications$Interval,java.util.List<java.lang.Double>)
 cons public init(java.lang.String,java.lang.String,int,int,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,dsqlsim.report.Replications$Interval,java.util.List<java.lang.Double>)
 meth public dsqlsim.report.Replications$Interval interval()
+meth public dsqlsim.report.Replications$Scalar within(dsqlsim.report.Replications$Interval)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -2411,11 +2476,13 @@ hfds name,unmet
 CLSS public final dsqlsim.report.ResultJson
 fld public final static java.util.List<java.lang.String> FORMATS
 innr public final static UnreadableResultException
+meth public static <%0 extends java.lang.Object> {%%0} readLine(java.lang.String,java.lang.Class<{%%0}>) throws java.io.IOException
 meth public static byte[] bytes(dsqlsim.report.RunResult)
 meth public static dsqlsim.report.AssessmentResult readAssessment(java.lang.String) throws dsqlsim.report.ResultJson$UnreadableResultException
 meth public static dsqlsim.report.RiskResult readRisk(java.lang.String) throws dsqlsim.report.ResultJson$UnreadableResultException
 meth public static dsqlsim.report.RunResult read(java.lang.String) throws dsqlsim.report.ResultJson$UnreadableResultException
 meth public static dsqlsim.report.SearchResult readSearch(java.lang.String) throws dsqlsim.report.ResultJson$UnreadableResultException
+meth public static java.lang.String line(java.lang.Object)
 meth public static java.lang.String schema()
 meth public static java.lang.String schema(java.lang.String)
 meth public static java.lang.String text(java.lang.Object)
@@ -2661,10 +2728,66 @@ meth public java.util.List<java.lang.String> reasons()
 supr java.lang.Record
 hfds EXIT_MISSED,EXIT_VIOLATED,architecture,reasons,status,violated
 
+CLSS public final dsqlsim.report.RunEstimate
+cons public init(double,java.util.List<dsqlsim.report.RunEstimate$ShortenedPeriod>,java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.util.List<java.lang.String>)
+innr public final static ShortenedPeriod
+meth public double scale()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String exact()
+meth public java.lang.String label()
+meth public java.lang.String note()
+meth public java.lang.String unscaled()
+meth public java.util.List<dsqlsim.report.RunEstimate$ShortenedPeriod> shortened()
+meth public java.util.List<java.lang.String> closeCalls()
+meth public java.util.List<java.lang.String> omittedChecks()
+supr java.lang.Record
+hfds closeCalls,exact,omittedChecks,scale,shortened,unscaled
+
+CLSS public final static dsqlsim.report.RunEstimate$ShortenedPeriod
+ outer dsqlsim.report.RunEstimate
+cons public init(double,double)
+meth public double from()
+meth public double to()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+supr java.lang.Record
+hfds from,to
+
+CLSS public final dsqlsim.report.RunInputs
+cons public init(java.lang.String,java.util.List<dsqlsim.report.RunInputs$WorkloadInputs>,java.lang.String,java.util.List<java.lang.String>,java.util.List<java.lang.String>)
+innr public final static WorkloadInputs
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String system()
+meth public java.lang.String yaml()
+meth public java.util.List<dsqlsim.report.RunInputs$WorkloadInputs> workloads()
+meth public java.util.List<java.lang.String> assumptions()
+meth public java.util.List<java.lang.String> overrides()
+supr java.lang.Record
+hfds assumptions,overrides,system,workloads,yaml
+
+CLSS public final static dsqlsim.report.RunInputs$WorkloadInputs
+ outer dsqlsim.report.RunInputs
+cons public init(java.lang.String,java.lang.String,java.util.List<java.lang.String>,java.util.List<java.lang.String>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String load()
+meth public java.lang.String name()
+meth public java.util.List<java.lang.String> defaults()
+meth public java.util.List<java.lang.String> stated()
+supr java.lang.Record
+hfds defaults,load,name,stated
+
 CLSS public final dsqlsim.report.RunReport
+meth public static dsqlsim.report.ComposedReport brief(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
 supr java.lang.Object
-hfds EVENTS_MAX,EVIDENCE_SHOWN,EXPECTATIONS_SHOWN,FAULTS_NAMED,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,WARNINGS_SHOWN,result
+hfds EVENTS_MAX,EVIDENCE_SHOWN,EXPECTATIONS_SHOWN,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,result,summary
 
 CLSS public final dsqlsim.report.RunResult
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<dsqlsim.report.RunResult$HotKey>,java.util.List<dsqlsim.report.RunResult$PhaseResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.RunResult$FailoverGap>,java.util.List<dsqlsim.report.RunResult$SystemEvent>,java.util.List<dsqlsim.report.SafetyResult>,java.util.List<dsqlsim.report.ExpectationResult>,dsqlsim.report.Timeline,dsqlsim.report.CostEstimate,java.util.List<dsqlsim.report.RunResult$AssumptionUse>,dsqlsim.report.Replications,dsqlsim.report.Diff,java.util.List<java.lang.String>)
@@ -2800,10 +2923,13 @@ CLSS public final static dsqlsim.report.RunResult$RunSummary
 cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String)
 cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String)
 cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String,dsqlsim.report.DrillFacts)
+cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String,dsqlsim.report.DrillFacts,dsqlsim.report.RunEstimate)
 meth public boolean selfOperated()
 meth public double simulated()
 meth public double warmup()
 meth public dsqlsim.report.DrillFacts measured()
+meth public dsqlsim.report.RunEstimate estimate()
+meth public dsqlsim.report.RunResult$RunSummary estimated(dsqlsim.report.RunEstimate)
 meth public dsqlsim.report.RunResult$RunSummary measuredBy(dsqlsim.report.DrillFacts,java.lang.String)
 meth public dsqlsim.report.RunResult$RunSummary reproducedBy(java.lang.String)
 meth public dsqlsim.report.RunResult$RunSummary striking(java.lang.String)
@@ -2822,7 +2948,7 @@ meth public long events()
 meth public long messages()
 meth public long seed()
 supr java.lang.Record
-hfds architecture,events,fingerprint,measured,messages,model,reproduce,seed,selfOperated,simulated,struck,version,warmup,workloadFingerprint
+hfds architecture,estimate,events,fingerprint,measured,messages,model,reproduce,seed,selfOperated,simulated,struck,version,warmup,workloadFingerprint
 
 CLSS public final static !enum dsqlsim.report.RunResult$RunVerdict
  outer dsqlsim.report.RunResult
@@ -2836,6 +2962,8 @@ supr java.lang.Enum<dsqlsim.report.RunResult$RunVerdict>
 CLSS public final static dsqlsim.report.RunResult$ScenarioSource
  outer dsqlsim.report.RunResult
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.RunInputs)
+meth public dsqlsim.report.RunInputs inputs()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -2844,7 +2972,7 @@ meth public java.lang.String path()
 meth public java.lang.String question()
 meth public java.lang.String sha256()
 supr java.lang.Record
-hfds name,path,question,sha256
+hfds inputs,name,path,question,sha256
 
 CLSS public final static dsqlsim.report.RunResult$SystemEvent
  outer dsqlsim.report.RunResult
@@ -3203,10 +3331,12 @@ hfds FAILED_WHILE_SLOW,LATER_SECONDS,MAINTENANCE,OPERATIONS,SAME_LENGTH,STILL_DE
 
 CLSS public final dsqlsim.report.StudyPlan
 cons public init(int,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,int,boolean,int)
+cons public init(int,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,int,boolean,int,java.util.List<java.lang.String>)
 cons public init(int,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,int,boolean,int)
 fld public final static int FORMAT = 1
 intf java.io.Serializable
 meth public boolean checks()
+meth public dsqlsim.report.StudyPlan recording(java.util.List<java.lang.String>)
 meth public dsqlsim.report.SweepResult$StudyDesign design()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -3219,19 +3349,20 @@ meth public java.lang.String model()
 meth public java.lang.String path()
 meth public java.lang.String scenario()
 meth public java.lang.String version()
+meth public java.util.List<java.lang.String> metrics()
 meth public java.util.List<java.lang.String> set()
 meth public java.util.Map<java.lang.String,java.lang.Double> precision()
 meth public java.util.Map<java.lang.String,java.util.List<java.lang.String>> vary()
 meth public long seed()
 supr java.lang.Record
-hfds batch,checks,design,format,least,model,path,precision,repeat,scenario,seed,serialVersionUID,set,vary,version
+hfds batch,checks,design,format,least,metrics,model,path,precision,repeat,scenario,seed,serialVersionUID,set,vary,version
 
 CLSS public final dsqlsim.report.SweepReport
 fld public final static java.util.List<java.lang.String> USUAL
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.SweepResult,java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>)
 meth public static java.lang.String csv(dsqlsim.report.SweepResult)
 supr java.lang.Object
-hfds DRAWN_SHOWN,FLAT,POINTS_SHOWN,metrics,pictures,sweep,units
+hfds DRAWN_SHOWN,FLAT,NAMED,NOTABLE,POINTS_SHOWN,asked,brief,hasFaults,metrics,pictures,sweep,units
 
 CLSS public final dsqlsim.report.SweepResult
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,java.lang.String,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.SweepResult$PathEffect>,java.util.List<dsqlsim.report.SweepResult$Point>,java.util.List<java.lang.String>,java.lang.String)
@@ -3241,6 +3372,7 @@ innr public final static PairedDifference
 innr public final static PathEffect
 innr public final static Point
 innr public final static StudyDesign
+meth public boolean isEstimate()
 meth public dsqlsim.report.RunResult$ScenarioSource scenario()
 meth public dsqlsim.report.SweepResult$StudyDesign design()
 meth public final boolean equals(java.lang.Object)
@@ -3306,7 +3438,7 @@ meth public java.util.List<dsqlsim.report.Replications$Scalar> scalars()
 meth public java.util.List<dsqlsim.report.SweepResult$PairedDifference> differences()
 meth public java.util.Map<java.lang.String,java.lang.String> values()
 supr java.lang.Record
-hfds LOSS_METRIC,differences,failed,met,missed,openLosses,scalars,values,violated
+hfds LOSS_METRIC,differences,failed,met,missed,openLosses,scalars,summary,values,violated
 
 CLSS public final static dsqlsim.report.SweepResult$StudyDesign
  outer dsqlsim.report.SweepResult
@@ -3325,7 +3457,7 @@ hfds kind,samples,serialVersionUID
 CLSS public final dsqlsim.report.TerminalReport
 meth public static java.lang.String render(dsqlsim.report.ComposedReport,boolean,int)
 supr java.lang.Object
-hfds BESIDE,CURVE,MORE,ink,screen,sparkline
+hfds BESIDE,CURVE,CURVE_NAME,LABEL_INDENT,MORE,ink,label,screen,sparkline
 hcls Sparkline
 
 CLSS public final dsqlsim.report.Timeline
@@ -3527,11 +3659,38 @@ meth public static java.lang.String phase(java.lang.String)
 supr java.lang.Object
 hfds DEFINITIONS
 
+CLSS public final dsqlsim.report.WorkloadPeriod
+cons public init(dsqlsim.report.WorkloadPeriod$PeriodKind,java.lang.String,dsqlsim.report.SettledState$SettledStatus,double,double,java.lang.Double,dsqlsim.report.SettledState$StateFigures)
+innr public final static !enum PeriodKind
+meth public double from()
+meth public double to()
+meth public dsqlsim.report.SettledState$SettledStatus status()
+meth public dsqlsim.report.SettledState$StateFigures figures()
+meth public dsqlsim.report.WorkloadPeriod pooled(dsqlsim.report.SettledState,dsqlsim.report.SettledState$StateChange)
+meth public dsqlsim.report.WorkloadPeriod$PeriodKind kind()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double commitMean()
+meth public java.lang.String fault()
+supr java.lang.Record
+hfds commitMean,fault,figures,from,kind,status,to
+
+CLSS public final static !enum dsqlsim.report.WorkloadPeriod$PeriodKind
+ outer dsqlsim.report.WorkloadPeriod
+fld public final static dsqlsim.report.WorkloadPeriod$PeriodKind AFTER_REPAIR
+fld public final static dsqlsim.report.WorkloadPeriod$PeriodKind BEFORE
+fld public final static dsqlsim.report.WorkloadPeriod$PeriodKind WITH_FAULT
+meth public static dsqlsim.report.WorkloadPeriod$PeriodKind valueOf(java.lang.String)
+meth public static dsqlsim.report.WorkloadPeriod$PeriodKind[] values()
+supr java.lang.Enum<dsqlsim.report.WorkloadPeriod$PeriodKind>
+
 CLSS public final dsqlsim.report.WorkloadResult
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>)
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.List<dsqlsim.report.WorkloadResult$ErrorCount>)
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.List<dsqlsim.report.WorkloadResult$ErrorCount>,dsqlsim.report.OutageWithoutFault)
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.List<dsqlsim.report.WorkloadResult$ErrorCount>,dsqlsim.report.OutageWithoutFault,java.util.Map<java.lang.String,java.lang.Integer>)
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.List<dsqlsim.report.WorkloadResult$ErrorCount>,dsqlsim.report.OutageWithoutFault,java.util.Map<java.lang.String,java.lang.Integer>,dsqlsim.report.PoolSize,java.util.List<dsqlsim.report.WorkloadPeriod>)
 innr public final static Aborts
 innr public final static Attempts
 innr public final static ErrorCount
@@ -3539,6 +3698,9 @@ innr public final static Failures
 innr public final static LatencyStats
 innr public final static Transactions
 meth public dsqlsim.report.OutageWithoutFault outageWithoutFault()
+meth public dsqlsim.report.PoolSize pool()
+meth public dsqlsim.report.WorkloadResult withPeriods(java.util.List<dsqlsim.report.WorkloadPeriod>)
+meth public dsqlsim.report.WorkloadResult withPool(dsqlsim.report.PoolSize,java.util.Map<java.lang.String,java.lang.Integer>)
 meth public dsqlsim.report.WorkloadResult withPoolByZone(java.util.Map<java.lang.String,java.lang.Integer>)
 meth public dsqlsim.report.WorkloadResult$Attempts attempts()
 meth public dsqlsim.report.WorkloadResult$Transactions transactions()
@@ -3552,11 +3714,12 @@ meth public java.lang.Double retryAmplification()
 meth public java.lang.Double throughput()
 meth public java.lang.String name()
 meth public java.lang.String region()
+meth public java.util.List<dsqlsim.report.WorkloadPeriod> periods()
 meth public java.util.List<dsqlsim.report.WorkloadResult$ErrorCount> errors()
 meth public java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats> latency()
 meth public java.util.Map<java.lang.String,java.lang.Integer> poolByZone()
 supr java.lang.Record
-hfds abortRate,attempts,availability,availabilityTime,errors,latency,name,outageWithoutFault,poolByZone,region,retryAmplification,throughput,transactions
+hfds abortRate,attempts,availability,availabilityTime,errors,latency,name,outageWithoutFault,periods,pool,poolByZone,region,retryAmplification,throughput,transactions
 
 CLSS public final static dsqlsim.report.WorkloadResult$Aborts
  outer dsqlsim.report.WorkloadResult

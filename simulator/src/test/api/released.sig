@@ -224,6 +224,8 @@ hfds instance,runsApplication
 CLSS public final dsqlsim.architecture.Connection
 cons public init(long,int,int,int,int,boolean,dsqlsim.architecture.Client)
 cons public init(long,int,int,int,int,dsqlsim.architecture.Client)
+fld public boolean established
+fld public boolean exceededRate
 fld public boolean keptWhenReadOnly
 fld public boolean ofProxy
 fld public boolean refusedWrite
@@ -241,6 +243,8 @@ fld public int servingRegion
 fld public int siteRegion
 fld public java.lang.Object front
 fld public java.lang.Object server
+fld public java.util.function.BooleanSupplier reachesHost
+fld public java.util.function.IntToDoubleFunction offeredRate
 fld public long deadAfterNanos
 fld public long handshakeNanos
 fld public long initialUntilNanos
@@ -252,6 +256,7 @@ CLSS public final dsqlsim.architecture.DeadConnection
 meth protected int kind()
 meth protected int node()
 meth protected void fire()
+meth public static boolean answers(dsqlsim.world.World,dsqlsim.world.Node,dsqlsim.world.Node)
 meth public static void afterPartition(dsqlsim.world.World,dsqlsim.world.Node,dsqlsim.world.Node,long,dsqlsim.kernel.Event)
 meth public static void afterPowerLoss(dsqlsim.world.World,dsqlsim.world.Node,dsqlsim.world.Node,long,dsqlsim.kernel.Event)
 supr dsqlsim.kernel.Event
@@ -804,7 +809,7 @@ cons public init()
 intf java.util.concurrent.Callable<java.lang.Integer>
 meth public java.lang.Integer call() throws dsqlsim.scenario.InvalidScenario
 supr java.lang.Object
-hfds VIOLATED,budget,file,overrides,quiet,spec
+hfds VIOLATED,awaitsOperator,budget,file,objectives,overrides,quiet,spec
 
 CLSS public final dsqlsim.cli.RiskCommand
 cons public init()
@@ -819,7 +824,7 @@ cons public init()
 intf java.util.concurrent.Callable<java.lang.Integer>
 meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
 supr java.lang.Object
-hfds MISSED,NOT_DETERMINISTIC,SEVERITY,VIOLATED,again,arguments,baseline,files,governing,history,link,noChecks,quiet,ranges,repeat,spec,standard,studies,threads,traces,transactions,verbose,verify,without
+hfds MISSED,NOT_DETERMINISTIC,SEVERITY,VIOLATED,again,arguments,baseline,estimate,files,governing,history,link,noChecks,quiet,ranges,repeat,spec,standard,studies,threads,traces,transactions,verbose,verify,without
 
 CLSS public final dsqlsim.cli.SampleCommand
 cons public init()
@@ -827,7 +832,7 @@ intf java.util.concurrent.Callable<java.lang.Integer>
 meth public java.lang.Integer call()
 supr java.lang.Object
 hfds BAD_USAGE,NANOS,N_MAX,QUANTILES,distribution,json,n,quiet,seed,spec
-hcls Summary
+hcls DrawStatistics
 
 CLSS public final dsqlsim.cli.SchemaCommand
 cons public init()
@@ -848,7 +853,7 @@ cons public init()
 intf java.util.concurrent.Callable<java.lang.Integer>
 meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
 supr java.lang.Object
-hfds DIGIT_GROUP,RUNS_MAX,VIOLATED,argument,csv,files,latinHypercube,metrics,options,out,repeat,sobol,spec,state,studies,vary
+hfds DIGIT_GROUP,RUNS_MAX,VIOLATED,argument,csv,estimate,files,latinHypercube,metrics,options,out,repeat,sobol,spec,state,studies,vary
 
 CLSS public final dsqlsim.cli.ValidateCommand
 cons public init()
@@ -876,7 +881,7 @@ meth public java.lang.String text(dsqlsim.compare.OwnWorkload,java.lang.String)
 meth public java.util.List<java.lang.String> client()
 meth public java.util.List<java.lang.String> regions()
 supr java.lang.Record
-hfds ALL_POOLS,TRANSACTION_SECONDS,ZONES,client,perSecond,regions,rpo,rto
+hfds ZONES,client,perSecond,regions,rpo,rto
 
 CLSS public final dsqlsim.compare.Decisions
 cons public init(dsqlsim.scenario.Scenario,java.util.List<java.lang.String>)
@@ -935,8 +940,8 @@ cons public init(dsqlsim.scenario.Scenario,long,int,java.util.List<java.lang.Str
 fld public final static java.util.List<java.lang.String> USUAL
 meth public dsqlsim.report.Impact run(java.lang.String,int,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
 supr java.lang.Object
-hfds RTO,base,metrics,options,repeat,seed
-hcls RangeEnd
+hfds RTO,SEEDS,base,metrics,options,repeat,seed
+hcls Variant
 
 CLSS public final dsqlsim.compare.Metrics
 meth public static java.util.Map<java.lang.String,java.lang.String> units(dsqlsim.report.SweepResult)
@@ -952,7 +957,7 @@ CLSS public final dsqlsim.compare.OwnWorkload
 cons public init(dsqlsim.scenario.Scenario,java.lang.Double)
 meth public double perSecond()
 supr java.lang.Object
-hfds CLIENT_ID,CLIENT_KEYS,POOL_MAX,POOL_MIN,ROUND_TRIP_NANOS,STATEMENTS_COVERED,TIMEOUT_NANOS,TRANSACTION_KEYS,file,load,source
+hfds CLIENT_ID,CLIENT_KEYS,ROUND_TRIP_NANOS,STATEMENTS_COVERED,TIMEOUT_NANOS,TRANSACTION_KEYS,file,load,source
 
 CLSS public final dsqlsim.compare.RecoveryRanges
 meth public static dsqlsim.report.RunResult add(dsqlsim.report.RunResult,dsqlsim.scenario.Scenario,long,dsqlsim.run.Tasks,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
@@ -967,7 +972,7 @@ meth public int compared()
 meth public java.util.List<java.lang.String> found()
 meth public static dsqlsim.compare.Regressions between(dsqlsim.report.RunResult,dsqlsim.report.RunResult,double)
 supr java.lang.Object
-hfds BY_CHANCE,ENOUGH,before,compared,found,now,tolerance
+hfds USUAL_TOLERANCE,before,changes,compared,now,test,tolerance
 
 CLSS public final dsqlsim.compare.RunDiff
 innr public final static SeededScenario
@@ -986,6 +991,7 @@ hcls ComparedSide,Matching
 CLSS public final static dsqlsim.compare.RunDiff$SeededScenario
  outer dsqlsim.compare.RunDiff
 cons public init(java.lang.String,dsqlsim.scenario.Scenario,long)
+meth public dsqlsim.compare.RunDiff$SeededScenario control(java.util.List<java.lang.String>,int)
 meth public dsqlsim.scenario.Scenario scenario()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -1057,6 +1063,7 @@ meth protected final void send(dsqlsim.engine.SqlMessages$SqlReply,dsqlsim.world
 meth protected final void write(dsqlsim.engine.Redo)
 meth protected long nextTimestamp()
 meth protected long silence(dsqlsim.architecture.Connection)
+meth protected long throttled(long,double)
 meth protected void ended(dsqlsim.engine.SqlSession)
 meth protected void forwardBroke(dsqlsim.engine.SqlSession,dsqlsim.engine.SqlSession)
 meth protected void forwarded(dsqlsim.engine.SqlSession,dsqlsim.engine.SqlMessages$SqlReply)
@@ -1388,6 +1395,7 @@ hfds anomaly,check,evidence,number,text
 
 CLSS public final dsqlsim.explore.ViolationFile
 meth public static java.lang.String budgetOption(dsqlsim.explore.Request)
+meth public static java.lang.String command(java.lang.String,dsqlsim.explore.Totals$Finding,dsqlsim.explore.Request)
 meth public static java.nio.file.Path stored(java.nio.file.Path,dsqlsim.explore.Totals$Finding,dsqlsim.explore.Request) throws dsqlsim.report.FileOutput$UnwritableOutputException
 meth public static java.nio.file.Path writeNumbered(java.nio.file.Path,dsqlsim.explore.Totals$Finding,dsqlsim.explore.Request,boolean) throws dsqlsim.report.FileOutput$UnwritableOutputException
 meth public static java.nio.file.Path writeNumbered(java.nio.file.Path,java.lang.String,java.util.function.Function<java.nio.file.Path,byte[]>) throws dsqlsim.report.FileOutput$UnwritableOutputException
@@ -2691,6 +2699,7 @@ hcls LaneAlarm
 CLSS public final dsqlsim.kernel.TokenBucket
 cons public init(double,double)
 meth public boolean take(long)
+meth public double available(long)
 meth public void add(double)
 meth public void skipTo(long)
 supr java.lang.Object
@@ -2766,7 +2775,7 @@ meth public static dsqlsim.kit.Dsqlsim drawn(long,int)
 meth public static dsqlsim.kit.Dsqlsim scenario(java.lang.String)
 meth public static dsqlsim.kit.Dsqlsim yaml(java.lang.String)
 supr java.lang.Object
-hfds additions,failure,overrides,stored,text
+hfds WARNED,additions,failure,overrides,stored,text
 
 CLSS public abstract dsqlsim.kit.Outcome
  anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
@@ -2796,6 +2805,7 @@ CLSS public final dsqlsim.lab.LabEngine
 meth public static java.lang.String breakpoints()
 meth public static java.lang.String check(java.lang.String,java.lang.String,java.util.List<java.lang.String>)
 meth public static java.lang.String compare(java.lang.String,java.lang.String,java.util.List<java.lang.String>,dsqlsim.run.Tasks,java.util.function.DoubleConsumer) throws dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
+meth public static java.lang.String diff(dsqlsim.scenario.Scenario,dsqlsim.scenario.Scenario,java.util.function.DoubleConsumer)
 meth public static java.lang.String gallery()
 meth public static java.lang.String model()
 meth public static java.lang.String pull(java.lang.String,java.lang.String,double)
@@ -2805,7 +2815,7 @@ meth public static java.lang.String run(java.lang.String,java.lang.String,java.u
 meth public static java.lang.String schema()
 meth public static java.lang.String step(java.lang.String,java.lang.String,java.util.List<java.lang.String>,java.lang.String,double,java.lang.String,boolean,java.util.function.DoubleConsumer) throws dsqlsim.scenario.InvalidScenario
 supr java.lang.Object
-hfds FIRST_RUN
+hfds FIRST_RUN,RECENT,RECENT_MAX
 
 CLSS public final dsqlsim.lab.LabLink
 fld public final static int PORT = 8137
@@ -2870,6 +2880,7 @@ supr java.lang.Record
 hfds ALL,EARTH_KM,FIBRE_KM_PER_SECOND,city,latitude,longitude,name
 
 CLSS public final !enum dsqlsim.ledger.Kind
+fld public final static dsqlsim.ledger.Kind CAPACITY
 fld public final static dsqlsim.ledger.Kind CHOICE
 fld public final static dsqlsim.ledger.Kind DISTRIBUTION
 fld public final static dsqlsim.ledger.Kind DURATION
@@ -3197,11 +3208,16 @@ hfds disruption,fault,rpoSeconds,rtoSeconds
 
 CLSS public final dsqlsim.measure.Measures
 cons public init(dsqlsim.measure.Recorder,java.util.List<dsqlsim.report.SafetyResult>,java.lang.Double)
+meth public boolean reachedConnectionLimit()
+meth public boolean reachedConnectionRate()
+meth public dsqlsim.measure.Measures withTails(double)
+meth public java.lang.Double value(java.lang.String)
 meth public java.lang.Double value(java.lang.String,java.util.List<java.lang.String>,java.lang.String)
 meth public java.lang.String verdict(java.lang.String)
 meth public java.util.Optional<java.util.List<java.lang.Double>> abortRateInterval(java.util.List<java.lang.String>,java.lang.String)
+meth public long offered(java.util.List<java.lang.String>,java.lang.String)
 supr java.lang.Object
-hfds cost,recorder,safety,tallies
+hfds NAME,cost,recorder,safety,tail,tallies
 hcls PhaseClients
 
 CLSS public final dsqlsim.measure.Metric
@@ -3303,6 +3319,7 @@ hfds METRICS
 CLSS public final dsqlsim.measure.Recorder
 cons public init(dsqlsim.measure.MeasurePlan,dsqlsim.txn.Survivors)
 intf dsqlsim.txn.Observer
+meth public boolean changedBetweenSamples()
 meth public boolean measuredEveryRecovery()
 meth public dsqlsim.measure.DurabilityAudit audit()
 meth public java.util.List<java.lang.Long> injectionTimes(int)
@@ -3321,6 +3338,7 @@ meth public void delivered(int,int,long,long,long,int[],long)
 meth public void ended(dsqlsim.txn.Attempt)
 meth public void faultsChanged(long)
 meth public void finish(long)
+meth public void finishWithoutFaults(long)
 meth public void finished(long,dsqlsim.txn.Attempt,boolean,int)
 meth public void finishedWithoutAttempt(long,int,int,dsqlsim.txn.Plan,long,long)
 meth public void happened(java.lang.String,int,int,long,long)
@@ -3343,7 +3361,7 @@ meth public void started(dsqlsim.txn.Attempt)
 meth public void turnedAway(long)
 meth public void watchSize(dsqlsim.report.ScalingResult)
 supr java.lang.Object
-hfds HIT,MISS,actions,audit,blockers,cacheReads,clients,contention,endNanos,growth,hotKeys,incidents,leaders,ledShards,marks,normal,ordered,orderedAt,overwrites,phases,plan,poolWaits,recoveries,regionOfNode,rejectedAt,router,runner,scale,timeline,traits,unserved,waits,windows
+hfds HIT,MISS,actions,audit,blockers,cacheReads,clients,contention,endNanos,growth,hotKeys,incidents,leaders,ledShards,marks,normal,ordered,orderedAt,overwrites,phases,plan,poolWaits,recoveries,refusedConnections,regionOfNode,rejectedAt,router,runner,scale,timeline,traits,unserved,waits,weights,windows,withoutFaults
 hcls Unserved
 
 CLSS public final dsqlsim.measure.ReplicationScalars
@@ -3355,11 +3373,12 @@ meth public static java.util.List<dsqlsim.report.Replications$Scalar> of(java.ut
 meth public void add(java.util.Map<java.lang.String,java.lang.Double>)
 supr java.lang.Object
 hfds BOTH_SIDES,columns,count
-hcls Column
 
 CLSS public final dsqlsim.measure.ResultBuilder
 cons public init(dsqlsim.measure.Recorder,dsqlsim.measure.ResultBuilder$Names)
 innr public abstract interface static Names
+meth public double connectionsNeeded(int,int)
+meth public double poolWaitShare(int)
 meth public double waitForConnection(int)
 meth public dsqlsim.measure.Usage usage()
 meth public dsqlsim.report.Contention contention()
@@ -3374,6 +3393,7 @@ meth public java.util.List<dsqlsim.report.RunResult$HotKey> hotKeys()
 meth public java.util.List<dsqlsim.report.RunResult$PhaseResult> phases()
 meth public java.util.List<dsqlsim.report.RunResult$RegionResult> regions()
 meth public java.util.List<dsqlsim.report.RunResult$SystemEvent> events()
+meth public java.util.List<dsqlsim.report.WorkloadResult> withPeriods(java.util.List<dsqlsim.report.WorkloadResult>)
 meth public java.util.List<dsqlsim.report.WorkloadResult> workloads()
 meth public java.util.List<dsqlsim.report.WorkloadResult> workloads(java.util.List<dsqlsim.measure.MeasurePlan$ObjectiveTarget>)
 meth public java.util.List<java.lang.String> saturationWarnings()
@@ -3382,8 +3402,7 @@ meth public java.util.List<java.lang.String> warnings()
 meth public java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats> waits()
 meth public java.util.Map<java.lang.String,java.lang.Long> incidents()
 supr java.lang.Object
-hfds clients,names,plan,recorder
-hcls ClientResults
+hfds names,plan,recorder
 
 CLSS public abstract interface static dsqlsim.measure.ResultBuilder$Names
  outer dsqlsim.measure.ResultBuilder
@@ -3501,6 +3520,8 @@ supr java.lang.Enum<dsqlsim.pgbench.ImportItem$ImportFate>
 CLSS public final dsqlsim.pgbench.ImportOptions
 cons public init(long,java.util.Map<java.lang.String,java.lang.String>,int,double,long,int)
 cons public init(long,java.util.Map<java.lang.String,java.lang.String>,int,double,long,int,boolean,boolean)
+cons public init(long,java.util.Map<java.lang.String,java.lang.String>,int,double,long,int,boolean,boolean,boolean)
+meth public boolean reconnects()
 meth public boolean replacesAttempts()
 meth public boolean replacesLoad()
 meth public double rate()
@@ -3513,7 +3534,7 @@ meth public java.util.Map<java.lang.String,java.lang.String> defines()
 meth public long scale()
 meth public long seconds()
 supr java.lang.Record
-hfds clients,defines,maxTries,rate,replacesAttempts,replacesLoad,scale,seconds
+hfds clients,defines,maxTries,rate,reconnects,replacesAttempts,replacesLoad,scale,seconds
 
 CLSS public final dsqlsim.pgbench.LogImport
 cons public init(java.util.List<dsqlsim.pgbench.PgbenchImport$SqlFile>,java.lang.String)
@@ -3691,14 +3712,17 @@ CLSS abstract interface dsqlsim.pgbench.package-info
 CLSS public final dsqlsim.report.AssessmentAdvice
 cons public init(java.lang.String,java.util.List<dsqlsim.report.AssessmentAdvice$RemedyOption>,java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.AssessmentAdvice$AttainableObjective>,java.util.List<dsqlsim.report.AssessmentAdvice$UnjudgedRisk>)
 cons public init(java.lang.String,java.util.List<dsqlsim.report.AssessmentAdvice$RemedyOption>,java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.AssessmentAdvice$AttainableObjective>,java.util.List<dsqlsim.report.AssessmentAdvice$UnjudgedRisk>,double)
+cons public init(java.lang.String,java.util.List<dsqlsim.report.AssessmentAdvice$RemedyOption>,java.lang.String,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.AssessmentAdvice$AttainableObjective>,java.util.List<dsqlsim.report.AssessmentAdvice$UnjudgedRisk>,double,java.lang.String)
 innr public final static !enum OptionMerit
 innr public final static AttainableObjective
+innr public final static LineEdit
 innr public final static RemedyOption
 innr public final static UnjudgedRisk
 meth public double assumedCost()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.String billedInstances()
 meth public java.lang.String reason()
 meth public java.lang.String rule()
 meth public java.util.List<dsqlsim.report.AssessmentAdvice$AttainableObjective> attainable()
@@ -3706,7 +3730,7 @@ meth public java.util.List<dsqlsim.report.AssessmentAdvice$RemedyOption> options
 meth public java.util.List<dsqlsim.report.AssessmentAdvice$UnjudgedRisk> risks()
 meth public java.util.List<java.lang.String> considered()
 supr java.lang.Record
-hfds assumedCost,attainable,considered,options,reason,risks,rule
+hfds assumedCost,attainable,billedInstances,considered,options,reason,risks,rule
 
 CLSS public final static dsqlsim.report.AssessmentAdvice$AttainableObjective
  outer dsqlsim.report.AssessmentAdvice
@@ -3720,6 +3744,19 @@ meth public java.lang.String disruption()
 meth public java.util.List<java.lang.String> impossible()
 supr java.lang.Record
 hfds disruption,impossible,rpo,rto
+
+CLSS public final static dsqlsim.report.AssessmentAdvice$LineEdit
+ outer dsqlsim.report.AssessmentAdvice
+cons public init(int,int,java.util.List<java.lang.String>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int after()
+meth public int replaces()
+meth public java.util.List<java.lang.String> lines()
+meth public java.util.List<java.lang.String> printed()
+supr java.lang.Record
+hfds after,lines,replaces
 
 CLSS public final static !enum dsqlsim.report.AssessmentAdvice$OptionMerit
  outer dsqlsim.report.AssessmentAdvice
@@ -3735,11 +3772,13 @@ CLSS public final static dsqlsim.report.AssessmentAdvice$RemedyOption
 cons public init(java.util.List<dsqlsim.report.AssessmentAdvice$OptionMerit>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,dsqlsim.report.AssessmentResult$RecommendedChanges)
 cons public init(java.util.List<dsqlsim.report.AssessmentAdvice$OptionMerit>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,dsqlsim.report.AssessmentResult$RecommendedChanges,boolean)
 cons public init(java.util.List<dsqlsim.report.AssessmentAdvice$OptionMerit>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,dsqlsim.report.AssessmentResult$RecommendedChanges,boolean,java.util.List<java.lang.String>,java.util.List<java.lang.String>)
+cons public init(java.util.List<dsqlsim.report.AssessmentAdvice$OptionMerit>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,dsqlsim.report.AssessmentResult$RecommendedChanges,boolean,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.AssessmentAdvice$LineEdit>)
 meth public boolean screened()
 meth public dsqlsim.report.AssessmentResult$RecommendedChanges changed()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.util.List<dsqlsim.report.AssessmentAdvice$LineEdit> patch()
 meth public java.util.List<dsqlsim.report.AssessmentAdvice$OptionMerit> merits()
 meth public java.util.List<java.lang.String> caveats()
 meth public java.util.List<java.lang.String> edits()
@@ -3747,7 +3786,7 @@ meth public java.util.List<java.lang.String> settings()
 meth public java.util.List<java.lang.String> summary()
 meth public java.util.List<java.lang.String> worse()
 supr java.lang.Record
-hfds caveats,changed,edits,merits,screened,settings,summary,worse
+hfds caveats,changed,edits,merits,patch,screened,settings,summary,worse
 
 CLSS public final static dsqlsim.report.AssessmentAdvice$UnjudgedRisk
  outer dsqlsim.report.AssessmentAdvice
@@ -3874,6 +3913,7 @@ CLSS public final static dsqlsim.report.AssessmentResult$AssessmentFinding
  outer dsqlsim.report.AssessmentResult
 cons public init(int,java.lang.String,java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect,java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy>)
 cons public init(int,java.lang.String,java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect,java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy>,java.lang.String)
+cons public init(int,java.lang.String,java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect,java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy>,java.lang.String,java.lang.String)
 meth public dsqlsim.report.AssessmentResult$FailureEffect effect()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -3881,6 +3921,7 @@ meth public final java.lang.String toString()
 meth public int number()
 meth public java.lang.String architecture()
 meth public java.lang.String cause()
+meth public java.lang.String evidence()
 meth public java.lang.String kind()
 meth public java.lang.String mechanism()
 meth public java.lang.String objective()
@@ -3889,7 +3930,7 @@ meth public java.lang.String title()
 meth public java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy> remedies()
 meth public java.util.List<java.lang.String> failures()
 supr java.lang.Record
-hfds architecture,cause,effect,failures,kind,mechanism,number,objective,remedies,target,title
+hfds architecture,cause,effect,evidence,failures,kind,mechanism,number,objective,remedies,target,title
 
 CLSS public final static dsqlsim.report.AssessmentResult$ClientGroup
  outer dsqlsim.report.AssessmentResult
@@ -4368,6 +4409,7 @@ innr public abstract interface static ReportBlock
 innr public final static !enum Importance
 innr public final static !enum Tone
 innr public final static CommandToRepeat
+innr public final static FileLines
 innr public final static KeyFigures
 innr public final static Phrase
 innr public final static Picture
@@ -4396,6 +4438,18 @@ meth public final java.lang.String toString()
 meth public java.lang.String text()
 supr java.lang.Record
 hfds text
+
+CLSS public final static dsqlsim.report.ComposedReport$FileLines
+ outer dsqlsim.report.ComposedReport
+cons public init(java.util.List<java.lang.String>)
+intf dsqlsim.report.ComposedReport$ReportBlock
+meth public boolean isEmpty()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.util.List<java.lang.String> lines()
+supr java.lang.Record
+hfds lines
 
 CLSS public final static !enum dsqlsim.report.ComposedReport$Importance
  outer dsqlsim.report.ComposedReport
@@ -4746,7 +4800,7 @@ meth public int format()
 meth public java.util.List<dsqlsim.report.MetricDifference> metrics()
 meth public java.util.List<java.lang.String> warnings()
 supr java.lang.Record
-hfds a,b,firstEvent,format,metrics,transactions,warnings
+hfds a,b,firstEvent,format,metrics,outcome,transactions,warnings
 
 CLSS public final static dsqlsim.report.Diff$FirstEvent
  outer dsqlsim.report.Diff
@@ -4833,7 +4887,7 @@ hfds attempts,causes,outcome,seconds
 CLSS public final dsqlsim.report.DiffReport
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Diff)
 supr java.lang.Object
-hfds METRICS_SHOWN,TRANSACTIONS_SHOWN,diff
+hfds METRICS_NAMED,METRICS_SHOWN,TRANSACTIONS_SHOWN,diff,outcome
 
 CLSS public final dsqlsim.report.Downtime
 cons public init(java.lang.String,int,double,double,double,double,int,int,java.util.List<java.lang.String>,java.util.Map<java.lang.String,java.lang.String>)
@@ -5138,13 +5192,23 @@ hfds application,dataLoss,detector,downtime,exposure,failingLoad,notCompleted,op
 CLSS public final static dsqlsim.report.FaultDetail$FailingLoad
  outer dsqlsim.report.FaultDetail
 cons public init(double,double)
+cons public init(double,double,java.lang.String,java.lang.String,boolean,java.lang.String,java.lang.String)
+meth public boolean queueGrows()
 meth public double required()
 meth public double unserved()
+meth public dsqlsim.report.FaultDetail$FailingLoad withRemedy(dsqlsim.report.PoolSize)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.String cause()
+meth public java.lang.String clause()
+meth public java.lang.String operation()
+meth public java.lang.String remedy()
+meth public java.lang.String sentences()
+meth public java.lang.String workload()
+meth public static java.util.Optional<dsqlsim.report.FaultDetail$FailingLoad> of(dsqlsim.report.RunResult)
 supr java.lang.Record
-hfds required,unserved
+hfds cause,operation,queueGrows,remedy,required,unserved,workload
 
 CLSS public final dsqlsim.report.FaultResult
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,java.lang.Double,java.util.List<dsqlsim.report.FaultResult$FaultWindow>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,java.util.List<dsqlsim.report.FaultResult$RecoveryTime>,dsqlsim.report.FaultResult$RecoveryPoint,dsqlsim.report.FaultResult$ObjectiveResult)
@@ -5378,7 +5442,7 @@ meth public static java.lang.String of(dsqlsim.report.AssessmentResult)
 meth public static java.lang.String of(dsqlsim.report.RunResult)
 meth public static java.util.List<java.lang.String> sentences(dsqlsim.report.RunResult)
 supr java.lang.Object
-hfds NOTABLE_ABORT_RATE,SAME_SHARE,SLOWDOWN_MIN,SLOW_SECONDS
+hfds NOTABLE_ABORT_RATE,SLOWDOWN_MIN,SLOW_SECONDS
 
 CLSS public final dsqlsim.report.Headline
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.ComposedReport$Tone)
@@ -5416,17 +5480,20 @@ meth public java.lang.String picture()
 meth public java.lang.String places()
 meth public java.lang.String placesCaption()
 meth public java.lang.String placesData()
+meth public java.lang.String quorum()
 meth public java.lang.String spaceTime(dsqlsim.report.Exemplar)
 meth public java.lang.String style()
 meth public java.util.List<dsqlsim.report.ComposedReport$Section> chapters()
 meth public java.util.List<dsqlsim.report.ComposedReport$Section> sections()
 meth public java.util.List<dsqlsim.report.Exemplar> exemplars()
+meth public java.util.List<java.lang.String> anchors(dsqlsim.report.ComposedReport$Section)
 meth public java.util.List<java.lang.String> scripts()
+meth public java.util.Optional<dsqlsim.report.Exemplar> normalCommit()
 meth public static java.lang.String render(dsqlsim.report.RunResult)
 meth public static java.lang.String render(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Exemplar>,java.util.List<dsqlsim.report.Requirement>)
 meth public static java.lang.String render(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Exemplar>,java.util.List<dsqlsim.report.Requirement>,java.lang.String)
 supr java.lang.Object
-hfds CHART_LIBRARY,SHOWN,TIME_ROWS_MAX,exemplars,failover,library,link,moments,report,result,topology
+hfds CHART_LIBRARY,SHOWN,TIME_ROWS_MAX,chapters,exemplars,failover,library,link,moments,report,result,topology
 
 CLSS public final dsqlsim.report.Impact
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,int,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.Impact$Tornado>,java.util.List<dsqlsim.report.Impact$Refused>,java.lang.String)
@@ -5445,6 +5512,7 @@ meth public int repeat()
 meth public int runs()
 meth public java.lang.String architecture()
 meth public java.lang.String model()
+meth public java.lang.String ranges()
 meth public java.lang.String reproduce()
 meth public java.lang.String version()
 meth public java.util.List<dsqlsim.report.Impact$Refused> refused()
@@ -5452,7 +5520,7 @@ meth public java.util.List<dsqlsim.report.Impact$Tornado> metrics()
 meth public java.util.Map<java.lang.String,java.lang.Double> base()
 meth public long seed()
 supr java.lang.Record
-hfds architecture,base,format,metrics,model,refused,repeat,reproduce,runs,scenario,seed,version
+hfds architecture,base,format,metrics,model,ranges,refused,repeat,reproduce,runs,scenario,seed,summary,version
 
 CLSS public final static dsqlsim.report.Impact$Bar
  outer dsqlsim.report.Impact
@@ -5478,7 +5546,7 @@ meth public final java.lang.String toString()
 meth public java.lang.Double value()
 meth public java.lang.String setting()
 supr java.lang.Record
-hfds setting,value
+hfds effect,setting,value
 
 CLSS public final static dsqlsim.report.Impact$Refused
  outer dsqlsim.report.Impact
@@ -5506,9 +5574,9 @@ hfds entries,metric,unit
 
 CLSS public final dsqlsim.report.ImpactReport
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Impact)
+meth public static java.lang.String ranges(dsqlsim.report.RunResult)
 supr java.lang.Object
-hfds SHOWN,impact
-hcls BarScale
+hfds HALF_BAR,SHOWN,impact
 
 CLSS public final dsqlsim.report.JUnitReport
 meth public static java.lang.String render(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
@@ -5516,8 +5584,10 @@ supr java.lang.Object
 hcls Ending,JUnitCase
 
 CLSS public final dsqlsim.report.Judge
+meth public static dsqlsim.report.ExpectationResult closeCall(dsqlsim.report.ExpectationResult)
 meth public static dsqlsim.report.ExpectationResult unverified(dsqlsim.report.ExpectationResult,java.lang.String)
 meth public static dsqlsim.report.FaultResult beforeDeadline(dsqlsim.report.FaultResult,boolean)
+meth public static dsqlsim.report.FaultResult closeCall(dsqlsim.report.FaultResult,boolean,boolean)
 meth public static dsqlsim.report.FaultResult neverRecovers(dsqlsim.report.FaultResult)
 meth public static dsqlsim.report.FaultResult qualified(dsqlsim.report.FaultResult)
 meth public static dsqlsim.report.FaultResult unaudited(dsqlsim.report.FaultResult)
@@ -5658,6 +5728,7 @@ supr java.lang.Enum<dsqlsim.report.OpenQuestions$RtoDoubt>
 CLSS public final dsqlsim.report.OutageEvidence
 cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String)
 cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.OutageEvidence$DecidingWait)
+cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.OutageEvidence$DecidingWait,java.util.List<java.lang.Double>)
 fld public final static java.lang.String CONNECTION_LIMIT = "connection limit"
 fld public final static java.lang.String FAILOVER_ROUTING = "failover-routing"
 fld public final static java.lang.String POOL = "connection pool"
@@ -5671,12 +5742,13 @@ meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String cause()
+meth public java.util.List<java.lang.Double> spread()
 meth public java.util.List<java.lang.String> remedies()
 meth public java.util.List<java.lang.String> without()
 meth public java.util.Map<java.lang.String,java.lang.Double> soFar()
 meth public java.util.Map<java.lang.String,java.lang.String> subjects()
 supr java.lang.Record
-hfds cause,remedies,soFar,subjects,waitedFor,without
+hfds cause,remedies,soFar,spread,subjects,waitedFor,without
 
 CLSS public final static dsqlsim.report.OutageEvidence$DecidingWait
  outer dsqlsim.report.OutageEvidence
@@ -5749,6 +5821,18 @@ meth public java.lang.String style()
 supr java.lang.Record
 hfds name,style
 
+CLSS public final dsqlsim.report.PoolSize
+cons public init(int,java.lang.String,java.lang.Integer,java.lang.String)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public int size()
+meth public java.lang.Integer needed()
+meth public java.lang.String limit()
+meth public java.lang.String source()
+supr java.lang.Record
+hfds limit,needed,size,source
+
 CLSS public final dsqlsim.report.Replications
 cons public init(int,java.util.List<dsqlsim.report.Replications$Scalar>)
 cons public init(int,java.util.List<dsqlsim.report.Replications$Scalar>,java.util.List<dsqlsim.report.Replications$WorstRun>)
@@ -5759,6 +5843,7 @@ innr public final static Interval
 innr public final static Samples
 innr public final static Scalar
 innr public final static WorstRun
+meth public dsqlsim.report.Replications completed(java.util.List<dsqlsim.report.Replications$WorstRun>,java.util.Map<java.lang.String,dsqlsim.report.SettledState>,dsqlsim.report.RunEstimate)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -5768,7 +5853,7 @@ meth public java.util.List<dsqlsim.report.Replications$Scalar> varied()
 meth public java.util.List<dsqlsim.report.Replications$WorstRun> worst()
 meth public java.util.Map<java.lang.String,dsqlsim.report.SettledState> settled()
 supr java.lang.Record
-hfds count,scalars,settled,worst
+hfds count,scalars,settled,summary,worst
 
 CLSS public final static dsqlsim.report.Replications$Interval
  outer dsqlsim.report.Replications
@@ -5796,6 +5881,7 @@ CLSS public final static dsqlsim.report.Replications$Scalar
 cons public init(java.lang.String,int,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,dsqlsim.report.Replications$Interval,java.util.List<java.lang.Double>)
 cons public init(java.lang.String,java.lang.String,int,int,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,dsqlsim.report.Replications$Interval,java.util.List<java.lang.Double>)
 meth public dsqlsim.report.Replications$Interval interval()
+meth public dsqlsim.report.Replications$Scalar within(dsqlsim.report.Replications$Interval)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -5926,11 +6012,13 @@ hfds name,unmet
 CLSS public final dsqlsim.report.ResultJson
 fld public final static java.util.List<java.lang.String> FORMATS
 innr public final static UnreadableResultException
+meth public static <%0 extends java.lang.Object> {%%0} readLine(java.lang.String,java.lang.Class<{%%0}>) throws java.io.IOException
 meth public static byte[] bytes(dsqlsim.report.RunResult)
 meth public static dsqlsim.report.AssessmentResult readAssessment(java.lang.String) throws dsqlsim.report.ResultJson$UnreadableResultException
 meth public static dsqlsim.report.RiskResult readRisk(java.lang.String) throws dsqlsim.report.ResultJson$UnreadableResultException
 meth public static dsqlsim.report.RunResult read(java.lang.String) throws dsqlsim.report.ResultJson$UnreadableResultException
 meth public static dsqlsim.report.SearchResult readSearch(java.lang.String) throws dsqlsim.report.ResultJson$UnreadableResultException
+meth public static java.lang.String line(java.lang.Object)
 meth public static java.lang.String schema()
 meth public static java.lang.String schema(java.lang.String)
 meth public static java.lang.String text(java.lang.Object)
@@ -6176,10 +6264,66 @@ meth public java.util.List<java.lang.String> reasons()
 supr java.lang.Record
 hfds EXIT_MISSED,EXIT_VIOLATED,architecture,reasons,status,violated
 
+CLSS public final dsqlsim.report.RunEstimate
+cons public init(double,java.util.List<dsqlsim.report.RunEstimate$ShortenedPeriod>,java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.util.List<java.lang.String>)
+innr public final static ShortenedPeriod
+meth public double scale()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String exact()
+meth public java.lang.String label()
+meth public java.lang.String note()
+meth public java.lang.String unscaled()
+meth public java.util.List<dsqlsim.report.RunEstimate$ShortenedPeriod> shortened()
+meth public java.util.List<java.lang.String> closeCalls()
+meth public java.util.List<java.lang.String> omittedChecks()
+supr java.lang.Record
+hfds closeCalls,exact,omittedChecks,scale,shortened,unscaled
+
+CLSS public final static dsqlsim.report.RunEstimate$ShortenedPeriod
+ outer dsqlsim.report.RunEstimate
+cons public init(double,double)
+meth public double from()
+meth public double to()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+supr java.lang.Record
+hfds from,to
+
+CLSS public final dsqlsim.report.RunInputs
+cons public init(java.lang.String,java.util.List<dsqlsim.report.RunInputs$WorkloadInputs>,java.lang.String,java.util.List<java.lang.String>,java.util.List<java.lang.String>)
+innr public final static WorkloadInputs
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String system()
+meth public java.lang.String yaml()
+meth public java.util.List<dsqlsim.report.RunInputs$WorkloadInputs> workloads()
+meth public java.util.List<java.lang.String> assumptions()
+meth public java.util.List<java.lang.String> overrides()
+supr java.lang.Record
+hfds assumptions,overrides,system,workloads,yaml
+
+CLSS public final static dsqlsim.report.RunInputs$WorkloadInputs
+ outer dsqlsim.report.RunInputs
+cons public init(java.lang.String,java.lang.String,java.util.List<java.lang.String>,java.util.List<java.lang.String>)
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String load()
+meth public java.lang.String name()
+meth public java.util.List<java.lang.String> defaults()
+meth public java.util.List<java.lang.String> stated()
+supr java.lang.Record
+hfds defaults,load,name,stated
+
 CLSS public final dsqlsim.report.RunReport
+meth public static dsqlsim.report.ComposedReport brief(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
 supr java.lang.Object
-hfds EVENTS_MAX,EVIDENCE_SHOWN,EXPECTATIONS_SHOWN,FAULTS_NAMED,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,WARNINGS_SHOWN,result
+hfds EVENTS_MAX,EVIDENCE_SHOWN,EXPECTATIONS_SHOWN,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,result,summary
 
 CLSS public final dsqlsim.report.RunResult
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<dsqlsim.report.RunResult$HotKey>,java.util.List<dsqlsim.report.RunResult$PhaseResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.RunResult$FailoverGap>,java.util.List<dsqlsim.report.RunResult$SystemEvent>,java.util.List<dsqlsim.report.SafetyResult>,java.util.List<dsqlsim.report.ExpectationResult>,dsqlsim.report.Timeline,dsqlsim.report.CostEstimate,java.util.List<dsqlsim.report.RunResult$AssumptionUse>,dsqlsim.report.Replications,dsqlsim.report.Diff,java.util.List<java.lang.String>)
@@ -6315,10 +6459,13 @@ CLSS public final static dsqlsim.report.RunResult$RunSummary
 cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String)
 cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String)
 cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String,dsqlsim.report.DrillFacts)
+cons public init(java.lang.String,boolean,java.lang.String,long,java.lang.String,java.lang.String,java.lang.String,java.lang.String,double,double,long,long,java.lang.String,dsqlsim.report.DrillFacts,dsqlsim.report.RunEstimate)
 meth public boolean selfOperated()
 meth public double simulated()
 meth public double warmup()
 meth public dsqlsim.report.DrillFacts measured()
+meth public dsqlsim.report.RunEstimate estimate()
+meth public dsqlsim.report.RunResult$RunSummary estimated(dsqlsim.report.RunEstimate)
 meth public dsqlsim.report.RunResult$RunSummary measuredBy(dsqlsim.report.DrillFacts,java.lang.String)
 meth public dsqlsim.report.RunResult$RunSummary reproducedBy(java.lang.String)
 meth public dsqlsim.report.RunResult$RunSummary striking(java.lang.String)
@@ -6337,7 +6484,7 @@ meth public long events()
 meth public long messages()
 meth public long seed()
 supr java.lang.Record
-hfds architecture,events,fingerprint,measured,messages,model,reproduce,seed,selfOperated,simulated,struck,version,warmup,workloadFingerprint
+hfds architecture,estimate,events,fingerprint,measured,messages,model,reproduce,seed,selfOperated,simulated,struck,version,warmup,workloadFingerprint
 
 CLSS public final static !enum dsqlsim.report.RunResult$RunVerdict
  outer dsqlsim.report.RunResult
@@ -6351,6 +6498,8 @@ supr java.lang.Enum<dsqlsim.report.RunResult$RunVerdict>
 CLSS public final static dsqlsim.report.RunResult$ScenarioSource
  outer dsqlsim.report.RunResult
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.RunInputs)
+meth public dsqlsim.report.RunInputs inputs()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -6359,7 +6508,7 @@ meth public java.lang.String path()
 meth public java.lang.String question()
 meth public java.lang.String sha256()
 supr java.lang.Record
-hfds name,path,question,sha256
+hfds inputs,name,path,question,sha256
 
 CLSS public final static dsqlsim.report.RunResult$SystemEvent
  outer dsqlsim.report.RunResult
@@ -6718,10 +6867,12 @@ hfds FAILED_WHILE_SLOW,LATER_SECONDS,MAINTENANCE,OPERATIONS,SAME_LENGTH,STILL_DE
 
 CLSS public final dsqlsim.report.StudyPlan
 cons public init(int,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,int,boolean,int)
+cons public init(int,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,int,boolean,int,java.util.List<java.lang.String>)
 cons public init(int,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,int,boolean,int)
 fld public final static int FORMAT = 1
 intf java.io.Serializable
 meth public boolean checks()
+meth public dsqlsim.report.StudyPlan recording(java.util.List<java.lang.String>)
 meth public dsqlsim.report.SweepResult$StudyDesign design()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -6734,19 +6885,20 @@ meth public java.lang.String model()
 meth public java.lang.String path()
 meth public java.lang.String scenario()
 meth public java.lang.String version()
+meth public java.util.List<java.lang.String> metrics()
 meth public java.util.List<java.lang.String> set()
 meth public java.util.Map<java.lang.String,java.lang.Double> precision()
 meth public java.util.Map<java.lang.String,java.util.List<java.lang.String>> vary()
 meth public long seed()
 supr java.lang.Record
-hfds batch,checks,design,format,least,model,path,precision,repeat,scenario,seed,serialVersionUID,set,vary,version
+hfds batch,checks,design,format,least,metrics,model,path,precision,repeat,scenario,seed,serialVersionUID,set,vary,version
 
 CLSS public final dsqlsim.report.SweepReport
 fld public final static java.util.List<java.lang.String> USUAL
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.SweepResult,java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>)
 meth public static java.lang.String csv(dsqlsim.report.SweepResult)
 supr java.lang.Object
-hfds DRAWN_SHOWN,FLAT,POINTS_SHOWN,metrics,pictures,sweep,units
+hfds DRAWN_SHOWN,FLAT,NAMED,NOTABLE,POINTS_SHOWN,asked,brief,hasFaults,metrics,pictures,sweep,units
 
 CLSS public final dsqlsim.report.SweepResult
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,java.lang.String,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.SweepResult$PathEffect>,java.util.List<dsqlsim.report.SweepResult$Point>,java.util.List<java.lang.String>,java.lang.String)
@@ -6756,6 +6908,7 @@ innr public final static PairedDifference
 innr public final static PathEffect
 innr public final static Point
 innr public final static StudyDesign
+meth public boolean isEstimate()
 meth public dsqlsim.report.RunResult$ScenarioSource scenario()
 meth public dsqlsim.report.SweepResult$StudyDesign design()
 meth public final boolean equals(java.lang.Object)
@@ -6821,7 +6974,7 @@ meth public java.util.List<dsqlsim.report.Replications$Scalar> scalars()
 meth public java.util.List<dsqlsim.report.SweepResult$PairedDifference> differences()
 meth public java.util.Map<java.lang.String,java.lang.String> values()
 supr java.lang.Record
-hfds LOSS_METRIC,differences,failed,met,missed,openLosses,scalars,values,violated
+hfds LOSS_METRIC,differences,failed,met,missed,openLosses,scalars,summary,values,violated
 
 CLSS public final static dsqlsim.report.SweepResult$StudyDesign
  outer dsqlsim.report.SweepResult
@@ -6840,7 +6993,7 @@ hfds kind,samples,serialVersionUID
 CLSS public final dsqlsim.report.TerminalReport
 meth public static java.lang.String render(dsqlsim.report.ComposedReport,boolean,int)
 supr java.lang.Object
-hfds BESIDE,CURVE,MORE,ink,screen,sparkline
+hfds BESIDE,CURVE,CURVE_NAME,LABEL_INDENT,MORE,ink,label,screen,sparkline
 hcls Sparkline
 
 CLSS public final dsqlsim.report.Timeline
@@ -7042,11 +7195,38 @@ meth public static java.lang.String phase(java.lang.String)
 supr java.lang.Object
 hfds DEFINITIONS
 
+CLSS public final dsqlsim.report.WorkloadPeriod
+cons public init(dsqlsim.report.WorkloadPeriod$PeriodKind,java.lang.String,dsqlsim.report.SettledState$SettledStatus,double,double,java.lang.Double,dsqlsim.report.SettledState$StateFigures)
+innr public final static !enum PeriodKind
+meth public double from()
+meth public double to()
+meth public dsqlsim.report.SettledState$SettledStatus status()
+meth public dsqlsim.report.SettledState$StateFigures figures()
+meth public dsqlsim.report.WorkloadPeriod pooled(dsqlsim.report.SettledState,dsqlsim.report.SettledState$StateChange)
+meth public dsqlsim.report.WorkloadPeriod$PeriodKind kind()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double commitMean()
+meth public java.lang.String fault()
+supr java.lang.Record
+hfds commitMean,fault,figures,from,kind,status,to
+
+CLSS public final static !enum dsqlsim.report.WorkloadPeriod$PeriodKind
+ outer dsqlsim.report.WorkloadPeriod
+fld public final static dsqlsim.report.WorkloadPeriod$PeriodKind AFTER_REPAIR
+fld public final static dsqlsim.report.WorkloadPeriod$PeriodKind BEFORE
+fld public final static dsqlsim.report.WorkloadPeriod$PeriodKind WITH_FAULT
+meth public static dsqlsim.report.WorkloadPeriod$PeriodKind valueOf(java.lang.String)
+meth public static dsqlsim.report.WorkloadPeriod$PeriodKind[] values()
+supr java.lang.Enum<dsqlsim.report.WorkloadPeriod$PeriodKind>
+
 CLSS public final dsqlsim.report.WorkloadResult
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>)
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.List<dsqlsim.report.WorkloadResult$ErrorCount>)
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.List<dsqlsim.report.WorkloadResult$ErrorCount>,dsqlsim.report.OutageWithoutFault)
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.List<dsqlsim.report.WorkloadResult$ErrorCount>,dsqlsim.report.OutageWithoutFault,java.util.Map<java.lang.String,java.lang.Integer>)
+cons public init(java.lang.String,java.lang.String,dsqlsim.report.WorkloadResult$Transactions,dsqlsim.report.WorkloadResult$Attempts,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.lang.Double,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.List<dsqlsim.report.WorkloadResult$ErrorCount>,dsqlsim.report.OutageWithoutFault,java.util.Map<java.lang.String,java.lang.Integer>,dsqlsim.report.PoolSize,java.util.List<dsqlsim.report.WorkloadPeriod>)
 innr public final static Aborts
 innr public final static Attempts
 innr public final static ErrorCount
@@ -7054,6 +7234,9 @@ innr public final static Failures
 innr public final static LatencyStats
 innr public final static Transactions
 meth public dsqlsim.report.OutageWithoutFault outageWithoutFault()
+meth public dsqlsim.report.PoolSize pool()
+meth public dsqlsim.report.WorkloadResult withPeriods(java.util.List<dsqlsim.report.WorkloadPeriod>)
+meth public dsqlsim.report.WorkloadResult withPool(dsqlsim.report.PoolSize,java.util.Map<java.lang.String,java.lang.Integer>)
 meth public dsqlsim.report.WorkloadResult withPoolByZone(java.util.Map<java.lang.String,java.lang.Integer>)
 meth public dsqlsim.report.WorkloadResult$Attempts attempts()
 meth public dsqlsim.report.WorkloadResult$Transactions transactions()
@@ -7067,11 +7250,12 @@ meth public java.lang.Double retryAmplification()
 meth public java.lang.Double throughput()
 meth public java.lang.String name()
 meth public java.lang.String region()
+meth public java.util.List<dsqlsim.report.WorkloadPeriod> periods()
 meth public java.util.List<dsqlsim.report.WorkloadResult$ErrorCount> errors()
 meth public java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats> latency()
 meth public java.util.Map<java.lang.String,java.lang.Integer> poolByZone()
 supr java.lang.Record
-hfds abortRate,attempts,availability,availabilityTime,errors,latency,name,outageWithoutFault,poolByZone,region,retryAmplification,throughput,transactions
+hfds abortRate,attempts,availability,availabilityTime,errors,latency,name,outageWithoutFault,periods,pool,poolByZone,region,retryAmplification,throughput,transactions
 
 CLSS public final static dsqlsim.report.WorkloadResult$Aborts
  outer dsqlsim.report.WorkloadResult
@@ -7458,7 +7642,7 @@ CLSS abstract interface dsqlsim.risk.package-info
 CLSS public final dsqlsim.run.Bill
 meth public static dsqlsim.report.CostEstimate of(dsqlsim.architecture.Deployment$Footprint,dsqlsim.measure.Usage,long,dsqlsim.ledger.Settings)
 supr java.lang.Object
-hfds GB,HOUR,IO_BYTES,MAX_RETENTION_NANOS,PROVISIONED_PRICE,PROXY_LEAST_ACU,PROXY_LEAST_VCPU,data,footprint,items,month,planned,prices,rds,server,settings,times,usage
+hfds GB,HOUR,IO_BYTES,LEAST_GLOBAL,MAX_RETENTION_NANOS,PROVISIONED_PRICE,PROXY_LEAST_ACU,PROXY_LEAST_VCPU,data,footprint,items,month,planned,prices,rds,readsOnReaders,server,settings,times,usage
 
 CLSS public final dsqlsim.run.Experiment
 innr public abstract interface static EarlyEnd
@@ -7469,9 +7653,10 @@ meth public static dsqlsim.run.Experiment$SafetyRun check(dsqlsim.scenario.Scena
 meth public static dsqlsim.run.Experiment$SafetyRun check(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,dsqlsim.run.Options,dsqlsim.run.Experiment$EarlyEnd)
 meth public static dsqlsim.run.Trial driven(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,dsqlsim.run.Options,java.util.function.BiConsumer<dsqlsim.kernel.Simulation,dsqlsim.workload.Clients>)
 meth public static dsqlsim.run.Trial trial(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture,long,dsqlsim.run.Options)
+meth public static long finalDurationNanos(dsqlsim.scenario.Scenario,long)
 meth public static long seedOf(long,int)
 supr java.lang.Object
-hfds MAX_SLICE_NANOS,SLICES,architecture,clients,deployment,driven,faults,keyspace,listeners,obstacles,operators,options,pending,places,plan,reducedLoad,restores,scenario,setup,simulation,stopped,surroundings,world
+hfds MAX_SLICE_NANOS,SLICES,architecture,clients,deployment,driven,estimate,faults,followed,keepsBacklog,keyspace,listeners,obstacles,operators,options,pending,places,plan,reducedLoad,restores,sampled,scenario,setup,simulation,stopped,surroundings,world
 
 CLSS public abstract interface static dsqlsim.run.Experiment$EarlyEnd
  outer dsqlsim.run.Experiment
@@ -7503,7 +7688,7 @@ meth public void ended(dsqlsim.txn.Attempt)
 meth public void lost(long)
 meth public void started(dsqlsim.txn.Attempt)
 supr java.lang.Object
-hfds NOTHING,attempts,busy,committedAt,lost,most,sessionOf,sessions,whole,workloads
+hfds NOTHING,attempts,busy,committedAt,lost,most,sessionOf,whole,workloads
 
 CLSS public final dsqlsim.run.Latest<%0 extends java.lang.Object, %1 extends java.lang.Object>
 cons public init()
@@ -7672,10 +7857,11 @@ meth public java.util.Map<java.lang.String,java.lang.Double> scalars()
 meth public long seed()
 meth public static dsqlsim.run.Repetition$Kept of(int,dsqlsim.run.Trial)
 supr java.lang.Record
-hfds first,judged,longestOutages,scalars,seed,settled
+hfds first,judged,longestOutages,scalars,seed,settled,summary
 
 CLSS public final dsqlsim.run.Reproduction
 meth public static dsqlsim.report.RunResult withCommand(dsqlsim.report.RunResult,java.lang.String)
+meth public static java.lang.String exact(dsqlsim.scenario.Scenario,long,boolean)
 meth public static java.lang.String here(java.lang.String,java.lang.String,dsqlsim.scenario.Scenario)
 meth public static java.lang.String line(dsqlsim.scenario.Scenario,long,boolean)
 meth public static java.lang.String line(java.lang.String,dsqlsim.scenario.Scenario,long,boolean)
@@ -7690,8 +7876,9 @@ hfds AGAIN,PLAIN,PROGRAM,STANDARD_INPUT
 
 CLSS public final dsqlsim.run.RunSize
 meth public static double steps(dsqlsim.scenario.Scenario)
+meth public static double unshortenedShare(dsqlsim.scenario.Scenario)
 supr java.lang.Object
-hfds ANSWER_NANOS,IDLE_STEPS
+hfds ANSWER_NANOS,HEARTBEAT_STEPS,IDLE_STEPS,SAMPLED_ROWS,SAMPLED_TRANSACTIONS
 
 CLSS public final dsqlsim.run.ShortRun
 cons public init(dsqlsim.run.Trial,boolean,double,boolean,boolean,java.util.List<java.lang.Double>,java.lang.String,double,double,java.util.Optional<dsqlsim.architecture.Outlook$BackupAge>)
@@ -7718,6 +7905,7 @@ hfds LONG_QUIET_NANOS,MAX_RECOVERY_NANOS,QUIET_NANOS,aborts,backupAge,commitsPer
 
 CLSS public final !enum dsqlsim.run.Shortening
 fld public final static dsqlsim.run.Shortening NONE
+fld public final static dsqlsim.run.Shortening SAMPLED
 fld public final static dsqlsim.run.Shortening SETTLED
 fld public final static dsqlsim.run.Shortening UNTIL_RECOVERED
 fld public final static dsqlsim.run.Shortening WAITS
@@ -7817,10 +8005,11 @@ meth public java.util.List<dsqlsim.measure.UsersAway> away()
 meth public java.util.List<dsqlsim.run.Trial$Idle> idle()
 meth public java.util.Map<java.lang.String,dsqlsim.report.FaultResult$RecoveryTime> longestOutages()
 meth public java.util.Map<java.lang.String,dsqlsim.report.SettledState> settledStates()
+meth public java.util.Map<java.lang.String,java.lang.Double> figures(java.util.List<java.lang.String>)
 meth public java.util.Map<java.lang.String,java.lang.Double> scalars()
 meth public long seed()
 supr java.lang.Object
-hfds assembly,away,idle,judged,longestOutages,openLoss,pending,result,scalars,seed,settled
+hfds assembly,away,faults,idle,judged,measures,pending,result,scalars,seed,settled,summary
 
 CLSS public final static dsqlsim.run.Trial$Idle
  outer dsqlsim.run.Trial
@@ -8002,6 +8191,7 @@ cons public init(int,java.lang.String,java.lang.String,long,long,long,dsqlsim.ar
 cons public init(int,java.lang.String,java.lang.String,long,long,long,dsqlsim.architecture.Topology,java.util.List<dsqlsim.workload.WorkloadSpec>,java.util.List<dsqlsim.fault.Fault>,java.util.List<dsqlsim.scenario.Scenario$Objective>,java.util.List<dsqlsim.scenario.Scenario$Expectation>,dsqlsim.ledger.Preset,dsqlsim.ledger.Settings,dsqlsim.scenario.Scenario$Isolation,java.util.List<dsqlsim.scenario.Scenario$LinkDelay>,java.util.List<dsqlsim.scenario.Scenario$ClockSpec>,long,int,dsqlsim.scenario.Precision,dsqlsim.scenario.Scenario$SweepSpec,java.util.List<dsqlsim.scenario.FailureRate>,dsqlsim.scenario.Scenario$Surroundings,dsqlsim.scenario.Scenario$Source,java.util.List<java.lang.String>,dsqlsim.scenario.ImportFindings)
  anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 cons public init(int,java.lang.String,java.lang.String,long,long,long,dsqlsim.architecture.Topology,java.util.List<dsqlsim.workload.WorkloadSpec>,java.util.List<dsqlsim.fault.Fault>,java.util.List<dsqlsim.scenario.Scenario$Objective>,java.util.List<dsqlsim.scenario.Scenario$Expectation>,dsqlsim.ledger.Preset,dsqlsim.ledger.Settings,dsqlsim.scenario.Scenario$Isolation,java.util.List<dsqlsim.scenario.Scenario$LinkDelay>,java.util.List<dsqlsim.scenario.Scenario$ClockSpec>,long,int,dsqlsim.scenario.Precision,dsqlsim.scenario.Scenario$SweepSpec,java.util.List<dsqlsim.scenario.FailureRate>,dsqlsim.scenario.Scenario$Surroundings,dsqlsim.scenario.Scenario$Source,java.util.List<java.lang.String>,dsqlsim.scenario.ImportFindings,java.util.List<dsqlsim.scenario.FailureObjective>)
+fld public final static java.lang.String ESTIMATE = "measure.estimate"
 fld public final static long UNBOUNDED = 2305843009213693951
 innr public final static !enum Isolation
 innr public final static ClockSpec
@@ -8013,6 +8203,8 @@ innr public final static Source
 innr public final static Surroundings
 innr public final static SweepSpec
 meth public boolean follows(java.lang.String)
+meth public boolean hasDefaultDuration()
+meth public boolean isEstimate()
 meth public dsqlsim.architecture.Topology topology()
 meth public dsqlsim.ledger.Preset preset()
 meth public dsqlsim.ledger.Settings settings()
@@ -8020,10 +8212,12 @@ meth public dsqlsim.scenario.ImportFindings imported()
 meth public dsqlsim.scenario.Precision precision()
 meth public dsqlsim.scenario.Scenario answered(java.util.List<dsqlsim.surroundings.Order$ScheduledOrder>)
 meth public dsqlsim.scenario.Scenario assuming(java.lang.String,java.lang.String)
+meth public dsqlsim.scenario.Scenario exact()
 meth public dsqlsim.scenario.Scenario facing(java.util.List<dsqlsim.fault.Fault>)
 meth public dsqlsim.scenario.Scenario forOneRun()
 meth public dsqlsim.scenario.Scenario lasting(long)
 meth public dsqlsim.scenario.Scenario on(dsqlsim.architecture.Topology,java.util.List<dsqlsim.workload.WorkloadSpec>,boolean)
+meth public dsqlsim.scenario.Scenario withFixedDuration()
 meth public dsqlsim.scenario.Scenario without(java.util.Collection<java.lang.String>)
 meth public dsqlsim.scenario.Scenario$Isolation isolation()
 meth public dsqlsim.scenario.Scenario$Source source()
@@ -8159,6 +8353,8 @@ CLSS public final static dsqlsim.scenario.Scenario$Objective
  outer dsqlsim.scenario.Scenario
 cons public init(dsqlsim.fault.Disruption,long,long,long)
 cons public init(dsqlsim.fault.Disruption,long,long,long,double)
+cons public init(dsqlsim.fault.Disruption,long,long,long,double,boolean)
+meth public boolean general()
 meth public double servedShare()
 meth public dsqlsim.fault.Disruption disruption()
 meth public final boolean equals(java.lang.Object)
@@ -8168,7 +8364,7 @@ meth public long rpoNanos()
 meth public long rtoNanos()
 meth public long withinNanos()
 supr java.lang.Record
-hfds disruption,rpoNanos,rtoNanos,servedShare,withinNanos
+hfds disruption,general,rpoNanos,rtoNanos,servedShare,withinNanos
 
 CLSS public final static dsqlsim.scenario.Scenario$PointDesign
  outer dsqlsim.scenario.Scenario
@@ -8186,6 +8382,7 @@ hfds kind,samples
 CLSS public final static dsqlsim.scenario.Scenario$Source
  outer dsqlsim.scenario.Scenario
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>)
+cons public init(java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long)
 intf java.io.Serializable
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -8194,8 +8391,9 @@ meth public java.lang.String path()
 meth public java.lang.String sha256()
 meth public java.lang.String text()
 meth public java.util.List<java.lang.String> overrides()
+meth public long defaultDurationNanos()
 supr java.lang.Record
-hfds overrides,path,sha256,text
+hfds defaultDurationNanos,overrides,path,sha256,text
 
 CLSS public final static dsqlsim.scenario.Scenario$Surroundings
  outer dsqlsim.scenario.Scenario
@@ -8277,7 +8475,7 @@ meth public long seed(int)
 meth public static dsqlsim.report.RunResult merged(dsqlsim.study.Study,dsqlsim.study.StudyStore,dsqlsim.report.RunResult) throws java.io.IOException
 meth public static java.util.OptionalInt failed(dsqlsim.study.Study,dsqlsim.study.StudyStore) throws java.io.IOException
 supr java.lang.Object
-hfds TOGETHER,first,held,names,runs,study
+hfds TOGETHER,first,held,names,runs,settled,study
 
 CLSS public final dsqlsim.study.Study
 cons public init(dsqlsim.report.StudyPlan)
@@ -8316,6 +8514,7 @@ meth public byte[] read(int) throws java.io.IOException
 meth public dsqlsim.report.StudyPlan plan()
 meth public static boolean isBegun(java.nio.file.Path)
 meth public static dsqlsim.report.StudyPlan plan(java.lang.String) throws java.io.IOException
+meth public static dsqlsim.report.StudyPlan read(java.nio.file.Path) throws java.io.IOException
 meth public static dsqlsim.study.StudyFolder open(java.nio.file.Path,dsqlsim.report.StudyPlan) throws java.io.IOException
 meth public static java.lang.String name(int)
 meth public static java.lang.String text(dsqlsim.report.StudyPlan)
@@ -8337,7 +8536,7 @@ meth public int replication()
 meth public java.util.List<dsqlsim.study.StudyRun$RunFinding> findings()
 meth public long seed()
 supr java.lang.Record
-hfds FAILED,OBJECTIVE,OPEN_LOSS,RPO,RTO,VERDICT,findings,point,replication,seed
+hfds FAILED,OPEN_LOSS,RPO,RTO,SETTLED,STATE,SUMMARY,VERDICT,findings,point,replication,seed
 
 CLSS public final static dsqlsim.study.StudyRun$RunFinding
  outer dsqlsim.study.StudyRun
@@ -8510,7 +8709,7 @@ meth public boolean approachesAlarm(boolean)
 meth public long actsAtNanos()
 meth public void begin()
 supr dsqlsim.world.Node
-hfds actsAtNanos,alarm,evaluation,function,inquiries,metric,operator,probeFailed,running,runs,saidWithoutData,schedule,spec,state,watched
+hfds actsAtNanos,alarm,evaluation,function,inquiries,metric,occurrences,operator,probeFailed,running,runs,saidWithoutData,schedule,spec,state,watched
 hcls MonitorKinds
 
 CLSS public final dsqlsim.surroundings.MonitorSpec
@@ -9386,7 +9585,7 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.util.List<java.lang.String> libraries()
 supr java.lang.Record
-hfds connections,libraries,retry
+hfds connections,libraries,poolOrigin,retry
 
 CLSS public final dsqlsim.workload.Clients
 innr public abstract interface static NameResolver
@@ -9761,6 +9960,7 @@ fld public final static dsqlsim.workload.WorkloadSpec$ConnectionsSpec UNLIMITED
 fld public final static int POOL_MAX = 524288
 meth public double maxAgeJitter()
 meth public dsqlsim.workload.PoolPolicy policy()
+meth public dsqlsim.workload.WorkloadSpec$ConnectionsSpec sized(int)
 meth public dsqlsim.workload.WorkloadSpec$ConnectionsSpec waitingFor(long)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -10117,7 +10317,7 @@ meth public void unstallDisk(dsqlsim.world.Node)
 meth public void watch(dsqlsim.world.World$Traffic)
 meth public void weighAttempts(java.util.function.LongToIntFunction)
 supr java.lang.Object
-hfds alongside,bundles,clocks,delayedUntil,faultChangedAtNanos,faultChanges,geography,holds,hostReplaced,impairs,latency,loadRises,messages,nextFault,nodes,observer,placeFaults,recyclers,rules,rulesVersion,simulation,spareBundles,stalledLinks,traffic,weights
+hfds alongside,bundles,clocks,delayedUntil,faultChangedAtNanos,faultChanges,geography,holds,hostReplaced,impairs,latency,loadRises,messages,nextFault,nodes,observer,placeFaults,recyclers,rules,rulesVersion,simulation,spareBundles,stalledLinks,timers,traffic,weights
 
 CLSS public abstract interface static dsqlsim.world.World$Traffic
  outer dsqlsim.world.World

@@ -16,6 +16,7 @@ meth public static java.lang.String assessUntil(java.lang.String,java.lang.Strin
 meth public static java.lang.String breakpoints()
 meth public static java.lang.String check(java.lang.String,java.lang.String,org.teavm.jso.core.JSArrayReader<org.teavm.jso.core.JSString>)
 meth public static java.lang.String compare(java.lang.String,java.lang.String,org.teavm.jso.core.JSArrayReader<org.teavm.jso.core.JSString>,dsqlsim.lab.browser.WorkerCalls$ProgressCallback) throws dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
+meth public static java.lang.String diff(java.lang.String,java.lang.String,org.teavm.jso.core.JSArrayReader<org.teavm.jso.core.JSString>,java.lang.String,java.lang.String,org.teavm.jso.core.JSArrayReader<org.teavm.jso.core.JSString>,dsqlsim.lab.browser.WorkerCalls$ProgressCallback) throws dsqlsim.scenario.InvalidScenario
 meth public static java.lang.String gallery()
 meth public static java.lang.String model()
 meth public static java.lang.String pull(java.lang.String,java.lang.String,double)
