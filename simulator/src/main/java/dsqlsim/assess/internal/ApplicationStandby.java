@@ -30,16 +30,9 @@ final class ApplicationStandby implements Remedy {
                     null,
                     true));
 
-    /** Returns true if the lost region holds an application that has no standby. */
-    static boolean isMissing(Symptom symptom) {
-        return !symptom.losesData()
-                && symptom.displaced().stream()
-                        .anyMatch(each -> each.application().standby() == null);
-    }
-
     @Override
     public List<SystemChange> propose(Symptom symptom) {
-        if (symptom.part() != ObjectivePart.PLACEMENT && !isMissing(symptom)) {
+        if (symptom.part() != ObjectivePart.PLACEMENT && !symptom.lacksApplicationStandby()) {
             return List.of();
         }
         return PLANS.stream()

@@ -62,7 +62,8 @@ final class FasterTrafficSwitch implements Remedy {
                 (file, system) -> {
                     speedUpAccelerator(file, system);
                     for (YamlMap workload : SystemFile.maps(file, "workload")) {
-                        if (workload.get("application") instanceof YamlMap application && hasStandby(application)) {
+                        if (workload.get("application") instanceof YamlMap application
+                                && SystemFile.hasStandby(application)) {
                             application.put("switch", "accelerator").remove("decision-time");
                             if (shallow) {
                                 application.put("probe", "shallow");
@@ -77,16 +78,12 @@ final class FasterTrafficSwitch implements Remedy {
     /** Returns true if the failure is regional, and users have a standby application to move to. */
     static boolean hasStandby(Symptom symptom) {
         return symptom.isRegional()
-                && !ApplicationStandby.isMissing(symptom)
+                && !symptom.lacksApplicationStandby()
                 && symptom.system().scenario().workloads().stream().anyMatch(FasterTrafficSwitch::hasStandby);
     }
 
     static boolean hasStandby(WorkloadSpec workload) {
         return workload.hosted() && workload.application().standby() != null;
-    }
-
-    static boolean hasStandby(YamlMap application) {
-        return application.has("standby") && !"none".equals(application.text("standby"));
     }
 
     private static boolean isManual(WorkloadSpec workload) {

@@ -137,7 +137,7 @@ record FindingCause(String kind, String title) {
         sentences.add(worst.evidence()
                 .outage()
                 .replaceAll("the median commit took \\S+ \\w+ instead of \\S+ \\w+", "commits took longer"));
-        if (worst.lostOnlyRegion() && ApplicationStandby.isMissing(worst)) {
+        if (worst.lostOnlyRegion() && worst.lacksApplicationStandby()) {
             sentences.add("The application has no standby in another region.");
         }
         if (worst.isRetryStorm()) {

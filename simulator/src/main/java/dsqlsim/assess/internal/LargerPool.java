@@ -7,7 +7,6 @@ import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -21,7 +20,7 @@ final class LargerPool implements Remedy {
                 || (symptom.diagnosed() && LargerInstance.isSaturated(symptom))) {
             return List.of();
         }
-        WorkloadSpec tightest = tightest(symptom.system());
+        WorkloadSpec tightest = symptom.system().tightestPool();
         // A pool that holds all requests of the longest usual attempt cannot be the limit.
         double useful = LoadEstimate.rate(symptom.system().scenario())
                 * Math.max(1, 4 * symptom.evidence().usualP99());
@@ -38,26 +37,8 @@ final class LargerPool implements Remedy {
         return changes;
     }
 
-    /** Returns true if the estimated load after a failover fills more than half of a pool. It needs no run. */
-    static boolean isTight(SystemFile system) {
-        return utilization(tightest(system)) > 0.5;
-    }
-
     static List<SystemChange> ifTight(SystemFile system) {
-        return isTight(system) ? to(enlarged(tightest(system)), system) : List.of();
-    }
-
-    private static WorkloadSpec tightest(SystemFile system) {
-        return system.scenario().workloads().stream()
-                .max(Comparator.comparingDouble(LargerPool::utilization))
-                .orElseThrow();
-    }
-
-    /** A closed loop with a connection for each client never waits. */
-    private static double utilization(WorkloadSpec workload) {
-        double share = (double) workload.client().poolOrigin().needed()
-                / workload.connections().pool();
-        return workload.arrivals() instanceof ArrivalsSpec.Closed && share <= 1 ? 0 : share;
+        return system.hasTightPool() ? to(enlarged(system.tightestPool()), system) : List.of();
     }
 
     private static int enlarged(WorkloadSpec workload) {
@@ -73,7 +54,7 @@ final class LargerPool implements Remedy {
     private static List<SystemChange> to(int wanted, SystemFile system) {
         int size = (int) Math.min(wanted, limit(system));
         Predicate<WorkloadSpec> smaller = workload -> workload.connections().pool() < size;
-        if (!smaller.test(tightest(system))) {
+        if (!smaller.test(system.tightestPool())) {
             return List.of();
         }
         return List.of(SystemChange.ofWorkloads(

@@ -86,8 +86,8 @@ final class SwitchFacts {
     /** Returns each {@code application} of a file that has a standby. */
     private static List<YamlMap> standbys(YamlMap file) {
         return SystemFile.maps(file, "workload").stream()
-                .filter(each -> each.get("application") instanceof YamlMap application
-                        && FasterTrafficSwitch.hasStandby(application))
+                .filter(each ->
+                        each.get("application") instanceof YamlMap application && SystemFile.hasStandby(application))
                 .map(each -> each.map("application"))
                 .toList();
     }

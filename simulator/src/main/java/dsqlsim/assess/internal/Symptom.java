@@ -135,7 +135,7 @@ record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) {
 
     /** Returns true if the clients could have been served, had they behaved differently in one of these phases. */
     boolean clientsSpentOn(RecoveryPhase... phases) {
-        return spentOn(phases) || isUnexplained() && !lostOnlyRegion() && !ApplicationStandby.isMissing(this);
+        return spentOn(phases) || isUnexplained() && !lostOnlyRegion() && !lacksApplicationStandby();
     }
 
     /** Returns true if a restore has nothing to start from. */
@@ -177,6 +177,12 @@ record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) {
         return system().scenario().workloads().stream()
                 .filter(each -> each.hosted() && trial.target().displaces(each.region()))
                 .toList();
+    }
+
+    /** Returns true if the lost region holds an application that has no standby. */
+    boolean lacksApplicationStandby() {
+        return !losesData()
+                && displaced().stream().anyMatch(each -> each.application().standby() == null);
     }
 
     /** Returns true if retries add much load to a saturated database. */

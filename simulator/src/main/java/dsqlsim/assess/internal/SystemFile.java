@@ -10,10 +10,13 @@ import dsqlsim.ledger.Settings;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.Document;
 import dsqlsim.yaml.internal.YamlList;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,6 +110,11 @@ final class SystemFile {
         return file.get(key) instanceof YamlList list ? list.maps() : List.of();
     }
 
+    /** Returns true if the {@code application} map of a workload names a standby. */
+    static boolean hasStandby(YamlMap application) {
+        return application.has("standby") && !"none".equals(application.text("standby"));
+    }
+
     /** Returns a changed copy; empty if the change makes the scenario invalid. */
     Optional<SystemFile> edited(Consumer<YamlMap> edit) {
         YamlMap copy = file();
@@ -170,6 +178,25 @@ final class SystemFile {
     /** Returns true if the file does not say where a workload's application runs. */
     boolean hasUnplacedClients() {
         return scenario.workloads().stream().anyMatch(each -> each.application() == null);
+    }
+
+    /** Returns true if the estimated load after a failover fills more than half of a pool. It needs no run. */
+    boolean hasTightPool() {
+        return poolUtilization(tightestPool()) > 0.5;
+    }
+
+    /** Returns the workload whose pool has the highest estimated utilization. */
+    WorkloadSpec tightestPool() {
+        return scenario.workloads().stream()
+                .max(Comparator.comparingDouble(SystemFile::poolUtilization))
+                .orElseThrow();
+    }
+
+    /** A closed loop with a connection for each client never waits. */
+    private static double poolUtilization(WorkloadSpec workload) {
+        double share = (double) workload.client().poolOrigin().needed()
+                / workload.connections().pool();
+        return workload.arrivals() instanceof ArrivalsSpec.Closed && share <= 1 ? 0 : share;
     }
 
     boolean is(Family family) {

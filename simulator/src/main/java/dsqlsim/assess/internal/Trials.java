@@ -231,7 +231,7 @@ final class Trials {
                 request = request.loaded(); // Only the changed system has a light form.
             }
         }
-        if (request.hasSpareCapacity() && !ofRow.isEmpty() && LargerPool.isTight(place.system())) {
+        if (request.hasSpareCapacity() && !ofRow.isEmpty() && place.system().hasTightPool()) {
             request = request.loaded(); // The first symptom can hide a pool that is too small after the failover.
         }
         return ask(place, ofRow.isEmpty() ? RunPurpose.FIRST_LOOK : RunPurpose.SCREENING, request);
