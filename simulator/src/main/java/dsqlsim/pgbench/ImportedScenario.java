@@ -15,6 +15,8 @@ import java.util.List;
 
 /** A scenario that receives imported transactions. Each of its workloads keeps its region, load, client and routing. */
 final class ImportedScenario {
+    static final String SERIALIZABLE = "serializable";
+
     private static final long DEFAULT_SECONDS = 60;
 
     private final YamlMap file;
@@ -31,9 +33,9 @@ final class ImportedScenario {
         }
     }
 
-    /** Sets a level of {@link LoggedIsolation}. Serializable is a key of the scenario, and the other levels are settings. */
+    /** Sets the isolation level. Serializable is a key of the scenario, and the other levels are settings. */
     void setIsolation(String level) {
-        if (level.equals(LoggedIsolation.SERIALIZABLE)) {
+        if (level.equals(SERIALIZABLE)) {
             file.put("isolation", level);
         } else {
             file.map("settings").put("engine.isolation", level);

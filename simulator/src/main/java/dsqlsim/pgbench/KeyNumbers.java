@@ -131,7 +131,7 @@ final class KeyNumbers {
             } else {
                 Expression term = stride == 1
                         ? part.from()
-                        : call(Builtin.MULTIPLY, plus(part.from(), -range.min[i]), new Literal(stride, 0));
+                        : call(Builtin.MULTIPLY, RowAccess.plus(part.from(), -range.min[i]), new Literal(stride, 0));
                 offset -= stride == 1 ? range.min[i] : 0;
                 variable = variable == null ? term : call(Builtin.ADD, term, variable);
             }
@@ -139,16 +139,7 @@ final class KeyNumbers {
         }
         return variable == null
                 ? constant(offset)
-                : new KeySpan(plus(variable, offset), null, sum.min(), sum.max(), 1, null);
-    }
-
-    static Expression plus(Expression value, long offset) {
-        if (value instanceof Literal literal) {
-            return new Literal(literal.value() + offset, 0);
-        }
-        return offset == 0
-                ? value
-                : call(offset > 0 ? Builtin.ADD : Builtin.SUBTRACT, value, new Literal(Math.abs(offset), 0));
+                : new KeySpan(RowAccess.plus(variable, offset), null, sum.min(), sum.max(), 1, null);
     }
 
     private static KeySpan constant(long value) {

@@ -1,5 +1,7 @@
 package dsqlsim.pgbench;
 
+import static dsqlsim.pgbench.ImportedScenario.SERIALIZABLE;
+
 import dsqlsim.pgbench.LoggedAttempt.AttemptEnding;
 import dsqlsim.pgbench.internal.LoggedEvent.FailureCause;
 import dsqlsim.report.Figures;
@@ -17,7 +19,6 @@ final class LoggedIsolation {
     static final String UNSTATED = "";
     static final String READ_COMMITTED = "read-committed";
     static final String REPEATABLE_READ = "repeatable-read";
-    static final String SERIALIZABLE = "serializable";
 
     /** The levels, with the weakest first. */
     private static final List<String> LEVELS = List.of(READ_COMMITTED, REPEATABLE_READ, SERIALIZABLE);

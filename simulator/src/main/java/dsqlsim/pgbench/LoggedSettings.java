@@ -61,7 +61,7 @@ final class LoggedSettings {
     private static String level(List<String> words, String otherwise) {
         String text = String.join(" ", words).toLowerCase(Locale.ROOT);
         if (text.contains("serializable")) {
-            return LoggedIsolation.SERIALIZABLE;
+            return ImportedScenario.SERIALIZABLE;
         }
         if (text.contains("repeatable")) {
             return LoggedIsolation.REPEATABLE_READ;

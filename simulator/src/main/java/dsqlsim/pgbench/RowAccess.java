@@ -1,6 +1,8 @@
 package dsqlsim.pgbench;
 
+import dsqlsim.expression.Builtin;
 import dsqlsim.expression.Expression;
+import dsqlsim.expression.Expression.Literal;
 import dsqlsim.pgbench.SqlTable.UniqueKey;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +34,17 @@ record RowAccess(String verb, SqlTable table, UniqueKey key, Map<String, List<Ke
         return values.values().stream().anyMatch(List::isEmpty);
     }
 
+    /** Returns the expression of a key value plus a constant. */
+    static Expression plus(Expression value, long offset) {
+        if (value instanceof Literal literal) {
+            return new Literal(literal.value() + offset, 0);
+        }
+        return offset == 0
+                ? value
+                : ScriptVariables.call(
+                        offset > 0 ? Builtin.ADD : Builtin.SUBTRACT, value, new Literal(Math.abs(offset), 0));
+    }
+
     /**
      * One value of a key column, or a range of values.
      *
@@ -42,8 +55,8 @@ record RowAccess(String verb, SqlTable table, UniqueKey key, Map<String, List<Ke
      */
     record KeySpan(Expression from, Expression to, long min, long max, long count, TextKey text) {
         KeySpan plus(long offset) {
-            Expression end = to == null ? null : KeyNumbers.plus(to, offset);
-            return new KeySpan(KeyNumbers.plus(from, offset), end, min + offset, max + offset, count, null);
+            Expression end = to == null ? null : RowAccess.plus(to, offset);
+            return new KeySpan(RowAccess.plus(from, offset), end, min + offset, max + offset, count, null);
         }
 
         @Override

@@ -16,12 +16,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The variables of one script. Constants are substituted. Every other assignment becomes a {@code let} binding with a name of its own,
  * because pgbench can assign a variable twice and a scenario cannot.
  */
-final class ScriptVariables {
+final class ScriptVariables implements SqlVariables {
     private static final String CLIENT_ID = "client_id";
     private static final int DECIMAL_LENGTH_MAX = 1_000;
     /** The builtins that take a decimal as true unless it is zero. Others round it. */
@@ -111,16 +112,16 @@ final class ScriptVariables {
         return current.containsKey(name) || unknown.containsKey(name) || name.equals(CLIENT_ID);
     }
 
-    /** Throws unless a variable is defined, or may be the result of a query. */
-    void requireDefined(String name) {
+    @Override
+    public void requireDefined(String name) {
         if (!isDefined(name) && unnamedQuery == null) {
             throw new UnsupportedSql(
                     "variable :" + name + " is not defined", "set it with \\set or -D " + name + "=VALUE");
         }
     }
 
-    /** Returns the value of a variable that holds text from the command line, or null. */
-    String text(String name) {
+    @Override
+    public @Nullable String text(String name) {
         return texts.get(name);
     }
 

@@ -42,13 +42,13 @@ final class SqlParser {
         return Set.of(list.split(" ", -1));
     }
 
-    static Statement parse(String text, ScriptVariables variables) {
+    static Statement parse(String text, SqlVariables variables) {
         checkCalls(SqlTokens.of(text).rest());
         return parseEitherWay(withPlainVariables(text, variables));
     }
 
     /** Returns true if a statement has valid syntax, whatever functions it calls. */
-    static boolean accepts(String text, ScriptVariables variables) {
+    static boolean accepts(String text, SqlVariables variables) {
         try {
             checkDepth(SqlTokens.of(text).rest());
             parseEitherWay(withPlainVariables(text, variables));
@@ -132,7 +132,7 @@ final class SqlParser {
     }
 
     /** Renames each variable, substitutes those that hold text, and writes each string as a standard literal. */
-    private static String withPlainVariables(String text, ScriptVariables variables) {
+    private static String withPlainVariables(String text, SqlVariables variables) {
         StringBuilder sql = new StringBuilder();
         int start = 0;
         String previous = "";
@@ -163,7 +163,7 @@ final class SqlParser {
         return sql.toString();
     }
 
-    private static String variable(String name, String previous, ScriptVariables variables) {
+    private static String variable(String name, String previous, SqlVariables variables) {
         variables.requireDefined(name);
         String text = variables.text(name);
         if (text == null) {
