@@ -1,5 +1,6 @@
 package dsqlsim.explore;
 
+import dsqlsim.kernel.Durations;
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.world.Geography;
 import dsqlsim.yaml.internal.YamlMap;
@@ -139,6 +140,20 @@ final class Draft {
             nodes.put("shard", shard);
         }
         return nodes;
+    }
+
+    /** Returns the whole milliseconds of a duration such as {@code 1.5s}. */
+    static long millis(String duration) {
+        return (long) exactMillis(duration);
+    }
+
+    static double exactMillis(String duration) {
+        int unit = duration.length();
+        while (!Character.isDigit(duration.charAt(unit - 1))) {
+            unit--;
+        }
+        double number = Double.parseDouble(duration.substring(0, unit));
+        return number * (Durations.unit(duration.substring(unit).strip()) / 1e6);
     }
 
     @SuppressWarnings("unchecked")

@@ -77,7 +77,7 @@ final class FaultDice {
     /** Something goes for good while the system recovers from another fault: the rest has to finish that without it. */
     private Map<String, Object> lastingLoss(Dice one, List<Map<String, Object>> faults) {
         Map<String, Object> other = one.pick("after", faults);
-        long healed = atMs(other) + (other.get("for") instanceof String lasts ? FaultReductions.millis(lasts) : 0);
+        long healed = atMs(other) + (other.get("for") instanceof String lasts ? Draft.millis(lasts) : 0);
         long at = Math.min(lastMs, healed + one.spread("later", 5, 3_000));
         Map.Entry<String, Object> what = kinds.loss(one);
         return Draft.entries("id", "", "at", at + "ms", what.getKey(), what.getValue());

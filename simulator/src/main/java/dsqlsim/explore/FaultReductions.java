@@ -1,6 +1,5 @@
 package dsqlsim.explore;
 
-import dsqlsim.kernel.Durations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,20 +19,6 @@ final class FaultReductions {
             "factor", List.of("x1.25", "x1.5", "x2", "x5", "x10"));
 
     private FaultReductions() {}
-
-    /** Milliseconds of a duration of the language. */
-    static long millis(String duration) {
-        return (long) exactMillis(duration);
-    }
-
-    static double exactMillis(String duration) {
-        int unit = duration.length();
-        while (!Character.isDigit(duration.charAt(unit - 1))) {
-            unit--;
-        }
-        double number = Double.parseDouble(duration.substring(0, unit));
-        return number * (Durations.unit(duration.substring(unit).strip()) / 1e6);
-    }
 
     /** The shortest way to write milliseconds. */
     static String text(long millis) {
@@ -160,10 +145,10 @@ final class FaultReductions {
     static Draft unrolled(Draft draft) {
         Draft copy = draft.copy();
         Map<String, Object> first = copy.list("faults").get(0);
-        long every = millis((String) first.remove("every"));
+        long every = Draft.millis((String) first.remove("every"));
         int count = Integer.parseInt((String) first.remove("count"));
         for (int k = 1; k < count; k++) {
-            String at = text(millis((String) first.get("at")) + k * every);
+            String at = text(Draft.millis((String) first.get("at")) + k * every);
             copy.list("faults").add(plus(plus(first, "at", at), "id", first.get("id") + "-" + (k + 1)));
         }
         return copy;
@@ -198,7 +183,7 @@ final class FaultReductions {
         for (int i = 0; i < faults.size(); i++) {
             fewerTimes(smaller, draft, i);
             Object lasts = faults.get(i).get("for");
-            long now = lasts == null ? Long.MAX_VALUE : millis((String) lasts);
+            long now = lasts == null ? Long.MAX_VALUE : Draft.millis((String) lasts);
             for (long shorter : ROUND) {
                 if (shorter < now) {
                     smaller.add(changed(draft, i, fault -> fault.put("for", text(shorter))));
@@ -214,10 +199,10 @@ final class FaultReductions {
         if (!fault.containsKey("every") || !fault.containsKey("count")) {
             return;
         }
-        long every = millis((String) fault.get("every"));
+        long every = Draft.millis((String) fault.get("every"));
         int count = Integer.parseInt(String.valueOf(fault.get("count")));
         for (int k = 0; k < count; k++) {
-            String at = text(millis((String) fault.get("at")) + k * every);
+            String at = text(Draft.millis((String) fault.get("at")) + k * every);
             smaller.add(changed(draft, index, each -> {
                 each.put("at", at);
                 each.remove("every");
@@ -235,7 +220,7 @@ final class FaultReductions {
         List<Draft> smaller = new ArrayList<>();
         List<Map<String, Object>> faults = draft.list("faults");
         for (int i = 0; i < faults.size(); i++) {
-            long now = millis((String) faults.get(i).get("at"));
+            long now = Draft.millis((String) faults.get(i).get("at"));
             for (long unit : new long[] {1_000, 500, 100}) {
                 for (long at = unit == 1_000 ? 1_000 : now / unit * unit; at < now && at > 0; at += unit) {
                     long time = at;

@@ -86,7 +86,7 @@ final class FaultSequence {
 
     /** A fault comes again and again, as long as there is time. */
     private void again(Map<String, Object> fault, int at, int every) {
-        int lasts = (int) FaultReductions.millis((String) fault.get("for"));
+        int lasts = (int) Draft.millis((String) fault.get("for"));
         int count = Math.min(MOST, (toMs - at - lasts) / every + 1);
         if (count > 1 && lasts < every) {
             fault.put("every", every + "ms");

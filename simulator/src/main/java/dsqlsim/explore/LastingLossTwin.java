@@ -51,8 +51,8 @@ final class LastingLossTwin {
         List.of("expect", "objectives", "stop").forEach(draft::remove);
         if (draft.has("operations")) { // The scenario may be longer than this run.
             draft.list("operations")
-                    .removeIf(each -> each.get("at") instanceof String at
-                            && FaultReductions.exactMillis(at) * 1e6 >= late.toNanos());
+                    .removeIf(each ->
+                            each.get("at") instanceof String at && Draft.exactMillis(at) * 1e6 >= late.toNanos());
         }
         PromptClients.apply(draft, scenario);
         // Connection limits fail attempts in normal operation too.

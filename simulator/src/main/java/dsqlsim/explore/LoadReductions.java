@@ -35,7 +35,7 @@ final class LoadReductions {
         for (int i = 0; i < loads.size(); i++) {
             int index = i;
             double size = Schedules.scheduled(loads.get(i)) ? 0 : size(draft, loads.get(i));
-            long millis = FaultReductions.millis(draft.word("duration"));
+            long millis = Draft.millis(draft.word("duration"));
             for (int clients : new int[] {1, 2, 3, 4, 6, 10, 20, 40}) {
                 if (clients < size) {
                     for (String think : windows(draft, millis)) {
@@ -59,8 +59,8 @@ final class LoadReductions {
     private static List<String> windows(Draft draft, long millis) {
         List<String> windows = new ArrayList<>();
         for (Map<String, Object> fault : draft.list("faults")) {
-            long at = FaultReductions.millis((String) fault.get("at"));
-            long lasts = fault.containsKey("for") ? FaultReductions.millis((String) fault.get("for")) : 1_000;
+            long at = Draft.millis((String) fault.get("at"));
+            long lasts = fault.containsKey("for") ? Draft.millis((String) fault.get("for")) : 1_000;
             long end = Math.min(millis, at + lasts);
             windows.add(window(Math.max(0, at - NEAR_MS), at + NEAR_MS));
             windows.add(window(Math.max(0, end - NEAR_MS), end + NEAR_MS));
@@ -81,7 +81,7 @@ final class LoadReductions {
 
     /** About how many transactions a workload offers. */
     private static double size(Draft draft, Map<String, Object> load) {
-        long millis = FaultReductions.millis(draft.word("duration"));
+        long millis = Draft.millis(draft.word("duration"));
         if (load.containsKey("arrivals")) {
             String rate = (String) load.get("arrivals");
             return Double.parseDouble(rate.substring(0, rate.indexOf('/'))) * millis / 1_000;

@@ -133,7 +133,7 @@ final class Reductions {
     /** Less time, to the end of what is needed. */
     private static List<Draft> shorter(Draft draft) {
         List<Draft> smaller = new ArrayList<>();
-        long now = FaultReductions.millis(draft.word("duration"));
+        long now = Draft.millis(draft.word("duration"));
         for (long shorter : new long[] {500, 1_000, 2_000, 3_000, 5_000, 8_000, 10_000, 12_000, 15_000}) {
             if (shorter < now) {
                 String value = FaultReductions.text(shorter);

@@ -41,7 +41,7 @@ final class ScheduleReductions {
                     Schedules.of(each).forEach(one -> shift(one, shift));
                     each.list("faults").forEach(fault -> shift(fault, shift));
                     timedOperations(each).forEach(operation -> shift(operation, shift));
-                    each.put("duration", FaultReductions.text(FaultReductions.millis(each.word("duration")) - shift));
+                    each.put("duration", FaultReductions.text(Draft.millis(each.word("duration")) - shift));
                     each.remove("warmup");
                 }));
             }
@@ -151,7 +151,7 @@ final class ScheduleReductions {
 
     private static void round(Map<String, Object> transaction, double unitMs) {
         UnaryOperator<String> rounded = time -> {
-            double millis = FaultReductions.exactMillis(time);
+            double millis = Draft.exactMillis(time);
             boolean leave = millis % unitMs == 0 || millis < unitMs;
             return leave ? time : Schedules.time((long) (Math.rint(millis / unitMs) * unitMs * 1e6));
         };

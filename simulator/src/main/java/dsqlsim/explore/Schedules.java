@@ -86,7 +86,7 @@ final class Schedules {
 
     /** When a transaction is offered, in milliseconds. */
     static double at(Map<String, Object> transaction) {
-        return FaultReductions.exactMillis((String) transaction.get("at"));
+        return Draft.exactMillis((String) transaction.get("at"));
     }
 
     /** A draft with only some of the scheduled transactions, by their place among {@link #of all}. */

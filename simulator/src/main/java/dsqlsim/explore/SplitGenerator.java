@@ -194,10 +194,10 @@ final class SplitGenerator {
     private List<Long> atExistingFaults(Dice dice, List<Growth> growths) {
         List<Long> changes = new ArrayList<>();
         for (Map<String, Object> fault : draft.list("faults")) {
-            long at = FaultReductions.millis((String) fault.get("at"));
+            long at = Draft.millis((String) fault.get("at"));
             changes.add(at);
             if (fault.get("for") instanceof String lasts) {
-                changes.add(at + FaultReductions.millis(lasts));
+                changes.add(at + Draft.millis(lasts));
             }
         }
         List<Long> moments = new ArrayList<>();

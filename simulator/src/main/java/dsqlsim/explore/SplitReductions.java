@@ -37,8 +37,7 @@ final class SplitReductions {
     }
 
     private static void addRoundTimes(List<Draft> smaller, Draft draft, int index) {
-        double atMs =
-                FaultReductions.exactMillis((String) operation(draft, index).get("at"));
+        double atMs = Draft.exactMillis((String) operation(draft, index).get("at"));
         for (long unit : ROUND_MS) {
             long rounded = (long) atMs / unit * unit;
             if (rounded > 0 && rounded < atMs) {

@@ -64,7 +64,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
     }
 
     private static String later(Object time, long seconds) {
-        return FaultReductions.text(FaultReductions.millis((String) time) + 1_000 * seconds);
+        return FaultReductions.text(Draft.millis((String) time) + 1_000 * seconds);
     }
 
     @Override
@@ -102,7 +102,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
             // Only a generated length is free. That of a standard row is part of its objective.
             if (faults.get(i).get("for") instanceof String length
                     && (!kind.equals(cell.kind()) || kind.equals("flapping"))) {
-                for (long millis = 1_000; millis < FaultReductions.millis(length); millis *= 2) {
+                for (long millis = 1_000; millis < Draft.millis(length); millis *= 2) {
                     Draft shorter = from.copy();
                     shorter.list("faults").get(i).put("for", FaultReductions.text(millis));
                     smaller.add(shorter);
