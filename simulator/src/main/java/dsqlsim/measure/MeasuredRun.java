@@ -7,21 +7,29 @@ import dsqlsim.measure.internal.ScenarioTraits;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The facts of a finished run that explain its outages.
  *
  * @param queues by name, the occupancy of the queues inside the database
- * @param counts the source of commit latencies
  */
 record MeasuredRun(
         List<Mark> marks,
         List<BlockedPeriod> blocked,
         Map<String, Occupancy> queues,
-        ClientCounts counts,
+        CommitLatencies commitLatencies,
         ScenarioTraits traits,
         IntUnaryOperator regionOfNode,
         LoadScale scale) {
+
+    /** The commit latencies that the clients measured. */
+    @FunctionalInterface
+    interface CommitLatencies {
+        /** Returns the median of a workload in a phase, in seconds, or null if it has no commit. */
+        @Nullable
+        Double median(int workload, int phase);
+    }
 
     /** Conflicts that are no more frequent than without faults explain no outage. */
     WaitEvidence waits(MeasuredSeries series, ServiceOutage outage) {

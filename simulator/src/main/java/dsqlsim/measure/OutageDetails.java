@@ -19,7 +19,6 @@ import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.ServiceReturn;
 import dsqlsim.report.internal.RecoveryPhase;
-import dsqlsim.txn.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -320,10 +319,7 @@ final class OutageDetails {
         int workload = series.id().workload();
         return workload < 0 || !series.id().operation().equals("write")
                 ? null
-                : evidence.counts()
-                        .of(workload, phase)
-                        .latency(Operation.COMMIT)
-                        .quantile(50);
+                : evidence.commitLatencies().median(workload, phase);
     }
 
     private static double fraction(double part, double whole) {

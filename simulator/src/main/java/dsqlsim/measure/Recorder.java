@@ -454,7 +454,14 @@ public final class Recorder implements Observer {
 
     private MeasuredRun evidence() {
         return new MeasuredRun(
-                marks.all(), blockers.periods(), router.waits.queues, clients, traits, regionOfNode, scale);
+                marks.all(),
+                blockers.periods(),
+                router.waits.queues,
+                (workload, phase) ->
+                        clients.of(workload, phase).latency(Operation.COMMIT).quantile(50),
+                traits,
+                regionOfNode,
+                scale);
     }
 
     /** The times at which an entry of the plan was injected; none for a response to another fault. */
