@@ -41,6 +41,6 @@ final class DoubtText {
         String requests = series.carriesTransactions() ? series.operation() + "s" : "connection attempts";
         return series.workload() < 0
                 ? requests + " from " + plan.regions().get(series.place())
-                : requests + " of " + plan.nameOf(series);
+                : requests + " of " + PlanQueries.seriesName(plan, series);
     }
 }

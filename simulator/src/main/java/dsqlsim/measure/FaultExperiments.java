@@ -92,7 +92,7 @@ final class FaultExperiments {
         for (int fault : order) {
             Set<Integer> later = later(fault);
             boolean doubtful = audit.loss(fault).count() > 0 && overlapsLater(fault, later);
-            Recorder control = doubtful && !plan.faults().get(fault).isMistake() ? control(later) : null;
+            Recorder control = doubtful && !PlanQueries.isMistake(plan.faults().get(fault)) ? control(later) : null;
             if (control != null && control.audit.loss(fault).count() == 0) {
                 order.stream()
                         .filter(each -> later.contains(each)

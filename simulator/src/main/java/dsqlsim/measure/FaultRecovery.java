@@ -71,7 +71,7 @@ record FaultRecovery(
             long at = each.at();
             exposures.add(new Exposure(each, series.firstRequest(at) - at, run.firstRequest(at) - at));
             pauses.add(series.pause(at, 0));
-            if (entry.isMistake() && id.carriesTransactions()) {
+            if (PlanQueries.isMistake(entry) && id.carriesTransactions()) {
                 charged = charged.spanning(each, series.profile());
             }
         }
@@ -150,7 +150,7 @@ record FaultRecovery(
                 .map(each -> new FailingLoad(
                         each.normal().sample().share(),
                         entry().servedShare(),
-                        run.plan().nameOf(each.id()),
+                        PlanQueries.seriesName(run.plan(), each.id()),
                         each.id().operation(),
                         each.normal().queueGrows(),
                         each.normal().cause(),

@@ -1,6 +1,5 @@
 package dsqlsim.measure;
 
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -97,24 +96,6 @@ public record MeasurePlan(
         public FaultEntry(String id, String kind, String description, String disruption, long withinNanos) {
             this(id, kind, description, disruption, withinNanos, true, DEFAULT_SERVED_SHARE, NONE, null);
         }
-
-        boolean isMistake() {
-            return kind.equals("bad-write") || kind.equals("drop-table");
-        }
-
-        /** Returns true if the objective is below a second. Requests are then judged in windows as short as the latency margin. */
-        boolean isFine() {
-            return rtoNanos > 0 && rtoNanos < OutageRules.RULES.windowNanos();
-        }
-
-        /** True if both define outages in the same way. */
-        boolean servesAlike(FaultEntry other) {
-            return servedRules().equals(other.servedRules());
-        }
-
-        List<Object> servedRules() {
-            return List.of(withinNanos, isFine(), slowIsServed, servedShare);
-        }
     }
 
     public MeasurePlan {
@@ -132,39 +113,6 @@ public record MeasurePlan(
             List<MeasuredWorkload> workloads,
             List<FaultEntry> faults) {
         this(durationNanos, warmupNanos, stopAttempts, regions, workloads, faults, Engine.OTHER);
-    }
-
-    /** The number of kinds of request: first the connections of each workload, then the transactions of each mix. */
-    int kinds() {
-        return workloads.size()
-                + workloads.stream().mapToInt(MeasuredWorkload::kinds).sum();
-    }
-
-    /** The index of the first fault that defines outages in the same way as the given one. */
-    int firstAlike(int fault) {
-        int first = 0;
-        while (!faults.get(first).servesAlike(faults.get(fault))) {
-            first++;
-        }
-        return first;
-    }
-
-    /** The name of a series of one workload: {@code workload}, or {@code workload/transaction}. */
-    String nameOf(SeriesId series) {
-        String workload = workloads.get(series.workload()).name();
-        return series.transaction() == null ? workload : workload + "/" + series.transaction();
-    }
-
-    /** By kind of request, the latency from which it cannot count as slow service. */
-    long[] timeouts() {
-        long[] all = new long[kinds()];
-        int kind = workloads.size();
-        for (int w = 0; w < workloads.size(); w++) {
-            all[w] = Math.min(OutageRules.RULES.slowestNanos(), workloads.get(w).timeoutNanos);
-            Arrays.fill(all, kind, kind + workloads.get(w).kinds, all[w]);
-            kind += workloads.get(w).kinds;
-        }
-        return all;
     }
 
     /** True if the run ends at a time that is known in advance. */

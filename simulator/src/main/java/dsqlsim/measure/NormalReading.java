@@ -75,16 +75,15 @@ final class NormalReading {
         }
         long leastNanos =
                 Math.max(firstFault, Math.min(main.runEnd(), main.plan().warmupNanos() + TREND_NANOS));
-        List<?> rules = main.plan().faults().stream()
-                .map(MeasurePlan.FaultEntry::servedRules)
-                .toList();
+        List<?> rules =
+                main.plan().faults().stream().map(PlanQueries::servedRules).toList();
         List<Object> inputs = List.of(normal.inputs(), main.plan().workloads(), rules, leastNanos);
         synchronized (READINGS) {
             if (READINGS.containsKey(inputs)) {
                 return READINGS.get(inputs);
             }
         }
-        List<List<NormalService>> reading = read(normal.simulate(leastNanos).withoutFaults, NormalService::of);
+        List<List<NormalService>> reading = read(normal.simulate(leastNanos).outagesWithoutFaults(), NormalService::of);
         synchronized (READINGS) {
             READINGS.put(inputs, reading);
             if (READINGS.size() > REMEMBERED_SYSTEMS) {

@@ -268,7 +268,7 @@ final class OutageDetails {
         Period period = part.period();
         // The steps of a restore say when the damage ends, but not what it is.
         ServiceOutage explained =
-                entry.isMistake() && id.carriesTransactions() ? part.endingAt(FaultWindows.NEVER) : part;
+                PlanQueries.isMistake(entry) && id.carriesTransactions() ? part.endingAt(FaultWindows.NEVER) : part;
         RecoveryParts phases = parts(series, explained, marks(series, period, degraded.charge.causes()));
         String kind = phases.longest();
         ServiceGrid grid = series.grid();

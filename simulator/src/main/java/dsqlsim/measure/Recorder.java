@@ -86,7 +86,7 @@ public final class Recorder implements Observer {
     private NormalRun normal;
 
     /** The judged requests, by fault. Null until {@link #finishWithoutFaults}. */
-    List<RunOutages> withoutFaults;
+    private List<RunOutages> withoutFaults;
 
     public Recorder(MeasurePlan plan, Survivors survivors) {
         this.plan = plan;
@@ -450,6 +450,11 @@ public final class Recorder implements Observer {
     /** Ends a {@link NormalRun}, in place of {@link #finish}. */
     public void finishWithoutFaults(long now) {
         withoutFaults = router.finish(now, evidence(), null);
+    }
+
+    /** Returns the judged requests by fault, after {@link #finishWithoutFaults}. The type of the result is not API. */
+    List<RunOutages> outagesWithoutFaults() {
+        return withoutFaults;
     }
 
     private MeasuredRun evidence() {

@@ -119,21 +119,22 @@ final class RecoverySeries {
         // A transaction type that hardly ran before the fault has no usual latency.
         boolean lenient = id.transaction() != null && !before.known() && fault.slowIsServed();
         long margin = lenient ? Math.max(fault.withinNanos(), RULES.lastingNanos()) : fault.withinNanos();
-        if (fault.isFine() && id.carriesConnections()) {
+        if (PlanQueries.hasSubSecondRto(fault) && id.carriesConnections()) {
             // The time to connect usually varies by more than a fine margin. A transaction that waits for it is still
             // late.
             margin = Math.max(margin, RULES.windowNanos());
         }
-        LatencyLimits limits = new LatencyLimits(fault.withinNanos(), margin, before, plan.kinds());
+        LatencyLimits limits = new LatencyLimits(fault.withinNanos(), margin, before, PlanQueries.requestKinds(plan));
         // A longer window would hide the few failures of a rare workload.
         long window = id.carriesTransactions()
                 ? Math.min(
-                        before.windowNanos(fault.isFine() ? fault.withinNanos() : RULES.windowNanos()),
+                        before.windowNanos(
+                                PlanQueries.hasSubSecondRto(fault) ? fault.withinNanos() : RULES.windowNanos()),
                         RULES.lastingNanos())
                 : before.windowNanos();
         double share = Math.min(RULES.windowShare(), fault.servedShare());
         SlowPeriods slow = new SlowPeriods(
-                log, limits, windows, before.windowNanos(), fault.slowIsServed() ? plan.timeouts() : null);
+                log, limits, windows, before.windowNanos(), fault.slowIsServed() ? PlanQueries.timeouts(plan) : null);
         long origin = log.first() < log.next() ? Math.min(log.start(log.first()), windows.next(0)) : windows.next(0);
         ServiceGrid grid = new ServiceGrid(origin, id.clients(), before.rate());
         SearchRules rules =
@@ -245,7 +246,7 @@ final class RecoverySeries {
 
     private Measurement measurement(FaultEntry fault) {
         return measurements.stream()
-                .filter(each -> each.rules.servesAlike(fault))
+                .filter(each -> PlanQueries.haveSameRules(each.rules, fault))
                 .findFirst()
                 .orElse(null);
     }

@@ -72,7 +72,8 @@ final class RequestRouter {
         this.windows = windows;
         this.firstWrite = firstWrite;
         this.marginNanos = plan.faults().stream()
-                .mapToLong(each -> each.withinNanos() / (each.isFine() ? StallFinder.FINE_STEPS : 1))
+                .mapToLong(
+                        each -> each.withinNanos() / (PlanQueries.hasSubSecondRto(each) ? StallFinder.FINE_STEPS : 1))
                 .min()
                 .orElse(0);
         this.progress = plan.workloads().stream()
@@ -84,7 +85,7 @@ final class RequestRouter {
         this.writesRecovered = new boolean[plan.faults().size()];
         this.firstKind = new int[plan.workloads().size()];
         this.origins = byPlace(SeriesSource.REGION);
-        this.subsets = new RecoverySeries[plan.kinds()][][];
+        this.subsets = new RecoverySeries[PlanQueries.requestKinds(plan)][][];
         int kinds = firstKind.length;
         for (int w = 0; w < firstKind.length; w++) {
             firstKind[w] = kinds;
@@ -381,7 +382,7 @@ final class RequestRouter {
     /** {@code normal} is null if the time before the first fault stands for normal operation. */
     private List<RunOutages> judged(long end, MeasuredRun evidence, List<List<NormalService>> normal) {
         List<Integer> alike = IntStream.range(0, plan.faults().size())
-                .mapToObj(plan::firstAlike)
+                .mapToObj(fault -> PlanQueries.firstWithSameRules(plan, fault))
                 .toList();
         Map<Integer, List<MeasuredSeries>> finished = new TreeMap<>();
         alike.forEach(fault -> finished.put(fault, new ArrayList<>()));

@@ -16,7 +16,7 @@ final class TransactionTypeWarnings {
         for (int fault = 0; fault < plan.faults().size(); fault++) {
             FaultEntry entry = plan.faults().get(fault);
             List<String> untested = recoveries.of(fault).untestedTypes().stream()
-                    .map(plan::nameOf)
+                    .map(id -> PlanQueries.seriesName(plan, id))
                     .distinct()
                     .toList();
             if (!untested.isEmpty() && entry.rtoNanos() != MeasurePlan.NONE) {

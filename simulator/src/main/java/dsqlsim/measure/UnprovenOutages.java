@@ -29,7 +29,7 @@ record UnprovenOutages(RunOutages run, int fault) {
                 found = found.or(() -> undecidedShare(series, injection, entry.rtoNanos(), each -> true))
                         .or(() -> undecidedShare(series, injection, entry.rtoNanos(), UnprovenOutages::isDistinct));
             }
-            if (entry.isFine()
+            if (PlanQueries.hasSubSecondRto(entry)
                     && clients.stream()
                             .anyMatch(each -> each.series().operation().equals("write"))) {
                 found = found.or(() -> unseenPause(injection, entry.rtoNanos()));
