@@ -49,12 +49,12 @@ public record Request(
         this(seed, runs, nanos, budget, bug, base, architecture, untilFound, verify, threads, null);
     }
 
-    /** True if it is DSQL that is explored. */
+    /** Returns true if the architecture under test is DSQL. */
     boolean dsql() {
         return design().family() == Family.DSQL;
     }
 
-    /** The design; one of DSQL's where none is given. */
+    /** Returns the architecture under test. Default: multi-region DSQL. */
     Architecture design() {
         return architecture == null
                 ? Architectures.of(Family.DSQL, true)

@@ -264,7 +264,7 @@ final class Shrinker {
         /** The numbers of a workload's transactions that the first sentence of the evidence names. */
         private Set<String> numbersNamed(int workload) {
             Set<String> numbers = new TreeSet<>();
-            Matcher matcher = ViolationStory.ATTEMPT.matcher(
+            Matcher matcher = Violation.ATTEMPT.matcher(
                     shrinker.evidence().stream().findFirst().orElse(""));
             while (matcher.find()) {
                 long attempt = Long.parseLong(matcher.group(1));

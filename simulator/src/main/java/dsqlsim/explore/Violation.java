@@ -2,6 +2,7 @@ package dsqlsim.explore;
 
 import java.io.Serializable;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Something that must not be.
@@ -26,6 +27,9 @@ record Violation(String check, String anomaly, List<String> evidence) implements
 
     /** The anomaly of a survivable fault during which no client is served. */
     static final String NO_SERVICE_MEANWHILE = "no-service-meanwhile";
+
+    /** Matches the id of an attempt in the evidence, such as {@code #65537}. */
+    static final Pattern ATTEMPT = Pattern.compile("#(\\d+)");
 
     Violation {
         evidence = List.copyOf(evidence);

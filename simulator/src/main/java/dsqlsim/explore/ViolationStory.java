@@ -16,13 +16,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** A violation, told: which transactions, which values, which times, and which fault made it possible. */
 public final class ViolationStory {
-    /** Attempts in evidence: {@code #65537}. */
-    static final Pattern ATTEMPT = Pattern.compile("#(\\d+)");
-
     private static final int NAMED_MAX = 12;
 
     private final Scenario scenario;
@@ -97,7 +93,7 @@ public final class ViolationStory {
     private void name() {
         for (Violation each : violations) {
             for (String sentence : each.evidence()) {
-                Matcher matcher = ATTEMPT.matcher(sentence);
+                Matcher matcher = Violation.ATTEMPT.matcher(sentence);
                 while (matcher.find()) {
                     name(Long.parseLong(matcher.group(1)));
                 }
@@ -115,7 +111,8 @@ public final class ViolationStory {
     }
 
     private String named(String sentence) {
-        return ATTEMPT.matcher(sentence)
+        return Violation.ATTEMPT
+                .matcher(sentence)
                 .replaceAll(found -> names.getOrDefault(Long.valueOf(found.group(1)), found.group()));
     }
 

@@ -44,6 +44,7 @@ public record ImportOptions(
         this(scale, defines, clients, rate, seconds, maxTries, true, maxTries != 1);
     }
 
+    /** Returns true if no rate is given, so that each client starts a transaction when its last one ends. */
     boolean isClosedLoop() {
         return rate == 0;
     }
