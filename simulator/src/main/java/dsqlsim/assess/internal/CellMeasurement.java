@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.TransactionType;
@@ -206,6 +207,7 @@ public record CellMeasurement(
     }
 
     /** Returns true if the database passed, and only the missing place of the application keeps the target from passing. */
+    @JsonIgnore
     boolean isUnplaced() {
         return lacksPlace;
     }
@@ -225,6 +227,7 @@ public record CellMeasurement(
     }
 
     /** Returns true if the run ended before its outage or its data loss did, although something could still end them. */
+    @JsonIgnore
     boolean isCutShort() {
         return effect != null
                 && (effect.downtime().is(ExtentKind.AT_LEAST)
