@@ -122,7 +122,7 @@ class ArchitectureTest {
     void whatAllDesignsShareKnowsNoEngine() {
         noClasses()
                 .that()
-                .resideInAnyPackage("dsqlsim.architecture", "dsqlsim.architecture.dsql")
+                .resideInAnyPackage("dsqlsim.architecture", "dsqlsim.architecture.dsql..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("dsqlsim.engine..")

@@ -2,9 +2,12 @@ package dsqlsim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.Multimaps;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -14,15 +17,26 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /**
- * The change that makes a mutant. A line "in package/Class" selects a source file, by default of DSQL. Lines after "-" must occur once in
- * it, and lines after "+" replace them.
+ * The change that makes a mutant. A line "in Class" selects the only source file of that name in the simulator or the reports. Lines
+ * after "-" must occur once in it, and lines after "+" replace them.
  */
 public record SourcePatch(List<String> changes) {
-    private static final Path PACKAGES = Path.of("src/main/java/dsqlsim");
-    private static final Path SOURCES = PACKAGES.resolve("architecture/dsql");
+    private static final ImmutableListMultimap<String, Path> SOURCES_BY_NAME = sourcesByName();
+
+    private static ImmutableListMultimap<String, Path> sourcesByName() {
+        try (Stream<Path> simulator = Files.walk(Path.of("src/main/java"));
+                Stream<Path> reports = Files.walk(Path.of("../reports/src/main/java"))) {
+            return Multimaps.index(
+                    Stream.concat(simulator, reports).iterator(),
+                    file -> file.getFileName().toString());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /** Compiles the changed sources in a folder, and returns a loader of the mutated program. */
     public URLClassLoader load(Path folder) throws IOException {
@@ -37,10 +51,11 @@ public record SourcePatch(List<String> changes) {
         Path file = null;
         for (int i = 0; i < changes.size(); ) {
             if (changes.get(i).startsWith("in ")) {
-                String type = changes.get(i++).substring(3) + ".java";
-                Path source = type.contains("/") ? PACKAGES.resolve(type) : SOURCES.resolve(type);
-                file = folder.resolve(source.getFileName());
-                written.add(Files.copy(source, file));
+                String name = changes.get(i++).substring(3) + ".java";
+                List<Path> sources = SOURCES_BY_NAME.get(name);
+                assertThat(sources).as("source files named " + name).hasSize(1);
+                file = folder.resolve(name);
+                written.add(Files.copy(sources.get(0), file));
             }
             List<String> old = marked("-", i);
             List<String> now = marked("+", i + old.size());

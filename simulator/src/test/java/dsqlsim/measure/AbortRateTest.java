@@ -47,11 +47,10 @@ public class AbortRateTest {
         }
     }
 
-    private static final String REPORTS = "../../../../../reports/src/main/java/dsqlsim/report/";
     private static final List<Mutant> MUTANTS = List.of(
-            new Mutant("checkSeeds", 0, 40, REPORTS + "internal/AbortSample", "Math.min(most, effective)", "attempts"),
-            new Mutant("checkSeeds", 0, 10, REPORTS + "SettledState", "return apart ?", "return true ?"),
-            new Mutant("checkReads", 1, 30, "workload/RowDraws", "(drawn + transaction.reads())", "drawn"),
+            new Mutant("checkSeeds", 0, 40, "AbortSample", "Math.min(most, effective)", "attempts"),
+            new Mutant("checkSeeds", 0, 10, "SettledState", "return apart ?", "return true ?"),
+            new Mutant("checkReads", 1, 30, "RowDraws", "(drawn + transaction.reads())", "drawn"),
             new Mutant("checkClocks", 1, 60, "ClockLead", "own + Math.max(own, host)", "0"),
             new Mutant("checkClocks", 1, 60, "ClockLead", "Math.max(own, host)", "own"));
 
