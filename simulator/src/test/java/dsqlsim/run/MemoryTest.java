@@ -35,7 +35,7 @@ class MemoryTest {
     void fourTimesTheTimeKeepsNoMore() {
         Map<String, Long> shorter = after("150s");
         Map<String, Long> longer = after("600s");
-        assertThat(longer).containsKey("dsqlsim.architecture.dsql.Log.entries.pages");
+        assertThat(longer).containsKey("dsqlsim.architecture.dsql.internal.journal.Log.entries.pages");
         longer.forEach((name, words) -> {
             if (BOUNDED.stream().noneMatch(name::contains)) {
                 long before = shorter.getOrDefault(name, 0L);

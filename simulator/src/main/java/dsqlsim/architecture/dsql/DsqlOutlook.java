@@ -1,6 +1,12 @@
 package dsqlsim.architecture.dsql;
 
 import dsqlsim.architecture.Outlook;
+import dsqlsim.architecture.dsql.internal.cluster.Config;
+import dsqlsim.architecture.dsql.internal.cluster.Layout;
+import dsqlsim.architecture.dsql.internal.controlplane.ControlPlane;
+import dsqlsim.architecture.dsql.internal.controlplane.ServiceMeter;
+import dsqlsim.architecture.dsql.internal.queryprocessor.QueryProcessor;
+import dsqlsim.architecture.dsql.internal.storage.StorageReplica;
 import dsqlsim.txn.internal.Deadline;
 import dsqlsim.txn.internal.Deadline.DeadlineKind;
 import dsqlsim.txn.internal.Deadline.Threat;

@@ -1,5 +1,15 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.architecture.dsql.internal.adjudicator.Adjudicator;
+import dsqlsim.architecture.dsql.internal.adjudicator.Leader;
+import dsqlsim.architecture.dsql.internal.cluster.Layout;
+import dsqlsim.architecture.dsql.internal.cluster.RowClaims;
+import dsqlsim.architecture.dsql.internal.cluster.ShardMap;
+import dsqlsim.architecture.dsql.internal.crossbar.Crossbar;
+import dsqlsim.architecture.dsql.internal.journal.Entry;
+import dsqlsim.architecture.dsql.internal.journal.Journal;
+import dsqlsim.architecture.dsql.internal.journal.Log;
+import dsqlsim.architecture.dsql.internal.storage.StorageReplica;
 import dsqlsim.txn.Attempt;
 import dsqlsim.world.Node;
 import java.util.ArrayList;

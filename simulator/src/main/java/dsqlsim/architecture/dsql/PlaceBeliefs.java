@@ -1,6 +1,12 @@
 package dsqlsim.architecture.dsql;
 
 import dsqlsim.architecture.Deployment.Belief;
+import dsqlsim.architecture.dsql.internal.adjudicator.Adjudicator;
+import dsqlsim.architecture.dsql.internal.cluster.DsqlNode;
+import dsqlsim.architecture.dsql.internal.cluster.Layout;
+import dsqlsim.architecture.dsql.internal.controlplane.ControlPlane;
+import dsqlsim.architecture.dsql.internal.crossbar.Crossbar;
+import dsqlsim.architecture.dsql.internal.journal.Journal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,9 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.architecture.dsql.internal.cluster.Evidence;
+import dsqlsim.architecture.dsql.internal.cluster.Layout;
+import dsqlsim.architecture.dsql.internal.journal.Journal;
+
 /**
  * The rules on the disks of a journal's replicas together: whichever quorum elected a leader now, it would have all that was decided and begin above
  * all that was promised. So a mistake shows when it is made, and not only if just that quorum comes to vote.

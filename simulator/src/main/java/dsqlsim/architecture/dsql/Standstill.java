@@ -1,6 +1,19 @@
 package dsqlsim.architecture.dsql;
 
 import dsqlsim.architecture.Deployment.Waiting;
+import dsqlsim.architecture.dsql.internal.adjudicator.Adjudicator;
+import dsqlsim.architecture.dsql.internal.adjudicator.Leader;
+import dsqlsim.architecture.dsql.internal.cluster.Config;
+import dsqlsim.architecture.dsql.internal.cluster.DsqlNode;
+import dsqlsim.architecture.dsql.internal.cluster.Layout;
+import dsqlsim.architecture.dsql.internal.controlplane.ControlPlane;
+import dsqlsim.architecture.dsql.internal.crossbar.Crossbar;
+import dsqlsim.architecture.dsql.internal.journal.Journal;
+import dsqlsim.architecture.dsql.internal.queryprocessor.QueryProcessor;
+import dsqlsim.architecture.dsql.internal.storage.PartitionMap;
+import dsqlsim.architecture.dsql.internal.storage.StorageChange;
+import dsqlsim.architecture.dsql.internal.storage.StorageReplica;
+import dsqlsim.architecture.dsql.internal.storage.StorageRules;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

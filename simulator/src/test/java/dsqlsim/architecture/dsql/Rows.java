@@ -1,5 +1,8 @@
 package dsqlsim.architecture.dsql;
 
+import dsqlsim.architecture.dsql.internal.cluster.Config;
+import dsqlsim.architecture.dsql.internal.cluster.Layout;
+import dsqlsim.architecture.dsql.internal.journal.Entry;
 import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
 import dsqlsim.world.Geography;
@@ -7,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 
 /** Entries for tests of parts that hold them: of shard 0 of 1, with the time and sequence asked for. */
-final class Rows {
+public final class Rows {
     private static final int[] NONE = {};
     private static final Config DEFAULTS = config(Map.of());
 
     private Rows() {}
 
-    static Layout layout(Map<String, String> overrides) {
+    public static Layout layout(Map<String, String> overrides) {
         return layout(config(overrides));
     }
 
@@ -26,11 +29,11 @@ final class Rows {
         return new Layout(geography, config, 1, 1);
     }
 
-    static Entry entry(long epoch, long sequence, long timestamp, int... rows) {
+    public static Entry entry(long epoch, long sequence, long timestamp, int... rows) {
         return entryOf(0, epoch, sequence, timestamp, rows);
     }
 
-    static Entry entryOf(int shard, long epoch, long sequence, long timestamp, int... rows) {
+    public static Entry entryOf(int shard, long epoch, long sequence, long timestamp, int... rows) {
         return layout(DEFAULTS)
                 .entries
                 .create(shard, epoch, sequence, timestamp, 1000 * epoch + sequence, rows, NONE, NONE, 1);

@@ -4,6 +4,7 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Connection;
 import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.PassiveClient;
+import dsqlsim.architecture.dsql.internal.adjudicator.MessageWords;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.kernel.Simulation;
 import dsqlsim.ledger.Preset;
@@ -35,7 +36,7 @@ import java.util.Set;
  * A small deployment that does what a transcript commands, and says which messages arrive and what its parts become. Clocks are exact;
  * a message takes 1 ms to another zone and 10 ms to another region.
  */
-final class SteppedWorld implements Observer, Traffic {
+public final class SteppedWorld implements Observer, Traffic {
     private static final long MS = 1_000_000L;
     private static final long SECOND = 1_000 * MS;
 
@@ -209,7 +210,7 @@ final class SteppedWorld implements Observer, Traffic {
                 .orElseThrow(() -> new IllegalArgumentException("no node " + name + " among " + world.nodes()));
     }
 
-    static long nanos(String duration) {
+    public static long nanos(String duration) {
         return (long) (Double.parseDouble(duration.replaceAll("[a-z]+$", ""))
                 * (duration.endsWith("ms") ? MS : duration.endsWith("s") ? SECOND : 1));
     }

@@ -1,0 +1,174 @@
+package dsqlsim.architecture.dsql.internal.adjudicator;
+
+import dsqlsim.architecture.dsql.internal.adjudicator.CommitMessages.Certify;
+import dsqlsim.architecture.dsql.internal.adjudicator.CommitMessages.PeerConfirmation;
+import dsqlsim.architecture.dsql.internal.adjudicator.CommitOutcome.Committed;
+import dsqlsim.architecture.dsql.internal.cluster.Config;
+import dsqlsim.architecture.dsql.internal.cluster.Kinds;
+import dsqlsim.architecture.dsql.internal.journal.Entry;
+import dsqlsim.architecture.dsql.internal.journal.Journal;
+import dsqlsim.ledger.PlantedBug;
+import dsqlsim.world.Timer;
+import dsqlsim.world.World;
+import java.util.ArrayDeque;
+
+/** A leader's appends on their way to an answer: first until a quorum holds them, then until their timestamp has surely passed. */
+public final class Acknowledgements {
+    private final Adjudicator self;
+    private final Leader leader;
+    private final World world;
+    private final Config config;
+    private final ArrayDeque<Pending> undecided = new ArrayDeque<>();
+    private final ArrayDeque<Pending> awaitingClock = new ArrayDeque<>();
+    private final Timer clockTimer;
+    private boolean any;
+
+    Acknowledgements(Adjudicator self, Leader leader) {
+        this.self = self;
+        this.leader = leader;
+        this.world = self.world();
+        this.config = self.config();
+        this.clockTimer = new Timer(self, Kinds.TIMER, this::acknowledgePast);
+    }
+
+    /** What no quorum holds yet, oldest first. */
+    public ArrayDeque<Pending> undecided() {
+        return undecided;
+    }
+
+    /** The leader serves under a new epoch: its next answer is the first. */
+    void begin() {
+        any = false;
+    }
+
+    void stop() {
+        clockTimer.cancel();
+    }
+
+    /** A quorum holds the log up to where the leader is durable now. */
+    void settle(ClockLead lead) {
+        long now = world.now();
+        while (!undecided.isEmpty() && undecided.peek().entry.sequence <= leader.durable()) {
+            Pending pending = undecided.poll();
+            pending.durableAt = now;
+            lead.sample(now - pending.appendedAt);
+            awaitingClock.add(pending);
+        }
+        Pending next = undecided.peek();
+        self.rule(next == null || next.entry.sequence > leader.durable(), "settles-all-that-is-durable");
+        acknowledgePast();
+    }
+
+    /** Whether a replica that ends before an entry should have had it when it answered what was sent at a time. */
+    boolean appendedBefore(long sequence, long sentAt) {
+        for (Pending each : undecided) {
+            if (each.entry.sequence == sequence) {
+                return each.appendedAt < sentAt;
+            }
+        }
+        return true;
+    }
+
+    /** Acknowledges what is durable and has surely passed in true time. */
+    private void acknowledgePast() {
+        if (!awaitingClock.isEmpty() && !self.clock.usable()) {
+            self.stepDown(Adjudicator.CLOCK_GONE);
+            return;
+        }
+        long earliest = self.clock.earliest();
+        while (!awaitingClock.isEmpty()) {
+            Pending next = awaitingClock.peek();
+            if (next.entry.timestamp >= earliest && !config.bug(PlantedBug.NO_COMMIT_WAIT)) {
+                clockTimer.set(self.clock.untilEarliestExceeds(next.entry.timestamp));
+                return;
+            }
+            awaitingClock.poll();
+            long now = world.now();
+            self.rule(self.clock.usable(), "acknowledges-by-a-usable-clock");
+
+            if (!next.entry.isSplit()) {
+                world.observer().commitWaited(self.shard, next.durableAt - next.appendedAt, now - next.durableAt, now);
+            }
+            answer(next);
+        }
+    }
+
+    void answer(Pending pending) {
+        Certify request = pending.request;
+        if (request == null) {
+            return;
+        }
+        self.atLeast(leader.durable(), pending.entry.sequence, "acknowledges-what-is-durable");
+        self.atLeast(self.clock.earliest(), pending.entry.timestamp + 1, "acknowledges-what-is-past");
+        boolean past = pending.entry.timestamp < world.now();
+        self.rule(past || self.clock.error() > 0, "acknowledges-nothing-that-is-to-come");
+        noteFirst();
+        Committed outcome = new Committed(pending.entry.timestamp, pending.entry.sequence);
+        Journal peer = leader.followers().distantPeer(request.round > request.tryNumber);
+        if (peer != null && request.request.host().region == self.region) {
+            world.send(self, peer, new PeerConfirmation(request, leader.epoch(), outcome));
+        } else {
+            leader.certifier().reply(request, outcome);
+        }
+    }
+
+    private void noteFirst() {
+        if (!any) {
+            any = true;
+            world.observer().acknowledged(self.shard, leader.epoch(), world.now());
+        }
+    }
+
+    /** A re-sent commit found its entry in the log: it is answered like the first, when durable and past. */
+    void later(Certify request, Entry entry) {
+        long sequence = entry.sequence;
+        if (config.bug(PlantedBug.ALREADY_COMMITTED_TOO_SOON)) {
+            answer(new Pending(entry, world.now(), request));
+            return;
+        }
+        for (Pending each : undecided) {
+            if (each.entry.sequence == sequence) {
+                each.request = request;
+                return;
+            }
+        }
+        for (Pending each : awaitingClock) {
+            if (each.entry.sequence == sequence) {
+                each.request = request;
+                return;
+            }
+        }
+        if (sequence > leader.durable()) {
+            undecided.add(new Pending(entry, world.now(), request));
+            return;
+        }
+        Pending late = new Pending(entry, world.now(), request);
+        late.durableAt = world.now();
+        if (entry.timestamp < self.clock.earliest()) {
+            answer(late);
+        } else {
+            awaitingClock.addFirst(late);
+            acknowledgePast();
+        }
+    }
+
+    void audit() {
+        self.rule(awaitingClock.isEmpty() || clockTimer.isSet(), "acknowledges-when-the-time-has-come");
+    }
+
+    /** An entry its leader has appended and not yet acknowledged. */
+    static final class Pending {
+        final Entry entry;
+        final long appendedAt;
+        /** The request that waits for the answer, or null for a split record. A resent request replaces the earlier one. */
+        Certify request;
+        /** True time when a quorum held it, or -1. */
+        long durableAt = -1;
+
+        Pending(Entry entry, long appendedAt, Certify request) {
+            this.entry = entry;
+            this.appendedAt = appendedAt;
+            this.request = request;
+        }
+    }
+}
