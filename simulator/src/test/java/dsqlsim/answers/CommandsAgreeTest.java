@@ -2,7 +2,7 @@ package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.assess.internal.Assessments;
+import dsqlsim.assess.internal.advice.Assessments;
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;

@@ -2,7 +2,7 @@ package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.assess.internal.CellMeasurement;
+import dsqlsim.assess.internal.matrix.CellMeasurement;
 import dsqlsim.report.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package dsqlsim.answers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.architecture.Architecture;
-import dsqlsim.assess.internal.AssessedFacts;
+import dsqlsim.assess.internal.matrix.AssessedFacts;
 import dsqlsim.compare.Fit;
 import dsqlsim.ledger.Settings;
 import dsqlsim.report.AssessmentResult.DecidingFact;

@@ -1,8 +1,20 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.assess.internal.MarginSearch.FoundMargin;
-import dsqlsim.assess.internal.OptionSearch.OptionCandidate;
-import dsqlsim.assess.internal.OptionSearch.OptionChoice;
+import dsqlsim.assess.internal.advice.AttainableObjectives;
+import dsqlsim.assess.internal.advice.CauseSearch;
+import dsqlsim.assess.internal.advice.OptionSearch;
+import dsqlsim.assess.internal.advice.OptionSearch.OptionCandidate;
+import dsqlsim.assess.internal.advice.OptionSearch.OptionChoice;
+import dsqlsim.assess.internal.advice.RemedySearch;
+import dsqlsim.assess.internal.advice.RemedyTrial;
+import dsqlsim.assess.internal.advice.SymptomGroup;
+import dsqlsim.assess.internal.advice.UnjudgedRisks;
+import dsqlsim.assess.internal.matrix.MarginSearch.FoundMargin;
+import dsqlsim.assess.internal.matrix.RowTrial;
+import dsqlsim.assess.internal.matrix.Symptom;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.TimerMargins;
+import dsqlsim.assess.internal.matrix.Trials;
 import dsqlsim.report.AssessmentAdvice;
 import dsqlsim.report.AssessmentAdvice.OptionMerit;
 import dsqlsim.report.internal.BilledInstances;

@@ -1,8 +1,23 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
-import dsqlsim.assess.internal.MarginSearch.FoundMargin;
-import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
+import dsqlsim.assess.internal.advice.RemedyCombination.ChangeSet;
+import dsqlsim.assess.internal.advice.RemedyTrial;
+import dsqlsim.assess.internal.advice.SideEffects;
+import dsqlsim.assess.internal.advice.SymptomGroup;
+import dsqlsim.assess.internal.matrix.CellMeasurement.NormalOperation;
+import dsqlsim.assess.internal.matrix.ImportedFacts;
+import dsqlsim.assess.internal.matrix.MarginSearch.FoundMargin;
+import dsqlsim.assess.internal.matrix.Refit;
+import dsqlsim.assess.internal.matrix.RowTrial;
+import dsqlsim.assess.internal.matrix.StandardFailures;
+import dsqlsim.assess.internal.matrix.Symptom;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.TargetTrial;
+import dsqlsim.assess.internal.matrix.Trials;
+import dsqlsim.assess.internal.remedy.FileEdits;
+import dsqlsim.assess.internal.remedy.FindingCause;
+import dsqlsim.assess.internal.remedy.RealSetting;
+import dsqlsim.assess.internal.remedy.SystemChange;
 import dsqlsim.compare.Fit;
 import dsqlsim.report.AssessmentAdvice;
 import dsqlsim.report.AssessmentAdvice.OptionMerit;

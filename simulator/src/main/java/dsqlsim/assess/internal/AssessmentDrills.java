@@ -1,5 +1,11 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.matrix.DrillMethod;
+import dsqlsim.assess.internal.matrix.FailureRow;
+import dsqlsim.assess.internal.matrix.FailureTarget;
+import dsqlsim.assess.internal.matrix.StandardFailures;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.SystemTarget;
 import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.MatrixCell;

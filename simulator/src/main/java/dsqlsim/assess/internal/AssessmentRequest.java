@@ -1,6 +1,12 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.architecture.Architecture;
+import dsqlsim.assess.internal.matrix.CellScenario;
+import dsqlsim.assess.internal.matrix.FailureRow;
+import dsqlsim.assess.internal.matrix.Refit;
+import dsqlsim.assess.internal.matrix.ServiceCheck;
+import dsqlsim.assess.internal.matrix.StandardFailures;
+import dsqlsim.assess.internal.matrix.SystemFile;
 import dsqlsim.compare.Fit;
 import dsqlsim.kernel.Durations;
 import dsqlsim.report.AssessmentStage;

@@ -1,7 +1,11 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.architecture.Architecture.Family;
-import dsqlsim.assess.internal.FailureTarget.RunStyle;
+import dsqlsim.assess.internal.matrix.EverydayFailures;
+import dsqlsim.assess.internal.matrix.FailureTarget.RunStyle;
+import dsqlsim.assess.internal.matrix.ImportedFacts;
+import dsqlsim.assess.internal.matrix.StandardFailures;
+import dsqlsim.assess.internal.matrix.SystemFile;
 import dsqlsim.failure.internal.FailureRun;
 import dsqlsim.failure.internal.FileFault;
 import dsqlsim.failure.internal.OperatorPolicy;
@@ -23,7 +27,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** States what an assessment assumed, and what it did not test. */
-final class AssessmentScope {
+public final class AssessmentScope {
     private AssessmentScope() {}
 
     /** Returns the assumptions on some systems, of which the first is the file's own. */
@@ -105,7 +109,7 @@ final class AssessmentScope {
                                 : " To save time, " + String.join(", and ", savings) + " (see --full)."));
     }
 
-    static List<String> notTested(SystemFile own) {
+    public static List<String> notTested(SystemFile own) {
         List<String> sentences = new ArrayList<>();
         List<String> unjudged = own.failures().stream()
                 .filter(each -> each.objective() == null && each.applies())

@@ -1,5 +1,17 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.advice.CauseSearch;
+import dsqlsim.assess.internal.advice.RemedySearch;
+import dsqlsim.assess.internal.advice.SymptomGroup;
+import dsqlsim.assess.internal.advice.UnjudgedRisks;
+import dsqlsim.assess.internal.matrix.CellMeasurement;
+import dsqlsim.assess.internal.matrix.CellRun;
+import dsqlsim.assess.internal.matrix.FailureRow;
+import dsqlsim.assess.internal.matrix.RowTrial;
+import dsqlsim.assess.internal.matrix.Symptom;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.Trials;
+import dsqlsim.assess.internal.remedy.FindingCause;
 import dsqlsim.failure.internal.RunFidelity;
 import dsqlsim.failure.internal.WorkEstimate;
 import dsqlsim.report.AssessmentAdvice;

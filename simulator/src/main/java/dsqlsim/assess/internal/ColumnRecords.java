@@ -1,7 +1,14 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.assess.internal.CellMeasurement.FailedWork;
-import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
+import dsqlsim.assess.internal.matrix.CellMeasurement;
+import dsqlsim.assess.internal.matrix.CellMeasurement.FailedWork;
+import dsqlsim.assess.internal.matrix.CellMeasurement.NormalOperation;
+import dsqlsim.assess.internal.matrix.CellScenario;
+import dsqlsim.assess.internal.matrix.ImportedFacts;
+import dsqlsim.assess.internal.matrix.RowTrial;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.TargetTrial;
+import dsqlsim.assess.internal.matrix.Trials;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.ClientGroup;
 import dsqlsim.report.AssessmentResult.FailureEffect;

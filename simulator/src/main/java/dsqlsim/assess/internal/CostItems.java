@@ -1,6 +1,6 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.assess.internal.CellMeasurement.NormalOperation;
+import dsqlsim.assess.internal.matrix.CellMeasurement.NormalOperation;
 import dsqlsim.report.CostEstimate.Item;
 import dsqlsim.report.Figures;
 import java.util.List;

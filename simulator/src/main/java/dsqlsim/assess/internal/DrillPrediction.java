@@ -1,5 +1,10 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.matrix.CellRun;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.SystemTarget;
+import dsqlsim.assess.internal.matrix.TargetTrial;
+import dsqlsim.assess.internal.matrix.Trials;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryRange;

@@ -1,6 +1,17 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.assess.internal.FailureTarget.RunStyle;
+import dsqlsim.assess.internal.matrix.CellMeasurement;
+import dsqlsim.assess.internal.matrix.CellScenario;
+import dsqlsim.assess.internal.matrix.FailureRow;
+import dsqlsim.assess.internal.matrix.FailureTarget;
+import dsqlsim.assess.internal.matrix.FailureTarget.RunStyle;
+import dsqlsim.assess.internal.matrix.MeasurementReader;
+import dsqlsim.assess.internal.matrix.Symptom;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.SystemTarget;
+import dsqlsim.assess.internal.matrix.TargetTrial;
+import dsqlsim.assess.internal.matrix.TargetWriter;
+import dsqlsim.assess.internal.remedy.FindingCause;
 import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.FailureRun;
 import dsqlsim.failure.internal.FileFault;

@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.remedy.FileEdits;
 import dsqlsim.report.AssessmentAdvice.LineEdit;
 import dsqlsim.yaml.Document;
 import dsqlsim.yaml.internal.YamlList;

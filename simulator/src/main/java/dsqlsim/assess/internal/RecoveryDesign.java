@@ -1,6 +1,8 @@
 package dsqlsim.assess.internal;
 
 import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.TimerMargins;
 import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.internal.StatedBackups;
 import dsqlsim.report.AssessmentResult.DesignPart;

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
+import dsqlsim.assess.internal.matrix.CellMeasurement;
+import dsqlsim.assess.internal.matrix.CellRun;
 import dsqlsim.run.Parallel;
 import dsqlsim.run.Tasks;
 import dsqlsim.run.Workers;

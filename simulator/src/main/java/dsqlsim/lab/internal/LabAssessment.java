@@ -5,7 +5,7 @@ import dsqlsim.assess.internal.AssessmentFiles;
 import dsqlsim.assess.internal.AssessmentListener;
 import dsqlsim.assess.internal.AssessmentRequest;
 import dsqlsim.assess.internal.Assessor;
-import dsqlsim.assess.internal.CellRun;
+import dsqlsim.assess.internal.matrix.CellRun;
 import dsqlsim.compare.Fit;
 import dsqlsim.json.JsonArray;
 import dsqlsim.json.JsonObject;

@@ -10,10 +10,10 @@ import dsqlsim.report.Verdict;
 import java.util.List;
 
 /** Checks that an assessment gives one short answer. */
-final class AnswerChecks {
+public final class AnswerChecks {
     private AnswerChecks() {}
 
-    static void check(AssessmentResult result) {
+    public static void check(AssessmentResult result) {
         String html = AssessmentReport.html(result);
         String markdown = AssessmentReport.markdown(result);
         String terminal = TerminalReport.render(AssessmentReport.summary(result), false, 100);

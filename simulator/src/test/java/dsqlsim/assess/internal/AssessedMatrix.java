@@ -1,5 +1,11 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.advice.Assessments;
+import dsqlsim.assess.internal.matrix.CellMeasurement;
+import dsqlsim.assess.internal.matrix.FailureRow;
+import dsqlsim.assess.internal.matrix.RowTrial;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.Trials;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;

@@ -4,7 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Architectures;
-import dsqlsim.assess.internal.RemedyCombination.ChangeSet;
+import dsqlsim.assess.internal.advice.Assessments;
+import dsqlsim.assess.internal.advice.CauseSearch;
+import dsqlsim.assess.internal.advice.RemedyCombination.ChangeSet;
+import dsqlsim.assess.internal.advice.SymptomGroup;
+import dsqlsim.assess.internal.matrix.CellScenario;
+import dsqlsim.assess.internal.matrix.FailureRow;
+import dsqlsim.assess.internal.matrix.FailureTarget;
+import dsqlsim.assess.internal.matrix.Refit;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.Trials;
+import dsqlsim.assess.internal.remedy.SystemChange;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import java.util.List;
 import java.util.LongSummaryStatistics;

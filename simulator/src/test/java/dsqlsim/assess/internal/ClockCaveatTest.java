@@ -2,6 +2,7 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.assess.internal.advice.Assessments;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,6 +2,15 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.assess.internal.advice.Assessments;
+import dsqlsim.assess.internal.advice.SymptomGroup;
+import dsqlsim.assess.internal.matrix.CellMeasurement;
+import dsqlsim.assess.internal.matrix.CellRun;
+import dsqlsim.assess.internal.matrix.Symptom;
+import dsqlsim.assess.internal.matrix.TargetTrial;
+import dsqlsim.assess.internal.matrix.TimerMargins;
+import dsqlsim.assess.internal.matrix.Trials;
+import dsqlsim.assess.internal.remedy.FindingCause;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.Tasks;
 import java.util.List;

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architectures;
+import dsqlsim.assess.internal.advice.Assessments;
+import dsqlsim.assess.internal.matrix.Refit;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.TargetTrial;
 import dsqlsim.compare.DecisionFile;
 import dsqlsim.compare.DesignComparison;
 import dsqlsim.compare.DesignComparison.Depth;

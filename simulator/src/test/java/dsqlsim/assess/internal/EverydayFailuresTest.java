@@ -2,6 +2,17 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.assess.internal.advice.Assessments;
+import dsqlsim.assess.internal.advice.RemedySearch;
+import dsqlsim.assess.internal.advice.RemedyTrial;
+import dsqlsim.assess.internal.advice.SymptomGroup;
+import dsqlsim.assess.internal.matrix.FailureRow;
+import dsqlsim.assess.internal.matrix.Symptom;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.TargetTrial;
+import dsqlsim.assess.internal.matrix.Trials;
+import dsqlsim.assess.internal.remedy.FindingCause;
+import dsqlsim.assess.internal.remedy.TopologyAwareDriver;
 import dsqlsim.report.EffectDetail;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.FailureNames;

@@ -2,6 +2,7 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.assess.internal.advice.Assessments;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;

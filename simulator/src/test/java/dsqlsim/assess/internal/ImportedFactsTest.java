@@ -2,6 +2,13 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.assess.internal.advice.Assessments;
+import dsqlsim.assess.internal.matrix.CellScenario;
+import dsqlsim.assess.internal.matrix.FailureRow;
+import dsqlsim.assess.internal.matrix.ImportedFacts;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.TargetTrial;
+import dsqlsim.assess.internal.remedy.ArchitectureMoves;
 import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.Verdict;

@@ -2,6 +2,7 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.assess.internal.advice.Assessments;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.testing.Campaign;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Systems with known faults, through all stages. {@link PlantedFlawsTest} has those that one setting removes. */
+/** Systems with known faults, through all stages. {@code PlantedFlawsTest} has those that one setting removes. */
 @Tag("slow")
 class KnownFaultsTest {
     private record Known(String system, String kind, List<String> changes) {}

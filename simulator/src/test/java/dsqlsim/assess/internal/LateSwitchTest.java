@@ -2,6 +2,8 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.assess.internal.advice.Assessments;
+import dsqlsim.assess.internal.matrix.SystemFile;
 import dsqlsim.report.RunShare;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

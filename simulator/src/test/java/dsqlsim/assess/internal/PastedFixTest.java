@@ -2,6 +2,7 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.assess.internal.remedy.FileEdits;
 import dsqlsim.report.AssessmentAdvice.LineEdit;
 import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;

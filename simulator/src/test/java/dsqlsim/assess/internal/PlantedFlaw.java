@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.advice.Assessments;
 import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
  * @param row the failure that shows it
  * @param title a part of the title that its finding must have
  */
-record PlantedFlaw(String architecture, String row, String title, List<String> overrides) {
+public record PlantedFlaw(String architecture, String row, String title, List<String> overrides) {
     private static final Map<String, String> ARCHITECTURES = Map.of(
             "dsql",
             "dsql-multi-region",
@@ -63,11 +64,11 @@ record PlantedFlaw(String architecture, String row, String title, List<String> o
             """;
 
     /** Returns each flaw on every architecture that it fits. */
-    static List<PlantedFlaw> all() {
+    public static List<PlantedFlaw> all() {
         return parse(FLAWS);
     }
 
-    static List<PlantedFlaw> parse(String lines) {
+    public static List<PlantedFlaw> parse(String lines) {
         return lines.lines()
                 .map(line -> line.split(" \\| ", -1))
                 .flatMap(cells -> Stream.of(cells[0].split(" ", -1))
@@ -76,7 +77,7 @@ record PlantedFlaw(String architecture, String row, String title, List<String> o
                 .toList();
     }
 
-    static Scenario plant(String sound, List<PlantedFlaw> flaws) {
+    public static Scenario plant(String sound, List<PlantedFlaw> flaws) {
         String text = sound;
         List<String> overrides = new ArrayList<>();
         for (String each :
@@ -92,7 +93,7 @@ record PlantedFlaw(String architecture, String row, String title, List<String> o
     }
 
     /** Returns true if the flaws show in different rows, and neither replaces the whole application. */
-    boolean isIndependentOf(PlantedFlaw other) {
+    public boolean isIndependentOf(PlantedFlaw other) {
         return architecture.equals(other.architecture)
                 && !row.equals(other.row)
                 && !title.equals(other.title)
@@ -101,7 +102,7 @@ record PlantedFlaw(String architecture, String row, String title, List<String> o
     }
 
     /** Returns a system of this architecture that meets its objectives. */
-    String soundSystem(SplittableRandom random) {
+    public String soundSystem(SplittableRandom random) {
         boolean global = architecture.equals("aurora-global");
         boolean several =
                 global || List.of("dsql-multi-region", "active-active-lww").contains(architecture);

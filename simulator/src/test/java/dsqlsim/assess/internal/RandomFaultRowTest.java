@@ -2,6 +2,9 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.assess.internal.advice.Assessments;
+import dsqlsim.assess.internal.matrix.RowTrial;
+import dsqlsim.assess.internal.matrix.SystemFile;
 import dsqlsim.report.Verdict;
 import org.junit.jupiter.api.Test;
 

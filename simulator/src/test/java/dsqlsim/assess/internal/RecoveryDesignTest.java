@@ -2,6 +2,12 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.assess.internal.advice.Assessments;
+import dsqlsim.assess.internal.matrix.CellScenario;
+import dsqlsim.assess.internal.matrix.DrillMethod;
+import dsqlsim.assess.internal.matrix.FailureRow;
+import dsqlsim.assess.internal.matrix.FailureTarget;
+import dsqlsim.assess.internal.matrix.SystemFile;
 import dsqlsim.report.AssessmentResult.DesignPart;
 import dsqlsim.scenario.Library;
 import org.junit.jupiter.api.Test;

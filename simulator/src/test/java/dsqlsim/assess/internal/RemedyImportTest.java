@@ -3,6 +3,15 @@ package dsqlsim.assess.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dsqlsim.assess.internal.advice.Assessments;
+import dsqlsim.assess.internal.matrix.CellMeasurement;
+import dsqlsim.assess.internal.matrix.Symptom;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.TargetTrial;
+import dsqlsim.assess.internal.matrix.Trials;
+import dsqlsim.assess.internal.remedy.RealSetting;
+import dsqlsim.assess.internal.remedy.Remedies;
+import dsqlsim.assess.internal.remedy.SystemChange;
 import dsqlsim.cli.ImportedText;
 import dsqlsim.report.Verdict;
 import dsqlsim.testing.Campaign;

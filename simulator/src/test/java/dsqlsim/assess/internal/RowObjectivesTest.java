@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsqlsim.answers.UserSystem;
+import dsqlsim.assess.internal.advice.Assessments;
+import dsqlsim.assess.internal.matrix.CellScenario;
+import dsqlsim.assess.internal.matrix.FailureRow;
+import dsqlsim.assess.internal.matrix.StandardFailures;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.TargetTrial;
+import dsqlsim.assess.internal.remedy.ArchitectureMoves;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.StatedObjective;
 import dsqlsim.report.Verdict;

@@ -4,21 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** One large system and one of its failures, for {@link ScaleAgreementTest}. */
-final class ScaleCell {
-    static final String DSQL = "dsql-single-region";
-    static final String DSQL_REGIONS = "dsql-multi-region";
-    static final String AURORA = "aurora-multi-az";
-    static final String GLOBAL = "aurora-global";
-    static final String SELF_MANAGED = "self-managed";
-    static final String LWW = "active-active-lww";
-    static final String READ = "{name: read, weight: %s, steps: [{read: 'item(random(1, 2000000))'}]}";
-    static final String WRITE = "{name: write, weight: %s, steps: [{update: 'item(random(1, 2000000))'}]}";
-    static final String HOT = "{name: hot, weight: %s, steps: [{update: counter(1)}]}";
-    static final String LOG = "{name: log, weight: %s, steps: [{insert: event, batch: %s}]}";
+/** One large system and one of its failures, for {@code ScaleAgreementTest}. */
+public final class ScaleCell {
+    public static final String DSQL = "dsql-single-region";
+    public static final String DSQL_REGIONS = "dsql-multi-region";
+    public static final String AURORA = "aurora-multi-az";
+    public static final String GLOBAL = "aurora-global";
+    public static final String SELF_MANAGED = "self-managed";
+    public static final String LWW = "active-active-lww";
+    public static final String READ = "{name: read, weight: %s, steps: [{read: 'item(random(1, 2000000))'}]}";
+    public static final String WRITE = "{name: write, weight: %s, steps: [{update: 'item(random(1, 2000000))'}]}";
+    public static final String HOT = "{name: hot, weight: %s, steps: [{update: counter(1)}]}";
+    public static final String LOG = "{name: log, weight: %s, steps: [{insert: event, batch: %s}]}";
 
     /** A type of which some percent make so many round trips that they time out in another region. */
-    static final String TAIL =
+    public static final String TAIL =
             "{name: tail, weight: %s, steps: [{read: item(1)}, {when: 'random(1, 100) <= %s', times: 200, read: 'item(random(1, 2000000))'}]}";
 
     private static final String TRANSFER =
@@ -26,8 +26,8 @@ final class ScaleCell {
 
     private static final List<String> ARCHITECTURES = List.of(DSQL, DSQL_REGIONS, AURORA, GLOBAL, SELF_MANAGED, LWW);
 
-    final String name;
-    final String failure;
+    public final String name;
+    public final String failure;
     private final String architecture;
     private final String objective;
     private final List<String> workloads = new ArrayList<>();
@@ -35,7 +35,7 @@ final class ScaleCell {
     private String topology = "";
     private String faults = "";
 
-    ScaleCell(String name, String architecture, String failure, String objective) {
+    public ScaleCell(String name, String architecture, String failure, String objective) {
         this.name = name;
         this.architecture = architecture;
         this.failure = failure;
@@ -43,7 +43,7 @@ final class ScaleCell {
     }
 
     /** Returns a cell whose system has a tight pool, a quota, a busy writer, a rare hot row, a slow tail or a small busy table, or several of them. */
-    static ScaleCell generated(int number) {
+    public static ScaleCell generated(int number) {
         SplittableRandom random = new SplittableRandom(number);
         String architecture = ARCHITECTURES.get(number % ARCHITECTURES.size());
         boolean dsql = architecture.startsWith("dsql");
@@ -91,11 +91,11 @@ final class ScaleCell {
     }
 
     /** Adds an open-loop workload in the first region. */
-    ScaleCell load(int perSecond, String keys, String... mix) {
+    public ScaleCell load(int perSecond, String keys, String... mix) {
         return workload("us-east-1", "arrivals: " + perSecond + "/s, " + keys, mix);
     }
 
-    ScaleCell workload(String region, String keys, String... mix) {
+    public ScaleCell workload(String region, String keys, String... mix) {
         String other = region.equals("us-east-1") ? "us-east-2" : "us-east-1";
         workloads.add("{name: w" + workloads.size() + ", region: " + region + ", application: external, " + keys
                 + (keys.contains("timeout:") ? "" : ", timeout: 2s")
@@ -107,23 +107,23 @@ final class ScaleCell {
         return this;
     }
 
-    ScaleCell set(String values) {
+    public ScaleCell set(String values) {
         settings.add(values);
         return this;
     }
 
-    ScaleCell shards(int count) {
+    public ScaleCell shards(int count) {
         topology = ", shards: " + count;
         return this;
     }
 
     /** Adds the fault that {@link #failure} names. */
-    ScaleCell fault(String keys) {
+    public ScaleCell fault(String keys) {
         faults = "faults: [{id: " + failure + ", at: 15s, " + keys + "}]\n";
         return this;
     }
 
-    String text() {
+    public String text() {
         return """
                 dsqlsim: 1
                 name: large

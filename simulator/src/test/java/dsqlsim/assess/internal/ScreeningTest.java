@@ -2,7 +2,19 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.assess.internal.CellMeasurement.ObjectivePart;
+import dsqlsim.assess.internal.advice.Assessments;
+import dsqlsim.assess.internal.advice.RemedyCombination;
+import dsqlsim.assess.internal.matrix.CellMeasurement.ObjectivePart;
+import dsqlsim.assess.internal.matrix.FailureRow;
+import dsqlsim.assess.internal.matrix.MarginSearch;
+import dsqlsim.assess.internal.matrix.Symptom;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.SystemTarget;
+import dsqlsim.assess.internal.matrix.TargetTrial;
+import dsqlsim.assess.internal.matrix.TimerMargins;
+import dsqlsim.assess.internal.matrix.Trials;
+import dsqlsim.assess.internal.remedy.ArchitectureMoves;
+import dsqlsim.assess.internal.remedy.SystemChange;
 import dsqlsim.report.AssessmentStage;
 import dsqlsim.scenario.Scenario;
 import java.util.List;

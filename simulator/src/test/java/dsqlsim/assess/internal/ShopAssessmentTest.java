@@ -2,6 +2,10 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.assess.internal.advice.Assessments;
+import dsqlsim.assess.internal.matrix.CellRun;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.Trials;
 import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.MatrixCell;

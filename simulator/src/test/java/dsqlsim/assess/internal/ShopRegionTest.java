@@ -2,6 +2,12 @@ package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.assess.internal.advice.Assessments;
+import dsqlsim.assess.internal.advice.SymptomGroup;
+import dsqlsim.assess.internal.matrix.Symptom;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.matrix.TargetTrial;
+import dsqlsim.assess.internal.remedy.FindingCause;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.Library;
 import org.junit.jupiter.api.Tag;

@@ -1,0 +1,37 @@
+package dsqlsim.assess.internal.remedy;
+
+import dsqlsim.assess.internal.matrix.Symptom;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.assess.internal.remedy.SystemChange.ChangeEffort;
+import dsqlsim.report.internal.RecoveryPhase;
+import dsqlsim.workload.RoutingSpec;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Uses Route 53's fast health checks and a short time to live. */
+final class FasterDns implements Remedy {
+    private static final List<String> TIMERS = List.of("routing.dns-ttl", "route53.interval");
+    private static final long NANOS = 10_000_000_000L;
+
+    @Override
+    public List<SystemChange> propose(Symptom symptom) {
+        SystemFile system = symptom.system();
+        boolean applies = symptom.isRegional()
+                && symptom.clientsSpentOn(RecoveryPhase.DNS, RecoveryPhase.DETECT, RecoveryPhase.REROUTE)
+                && system.scenario().workloads().stream()
+                        .anyMatch(each -> each.routing().by() == RoutingSpec.By.DNS);
+        List<String> slow = TIMERS.stream()
+                .filter(each -> system.settings().nanos(each) > NANOS)
+                .toList();
+        if (!applies || slow.isEmpty()) {
+            return List.of();
+        }
+        String keys = slow.stream().map(each -> each + ": 10s").collect(Collectors.joining(", "));
+        return List.of(SystemChange.ofFile(
+                        "Speed up DNS failover (" + keys + ")",
+                        ChangeEffort.CONFIGURATION,
+                        (file, changed) ->
+                                slow.forEach(each -> file.map("settings").put(each, "10s")))
+                .withCaveat("An alias record for a load balancer always has a TTL of 60 s."));
+    }
+}

@@ -1,0 +1,28 @@
+package dsqlsim.assess.internal.remedy;
+
+import dsqlsim.assess.internal.matrix.Refit;
+import dsqlsim.assess.internal.matrix.Symptom;
+import dsqlsim.assess.internal.remedy.SystemChange.ChangeEffort;
+import dsqlsim.report.internal.RdsDeployment;
+import dsqlsim.scenario.internal.RdsInstance;
+import java.util.List;
+
+/** Replaces an RDS instance by an Aurora cluster in the same region. */
+public final class MoveToAurora implements Remedy {
+    @Override
+    public List<SystemChange> propose(Symptom symptom) {
+        SystemChange change = SystemChange.ofFile(
+                "Migrate from RDS to Aurora ("
+                        + (symptom.system().settings().on(RdsDeployment.MULTI_AZ_SETTING)
+                                ? RdsDeployment.MULTI_AZ_SETTING
+                                : RdsDeployment.SETTING)
+                        + ")",
+                ChangeEffort.MIGRATION,
+                (file, system) -> Refit.leaveRds(file));
+        return RdsInstance.isIn(symptom.system().scenario()) && !symptom.losesData()
+                ? List.of(
+                        change.withCaveat(
+                                "The migration itself is not simulated. A standby becomes a reader, and the instances were assumed to cost the same."))
+                : List.of();
+    }
+}

@@ -1,0 +1,25 @@
+package dsqlsim.assess.internal.remedy;
+
+import dsqlsim.assess.internal.matrix.Symptom;
+import dsqlsim.assess.internal.matrix.SystemFile;
+import dsqlsim.report.internal.RecoveryPhase;
+import java.util.List;
+
+/** Limits the wait for a connection, so that no backlog builds up during an outage. */
+final class ShorterPoolWait implements Remedy {
+    private static final long SECONDS = 2;
+
+    @Override
+    public List<SystemChange> propose(Symptom symptom) {
+        if (!symptom.spentOn(RecoveryPhase.CATCH_UP, RecoveryPhase.SATURATION)) {
+            return List.of();
+        }
+        List<SystemChange> changes = SystemChange.ofClients(
+                symptom,
+                "Limit the wait for a connection (connections.wait: " + SECONDS + "s)",
+                workload -> workload.connections().waitNanos() > SECONDS * 1_000_000_000L,
+                workload -> SystemFile.section(workload, "connections").put("wait", SECONDS + "s"));
+        return SystemChange.withCaveat(
+                changes, "Transactions that arrive during an outage then fail instead of waiting.");
+    }
+}
