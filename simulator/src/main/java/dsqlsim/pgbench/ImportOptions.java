@@ -45,7 +45,7 @@ public record ImportOptions(
     }
 
     /** Returns true if no rate is given, so that each client starts a transaction when its last one ends. */
-    boolean isClosedLoop() {
+    public boolean isClosedLoop() {
         return rate == 0;
     }
 }

@@ -1,7 +1,16 @@
 package dsqlsim.pgbench;
 
 import dsqlsim.pgbench.ImportItem.ImportFate;
-import dsqlsim.pgbench.SqlTable.TableState;
+import dsqlsim.pgbench.internal.schema.SchemaReader;
+import dsqlsim.pgbench.internal.schema.SourceItem;
+import dsqlsim.pgbench.internal.schema.SourceSplitter;
+import dsqlsim.pgbench.internal.schema.SqlSchema;
+import dsqlsim.pgbench.internal.schema.SqlTable.TableState;
+import dsqlsim.pgbench.internal.script.BuiltinScripts;
+import dsqlsim.pgbench.internal.script.ImportedScenario;
+import dsqlsim.pgbench.internal.script.ImportedWorkload;
+import dsqlsim.pgbench.internal.script.ScriptTranslator;
+import dsqlsim.pgbench.internal.statement.WorkloadTables;
 import dsqlsim.report.internal.OptionalLibrary;
 import dsqlsim.scenario.InvalidScenario;
 import java.util.ArrayList;

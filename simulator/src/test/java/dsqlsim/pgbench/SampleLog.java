@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Writes invented sessions in each log format. Transactions begin every 10 ms, on a random one of 50 sessions that is idle. */
-final class SampleLog {
+public final class SampleLog {
     static final String RDS = "%m:10.0.0.1(5000):app@shop:[%p]:";
     static final String SCHEMA = """
             create table account (id int primary key, email text unique, balance int, data jsonb, nick citext unique);
@@ -49,7 +49,7 @@ final class SampleLog {
     private long millis;
 
     /** Moves to the next arrival, on an idle session. */
-    SampleLog next() {
+    public SampleLog next() {
         int session = random.nextInt(busyUntil.length);
         for (int i = 0; i < busyUntil.length && busyUntil[session] >= 10L * transactions; i++) {
             session = (session + 1) % busyUntil.length;
@@ -57,7 +57,7 @@ final class SampleLog {
         return next(session);
     }
 
-    SampleLog next(int session) {
+    public SampleLog next(int session) {
         pid = session;
         millis = Math.max(busyUntil[pid] + 1, 10L * transactions++);
         return this;
@@ -74,24 +74,24 @@ final class SampleLog {
         return this;
     }
 
-    SampleLog begin() {
+    public SampleLog begin() {
         return next().run("BEGIN");
     }
 
-    SampleLog pause(long length) {
+    public SampleLog pause(long length) {
         millis += length;
         return this;
     }
 
-    SampleLog run(String sql, Object... values) {
+    public SampleLog run(String sql, Object... values) {
         return fail(null, sql, values);
     }
 
-    SampleLog conflict(String sql, Object... values) {
+    public SampleLog conflict(String sql, Object... values) {
         return fail("could not serialize access due to concurrent update", sql, values);
     }
 
-    SampleLog fail(String error, String sql, Object... values) {
+    public SampleLog fail(String error, String sql, Object... values) {
         List<String> texts = List.of(values).stream().map(Object::toString).toList();
         lines.add(new Line(START_MILLIS + millis, 1000 + pid, transactions, lines.size(), sql, texts, error));
         busyUntil[pid] = millis;
@@ -145,7 +145,7 @@ final class SampleLog {
         return TIME.format(Instant.ofEpochMilli(line.millis));
     }
 
-    String stderr() {
+    public String stderr() {
         return stderr(RDS, true, true);
     }
 
@@ -221,7 +221,7 @@ final class SampleLog {
         return String.join("\n", records);
     }
 
-    static LogImport imported(String log) {
+    public static LogImport imported(String log) {
         return imported(log.getBytes(UTF_8));
     }
 

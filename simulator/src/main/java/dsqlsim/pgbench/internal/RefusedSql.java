@@ -3,7 +3,7 @@ package dsqlsim.pgbench.internal;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dsqlsim.pgbench.MigrationReport.RefusedRule;
-import dsqlsim.pgbench.internal.LoggedEvent.LogPosition;
+import dsqlsim.pgbench.internal.logformat.LoggedEvent.LogPosition;
 import dsqlsim.sql.internal.DialectRules;
 import dsqlsim.sql.internal.DialectRules.SqlRefusal;
 import java.util.ArrayList;
