@@ -2,7 +2,13 @@ package dsqlsim.explore;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.event.EventTypes;
-import dsqlsim.explore.Coverage.Phase;
+import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.Coverage;
+import dsqlsim.explore.internal.check.Coverage.Phase;
+import dsqlsim.explore.internal.check.LivenessWatch;
+import dsqlsim.explore.internal.check.PartStates;
+import dsqlsim.explore.internal.check.PromptClients;
+import dsqlsim.explore.internal.generator.FaultKinds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

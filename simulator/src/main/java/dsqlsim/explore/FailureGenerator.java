@@ -1,12 +1,17 @@
 package dsqlsim.explore;
 
-import static dsqlsim.explore.FaultReductions.plus;
+import static dsqlsim.explore.internal.shrink.FaultReductions.plus;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.internal.AssessmentRequest;
 import dsqlsim.assess.internal.FailureCell;
 import dsqlsim.explore.internal.GeneratedFailure.SystemFailures;
+import dsqlsim.explore.internal.generator.Dice;
+import dsqlsim.explore.internal.generator.Draft;
+import dsqlsim.explore.internal.generator.FaultKinds;
+import dsqlsim.explore.internal.shrink.FaultReductions;
+import dsqlsim.explore.internal.shrink.Reductions;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Target;

@@ -3,6 +3,8 @@ package dsqlsim.explore;
 import dsqlsim.assess.internal.FailureCell;
 import dsqlsim.explore.Totals.ExploredRun;
 import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
+import dsqlsim.explore.internal.check.Coverage;
+import dsqlsim.explore.internal.check.Violation;
 import dsqlsim.failure.internal.ScaleModel;
 import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.report.Figures;

@@ -50,12 +50,12 @@ public record Request(
     }
 
     /** Returns true if the architecture under test is DSQL. */
-    boolean dsql() {
+    public boolean dsql() {
         return design().family() == Family.DSQL;
     }
 
     /** Returns the architecture under test. Default: multi-region DSQL. */
-    Architecture design() {
+    public Architecture design() {
         return architecture == null
                 ? Architectures.of(Family.DSQL, true)
                 : Architectures.find(architecture).orElseThrow();

@@ -2,6 +2,7 @@ package dsqlsim.explore;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dsqlsim.explore.Totals.Finding;
+import dsqlsim.explore.internal.check.Coverage;
 import dsqlsim.failure.internal.RunFolder;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.run.ModelId;

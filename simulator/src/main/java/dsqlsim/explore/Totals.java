@@ -1,5 +1,7 @@
 package dsqlsim.explore;
 
+import dsqlsim.explore.internal.check.Coverage;
+import dsqlsim.explore.internal.check.Violation;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;

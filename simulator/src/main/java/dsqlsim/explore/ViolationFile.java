@@ -1,6 +1,10 @@
 package dsqlsim.explore;
 
 import dsqlsim.explore.Totals.Finding;
+import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.Violation;
+import dsqlsim.explore.internal.generator.Draft;
+import dsqlsim.explore.internal.shrink.Shrinker;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.scenario.InvalidScenario;

@@ -1,6 +1,9 @@
 package dsqlsim.explore;
 
 import dsqlsim.event.EventTypes;
+import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.Violation;
+import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.fault.Fault;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;

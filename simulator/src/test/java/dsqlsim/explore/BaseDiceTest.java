@@ -2,6 +2,7 @@ package dsqlsim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.explore.internal.generator.ScenarioDice;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;

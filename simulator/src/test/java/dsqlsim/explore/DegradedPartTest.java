@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsqlsim.event.EventTypes;
+import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.Violation;
+import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
 import dsqlsim.txn.Attempt;

@@ -8,6 +8,15 @@ import dsqlsim.architecture.Deployment.Waiting;
 import dsqlsim.explore.ExploreReport.PossibleRows;
 import dsqlsim.explore.Totals.ExploredRun;
 import dsqlsim.explore.Totals.Finding;
+import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.Coverage;
+import dsqlsim.explore.internal.check.LivenessWatch;
+import dsqlsim.explore.internal.check.PartStates;
+import dsqlsim.explore.internal.check.Violation;
+import dsqlsim.explore.internal.generator.Draft;
+import dsqlsim.explore.internal.generator.ScenarioDice;
+import dsqlsim.explore.internal.generator.SettingsDice;
+import dsqlsim.explore.internal.shrink.Shrinker;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
@@ -23,12 +32,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
-class ExplorationTest {
+public class ExplorationTest {
     private static Request request(int runs, Budget budget, PlantedBug bug, boolean untilFound, int threads) {
         return new Request(1, runs, 0, budget, bug, null, null, untilFound, false, threads);
     }
 
-    static Totals explore(Request request) throws InterruptedException {
+    public static Totals explore(Request request) throws InterruptedException {
         Campaign.running("seed " + request.seed());
         return new Exploration(request, new Totals(), each -> Campaign.running("after run " + each.runs())).run();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.internal.AssessmentRequest;
 import dsqlsim.explore.internal.GeneratedFailure;
+import dsqlsim.explore.internal.check.Checked;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;

@@ -3,6 +3,9 @@ package dsqlsim.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.event.EventTypes;
+import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.Violation;
+import dsqlsim.explore.internal.generator.LastingFault;
 import dsqlsim.testing.Campaign;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Observer;

@@ -3,6 +3,9 @@ package dsqlsim.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
+import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.PromptClients;
+import dsqlsim.explore.internal.check.Violation;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.WorkloadResult;

@@ -2,6 +2,7 @@ package dsqlsim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.explore.internal.check.Checked;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;

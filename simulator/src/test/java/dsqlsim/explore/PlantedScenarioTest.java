@@ -3,6 +3,10 @@ package dsqlsim.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.check.Checkers;
+import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.Violation;
+import dsqlsim.explore.internal.generator.Draft;
+import dsqlsim.explore.internal.shrink.Reductions;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.testing.Campaign;
 import java.io.IOException;

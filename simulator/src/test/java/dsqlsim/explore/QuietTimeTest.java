@@ -2,6 +2,8 @@ package dsqlsim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;

@@ -3,6 +3,8 @@ package dsqlsim.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.event.EventTypes;
+import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.generator.ShardSplitTrial;
 import dsqlsim.testing.Campaign;
 import dsqlsim.txn.Observer;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.event.EventTypes;
 import dsqlsim.explore.ShardSplitCampaignTest.SplitLog;
+import dsqlsim.explore.internal.check.Checked;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;

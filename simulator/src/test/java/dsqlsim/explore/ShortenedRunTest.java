@@ -6,6 +6,7 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architectures;
 import dsqlsim.compare.Decisions;
 import dsqlsim.compare.Fit;
+import dsqlsim.explore.internal.generator.ScenarioDice;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.report.FaultResult;
 import dsqlsim.run.Experiment;

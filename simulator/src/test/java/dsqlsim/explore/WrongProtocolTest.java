@@ -2,6 +2,9 @@ package dsqlsim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.Violation;
+import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.testing.Campaign;
 import java.io.IOException;

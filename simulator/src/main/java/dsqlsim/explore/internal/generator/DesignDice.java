@@ -1,0 +1,220 @@
+package dsqlsim.explore.internal.generator;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.architecture.Architectures;
+import dsqlsim.architecture.Topology;
+import dsqlsim.explore.Request;
+import dsqlsim.fault.Targets.FaultScope;
+import dsqlsim.ledger.PlantedBug;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Draws scenarios of designs other than DSQL. What people, restores and name servers take minutes for is set short, so that it
+ * happens within a run; what a design does not promise is no finding.
+ */
+public final class DesignDice {
+    private final Request request;
+    private final Dice dice;
+    private final Map<String, Object> settings = new LinkedHashMap<>();
+
+    DesignDice(Request request, Dice dice) {
+        this.request = request;
+        this.dice = dice;
+    }
+
+    Draft draw(int number) {
+        boolean engineBug = request.bug().ofLockingEngine();
+        boolean dependencyBug = request.bug().ofReadDependencies();
+        // Self-managed PostgreSQL guarantees no isolation, because a restore sets its data back.
+        List<Family> engines = dependencyBug ? List.of(Family.AURORA) : List.of(Family.AURORA, Family.SELF_MANAGED);
+        boolean maintenanceBug = request.bug() == PlantedBug.BLUE_GREEN_SKIPS_CATCH_UP;
+        Architecture design = request.dsql()
+                ? Architectures.of(maintenanceBug ? Family.AURORA : dice.pick("family", engines), false)
+                : request.design();
+        boolean multi = design.span().several();
+        Topology topology = ScenarioDice.usual(design, 1, 1);
+        RunLength span = RunLength.drawn(dice, multi, Bias.NONE);
+        Draft draft = new Draft()
+                .put("dsqlsim", "1")
+                .put("name", "explored-" + number)
+                .put("duration", span.seconds() + "s")
+                .put("warmup", "1s")
+                .put("seed", String.valueOf(dice.bits("seed") >>> 44))
+                .put("topology", ScenarioDice.written(topology));
+        boolean serializable = dependencyBug || dice.chance("serializable", 0.25);
+        if (serializable) {
+            draft.put("isolation", "serializable");
+        }
+        draft.put("workload", WorkloadDice.draw(dice.of("workload"), topology, Bias.NONE));
+        if (dependencyBug || serializable && dice.chance("contends", 0.6)) {
+            ClientDice.contend(draft, dice.of("contention"));
+        }
+        FaultScope scope = new FaultScope(topology, List.of(WorkloadDice.FIRST));
+        FaultDice faults = new FaultDice(dice.of("faults"), scope, request.budget(), span.healedMs(), Bias.NONE);
+        List<Map<String, Object>> drawn = faults.draw();
+        settings(design.family(), serializable);
+        if (maintenanceBug
+                || (design.family() == Family.AURORA
+                        && !engineBug
+                        && dice.chance("maintenance", MaintenanceDice.SHARE))) {
+            MaintenanceDice.addTo(drawn, settings, dice.of("maintenance"), topology, request.budget(), span.healedMs());
+        }
+        draft.put("faults", drawn);
+        if (engineBug) {
+            settings.put("engine.isolation", "repeatable-read");
+        }
+        if (serializable && !engineBug && design.family() != Family.ACTIVE_ACTIVE) {
+            perhaps("engine.serializable", "shared-locks");
+        }
+        if (design.runsSteps() && !dependencyBug && (engineBug || dice.chance("steps", StepsDice.SHARE))) {
+            StepsDice.addTo(draft, dice.of("steps"));
+        }
+        return draft.put("settings", settings);
+    }
+
+    private void settings(Family family, boolean serializable) {
+        switch (family) {
+            case ACTIVE_ACTIVE -> lww();
+            case SELF_MANAGED -> selfManaged();
+            default -> aurora(serializable);
+        }
+        if (family != Family.ACTIVE_ACTIVE) {
+            perhaps("engine.isolation", "repeatable-read");
+            perhaps("engine.connect-cpu", "0ms", "20ms");
+            perhaps("engine.deadlock-timeout", "50ms", "200ms");
+        }
+    }
+
+    private void aurora(boolean serializable) {
+        set("aurora.failover-detect", "500ms", "1s");
+        set("aurora.heartbeat", "100ms", "200ms");
+        set("aurora.promotion-time", "100ms", "exponential(500ms)");
+        set("aurora.restart-time", "200ms", "exponential(1s)");
+        set("aurora.recreation-time", "2s");
+        set("aurora.dns-update", "500ms", "2s");
+        set("aurora.dns-ttl", "100ms", "1s");
+        set("aurora.segment-repair", "300ms", "2s");
+        set("aurora-global.failover-time", "500ms", "2s");
+        set("aurora-global.rebuild-time", "1s");
+        set("aurora-global.fence-time", "0ms", "200ms");
+        set("aurora-global.fence-wait", "0ms", "100ms", "1s");
+        set("aurora.old-blue-time", "0ms", "300ms");
+        perhaps("aurora.readers", "0", "2", "4");
+        perhaps("aurora.acu-range", "0.5..64", "8..16");
+        perhaps("aurora.driver", "wrapper");
+        perhaps("aurora.standby-reads", "off");
+        perhaps("aurora.reader-restart", "secondary-regions", "all");
+        perhaps("aurora-global.db-rpo", "20s");
+        if (!serializable) { // Write forwarding rejects serializable transactions.
+            perhaps("aurora-global.write-forwarding", "session", "global");
+        }
+        if (settings.containsKey(
+                "aurora-global.write-forwarding")) { // Otherwise a secondary's writes would rightly fail.
+            perhaps("aurora-global.endpoint", "regional");
+            set("aurora-global.repoint", "0ms", "300ms");
+        }
+    }
+
+    private void selfManaged() {
+        set("self-managed.standby", "none", "async", "sync");
+        set("self-managed.failover", "manual", "automatic");
+        set("self-managed.failover-after", "500ms", "2s");
+        set("self-managed.timer-limits", "off");
+        set("self-managed.standbys", "1", "2");
+        set("self-managed.sync-strict", "on", "off");
+        set("self-managed.sender-timeout", "300ms", "3s");
+        set("self-managed.follow-time", "0ms", "300ms");
+        set("self-managed.promote-time", "200ms");
+        set("self-managed.proxy", "on", "on", "off");
+        set("self-managed.proxy-interval", "100ms", "300ms");
+        set("self-managed.start-timeout", "0s", "5m");
+        set("self-managed.restart-time", "200ms", "exponential(1s)");
+        set("self-managed.detect", "200ms");
+        set("self-managed.decide", "200ms");
+        set("self-managed.provision", "500ms");
+        set("self-managed.validate", "100ms");
+        set("self-managed.repoint", "200ms");
+        set("self-managed.check-every", "500ms");
+        set("self-managed.data-size", "100MB");
+        set("self-managed.backup-every", "1s", "5s");
+        set("self-managed.backup-phase", "0s", "uniform(0s, 1s)");
+        set("self-managed.backup-duration", "100ms", "500ms");
+        perhaps("self-managed.log-every", "500ms");
+        perhaps("self-managed.backup-place", "other-zone");
+    }
+
+    private void lww() {
+        set("active-active-lww.rebuild-time", "500ms", "2s");
+        perhaps("active-active-lww.resolver", "vector-clock");
+        perhaps("active-active-lww.clock", "hybrid");
+        perhaps("active-active-lww.write-quorum", "1", "3");
+        perhaps("active-active-lww.read-quorum", "1", "3");
+        perhaps("active-active-lww.takeover-timeout", "500ms");
+        perhaps("active-active-lww.decrements", "0%");
+    }
+
+    private void set(String id, String... values) {
+        settings.put(id, dice.pick(id, values));
+    }
+
+    private void perhaps(String id, String... values) {
+        if (dice.chance("set " + id, 0.3)) {
+            set(id, values);
+        }
+    }
+
+    /** Draws scenarios of two regions that both accept writes and replicate later: for the bugs of that design. */
+    public static final class LwwDice {
+        public static final String RESOLVER = "active-active-lww.resolver";
+        private static final List<String> REGIONS = List.of("us-east-1", "us-east-2");
+
+        private LwwDice() {}
+
+        static Draft draw(Dice dice, int number) {
+            List<Map<String, Object>> loads = new ArrayList<>();
+            int rows = dice.spread("rows", 20, 500);
+            for (String region : REGIONS) {
+                loads.add(Draft.entries(
+                        "name",
+                        "of-" + region,
+                        "region",
+                        region,
+                        "arrivals",
+                        dice.of(region).between("rate", 5, 25) + "/s",
+                        "transactions",
+                        List.of(
+                                Draft.entries("name", "update", "writes", 1),
+                                Draft.entries("name", "lookup", "reads", 1)),
+                        "keys",
+                        Draft.entries("space", rows)));
+            }
+            String design = Architectures.of(Family.ACTIVE_ACTIVE, true).name();
+            Draft draft = new Draft()
+                    .put("dsqlsim", "1")
+                    .put("name", "explored-" + number)
+                    .put("duration", "8s")
+                    .put("seed", String.valueOf(dice.bits("seed") >>> 44))
+                    .put("topology", Draft.entries("architecture", design, "regions", REGIONS))
+                    .put("workload", loads);
+            draft.put("faults", dice.chance("cut", 0.7) ? List.of(cut(dice)) : List.of());
+            draft.block("settings").put(RESOLVER, "vector-clock");
+            return draft;
+        }
+
+        private static Map<String, Object> cut(Dice dice) {
+            return Draft.entries(
+                    "id",
+                    "f1",
+                    "at",
+                    dice.between("at", 1_000, 3_000) + "ms",
+                    "for",
+                    dice.spread("for", 50, 3_000) + "ms",
+                    "partition",
+                    Draft.entries("isolate", List.of(dice.pick("where", REGIONS))));
+        }
+    }
+}

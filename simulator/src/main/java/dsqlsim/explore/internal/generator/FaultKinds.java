@@ -1,0 +1,393 @@
+package dsqlsim.explore.internal.generator;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.architecture.Topology;
+import dsqlsim.explore.Budget;
+import dsqlsim.fault.Action;
+import dsqlsim.fault.FaultKind;
+import dsqlsim.fault.Faults;
+import dsqlsim.fault.Targets.FaultScope;
+import dsqlsim.world.Geography;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The faults of drawn scenarios: the kinds of the language, on every role and place. */
+public final class FaultKinds {
+    private static final List<String> ROLES = List.of(
+            "adjudicator-leader",
+            "adjudicator-leader",
+            "adjudicator-standby",
+            "journal",
+            "journal",
+            "crossbar",
+            "storage",
+            "query-processor",
+            "control-plane");
+    private static final List<String> ALL = List.of(
+            "crash",
+            "pair",
+            "pause",
+            "slow",
+            "outage",
+            "isolate",
+            "between",
+            "one-way",
+            "cut-role",
+            "cut-way",
+            "impair",
+            "clock",
+            "disk",
+            "front",
+            "other");
+
+    /** The roles of DSQL that speak with each other, some more often. */
+    public static final List<List<String>> WAYS = List.of(
+            List.of("adjudicator", "journal"),
+            List.of("journal", "adjudicator"),
+            List.of("adjudicator", "journal"),
+            List.of("adjudicator", "adjudicator"),
+            List.of("journal", "crossbar"),
+            List.of("crossbar", "journal"),
+            List.of("query-processor", "adjudicator"),
+            List.of("query-processor", "storage"),
+            List.of("crossbar", "storage"),
+            List.of("crossbar", "adjudicator"),
+            List.of("control-plane", "control-plane"),
+            List.of("control-plane", "adjudicator"),
+            List.of("control-plane", "journal"));
+
+    /** Kinds of the language that are drawn above with more thought than {@link DrawnFault} has. */
+    private static final Set<String> KNOWN = Set.of(
+            "crash",
+            "pause",
+            "slow",
+            "zone-outage",
+            "region-outage",
+            "partition",
+            "impair",
+            "clock",
+            "disk",
+            "connection-failure",
+            "conflict",
+            "schema-change",
+            "hot-keys");
+
+    /** No faults to survive: operators' decisions, which may lose data, and what draws faults itself. {@link MaintenanceDice} generates maintenance. */
+    private static final Set<String> LEFT_OUT = Set.of(
+            "bad-write",
+            "drop-table",
+            "restore",
+            "failover",
+            "switchover",
+            "upgrade",
+            "blue-green",
+            "random",
+            "reboot");
+
+    private final List<String> kinds;
+    private final List<String> roles;
+    private final FaultScope scope;
+    private final Topology topology;
+    private final Geography places;
+    private final Budget budget;
+
+    private FaultKinds(List<String> kinds, List<String> roles, FaultScope scope, Budget budget) {
+        this.kinds = kinds;
+        this.roles = roles;
+        this.scope = scope;
+        this.topology = scope.topology();
+        this.places = topology.places();
+        this.budget = budget;
+    }
+
+    /** The kinds and roles of one scenario: about half of all. */
+    static FaultKinds swarm(Dice dice, FaultScope scope, Budget budget) {
+        return new FaultKinds(
+                half(dice.of("kinds"), ALL),
+                half(dice.of("roles"), roles(scope.topology().design())),
+                scope,
+                budget);
+    }
+
+    /** The roles of a design that are drawn, some of them more often. */
+    public static List<String> roles(Architecture design) {
+        return design.family() == Family.DSQL ? ROLES : design.roles();
+    }
+
+    /** Those whose disks are. */
+    public static List<String> disks(Architecture design) {
+        return design.family() == Family.DSQL
+                ? List.of("journal", "journal", "storage")
+                : List.of(design.roleWithDisk());
+    }
+
+    private static List<String> half(Dice dice, List<String> all) {
+        List<String> some = new ArrayList<>();
+        for (int i = 0; i < all.size(); i++) {
+            if (dice.of("one", i).chance("in", 0.5)) {
+                some.add(all.get(i));
+            }
+        }
+        return some.isEmpty() ? all : some;
+    }
+
+    /** True if what the design has promised to keep is lost in one place. */
+    boolean loses(Map.Entry<String, Object> what) {
+        return what.getKey().equals("disk")
+                && Draft.map(what.getValue()).containsKey("lose")
+                && topology.design()
+                        .roleWithDisk()
+                        .equals(Draft.map(what.getValue()).get("role"));
+    }
+
+    /** True if a region may miss heartbeats of another that is well: for links between them, or its own control plane. */
+    static boolean mayEvict(Map.Entry<String, Object> what) {
+        boolean links = what.getKey().equals("partition") || what.getKey().equals("impair");
+        String nodes = what.getValue().toString();
+        return links && !nodes.contains("role=") || nodes.contains("role=control-plane");
+    }
+
+    /** One whole failure domain, or a role in it, that is away. */
+    Map.Entry<String, Object> loss(Dice dice) {
+        String unit = dice.pick("unit", places.failureDomains());
+        return switch (dice.pick("gone", "outage", "crash", "pause", "leaders")) {
+            case "leaders" -> Map.entry("crash", nodes(dice, unit, List.of("adjudicator")));
+            case "crash" -> Map.entry("crash", nodes(dice, unit, roles));
+            case "pause" -> Map.entry("pause", nodes(dice, unit, roles));
+            default -> outage(dice, unit);
+        };
+    }
+
+    /** One fault within a failure domain; null is anywhere. */
+    Map.Entry<String, Object> draw(Dice dice, String unit) {
+        if (budget == Budget.LIES && dice.chance("lie", 0.5)) {
+            return Map.entry("clock", with(nodes(dice, unit, roles), "lie", lie(dice)));
+        }
+        String place = unit == null ? dice.pick("place", places.failureDomains()) : unit;
+        return switch (dice.pick("kind", kinds)) {
+            case "pair" -> Map.entry(dice.pick("how", "crash", "pause"), pair(dice, unit));
+            case "pause" -> Map.entry("pause", nodes(dice, unit, roles));
+            case "slow" ->
+                Map.entry("slow", with(nodes(dice, unit, roles), "factor", "x" + dice.spread("factor", 3, 100)));
+            case "outage" -> outage(dice, place);
+            case "isolate" -> Map.entry("partition", Draft.entries("isolate", List.of(place)));
+            case "one-way" ->
+                Map.entry(
+                        "partition",
+                        with(sides(dice, place), "direction", dice.pick("direction", "outbound", "inbound")));
+            case "between" -> Map.entry("partition", between(dice, place));
+            case "cut-role" -> Map.entry("partition", Draft.entries("isolate", List.of(nodes(dice, unit, roles))));
+            case "cut-way" ->
+                Map.entry(
+                        "partition",
+                        with(way(dice, unit), "direction", dice.pick("direction", "both", "outbound", "inbound")));
+            case "impair" -> Map.entry("impair", impair(dice, sides(dice, place)));
+            case "clock" -> Map.entry("clock", clock(dice, nodes(dice, unit, roles)));
+            case "disk" -> Map.entry("disk", disk(dice, unit));
+            case "front" -> front(dice);
+            case "other" -> other(dice, unit).orElseGet(() -> Map.entry("crash", nodes(dice, unit, roles)));
+            default -> Map.entry("crash", nodes(dice, unit, roles));
+        };
+    }
+
+    /** Most messages come as ever, so that all goes on; a few never, twice, or when much has changed since they were sent. */
+    Map.Entry<String, Object> stragglers(Dice dice, String unit) {
+        Map<String, Object> links = unit == null && dice.chance("all", 0.4)
+                ? Draft.entries("between", List.of(places.regionNames(), places.regionNames()))
+                : way(dice, unit);
+        int late = dice.spread("late", 2, 30);
+        links.put(
+                "jitter",
+                "mix(" + (100 - late) + "% 0ms, " + late + "% uniform(1ms, " + dice.spread("by", 50, 1_500) + "ms))");
+        links.put("duplicate", dice.pick("duplicate", "5%", "30%"));
+        links.put("loss", dice.pick("loss", "0%", "2%", "10%"));
+        return Map.entry("impair", with(links, "datagrams", "true"));
+    }
+
+    /** Journals so slow that much happens between a write and its being on disk. */
+    Map.Entry<String, Object> slowDisks(Dice dice, String unit) {
+        return Map.entry(
+                "disk", with(Draft.nodes(places, "journal", unit, -1), "slow", "x" + dice.spread("factor", 10, 80)));
+    }
+
+    /** A crash of parts that others can do without for a moment. */
+    Map.Entry<String, Object> restart(Dice dice, String unit) {
+        String place = unit == null ? dice.pick("place", places.failureDomains()) : unit;
+        return Map.entry(
+                "crash",
+                nodes(
+                        dice,
+                        place,
+                        List.of(
+                                "adjudicator-standby",
+                                "adjudicator-standby",
+                                "journal",
+                                "journal",
+                                "crossbar",
+                                "storage")));
+    }
+
+    /** The links between two roles, of which the first is within a failure domain or anywhere. */
+    private Map<String, Object> way(Dice dice, String unit) {
+        if (topology.design().family() != Family.DSQL) {
+            return sides(dice, unit == null ? dice.pick("place", places.failureDomains()) : unit);
+        }
+        boolean witness = unit != null && unit.equals(places.witnessName());
+        List<String> ends = dice.pick(
+                "way",
+                WAYS.stream()
+                        .filter(each -> witness
+                                ? each.get(0).equals("journal")
+                                : topology.multiRegion() || !each.contains("control-plane"))
+                        .toList());
+        return Draft.entries(
+                "between", List.of(Draft.nodes(places, ends.get(0), unit, -1), Draft.entries("role", ends.get(1))));
+    }
+
+    /** Any other kind of the language that means something to the design. */
+    private Optional<Map.Entry<String, Object>> other(Dice dice, String unit) {
+        List<FaultKind> others = Faults.all().stream()
+                .filter(each -> !KNOWN.contains(each.name()) && !LEFT_OUT.contains(each.name()))
+                .filter(each -> each.meaningFor(topology.design()) != null)
+                .toList();
+        FaultKind kind = dice.pick("other", others);
+        Predicate<Action> stays = action -> unit == null
+                || action.targets().stream().allMatch(each -> unit.equals(each.zone()) || unit.equals(each.region()));
+        return DrawnFault.draw(kind, scope, dice.of(kind.name()), within(unit), stays)
+                .map(text -> Map.entry(kind.name(), text));
+    }
+
+    /** The places within a failure domain, itself first; with null all places. */
+    private List<String> within(String unit) {
+        if (unit != null) {
+            return Stream.concat(Stream.of(unit), places.zoneNames(unit).stream())
+                    .toList();
+        }
+        Stream<String> zones = places.fullRegionNames().stream().flatMap(each -> places.zoneNames(each).stream());
+        return Stream.concat(places.failureDomains().stream(), zones).toList();
+    }
+
+    private static String lie(Dice dice) {
+        return (dice.chance("back", 0.5) ? "-" : "") + dice.spread("off", 1, 300) + "ms";
+    }
+
+    private Map.Entry<String, Object> outage(Dice dice, String place) {
+        if (places.isZone(place)) {
+            return Map.entry("zone-outage", place);
+        }
+        boolean whole = place.equals(places.witnessName()) || dice.chance("whole", 0.6);
+        return whole
+                ? Map.entry("region-outage", place)
+                : Map.entry("zone-outage", dice.pick("zone", places.zoneNames(place)));
+    }
+
+    /** The selection of nodes of some role, within a failure domain or anywhere. */
+    private Map<String, Object> nodes(Dice dice, String unit, List<String> among) {
+        boolean witness = unit != null && unit.equals(places.witnessName());
+        String role = witness ? "journal" : dice.pick("role", among);
+        boolean sharded = role.startsWith("adjudicator") || role.equals("journal");
+        int shard = sharded && dice.chance("one shard", 0.7) ? dice.between("shard", 0, topology.shards() - 1) : -1;
+        Map<String, Object> nodes = Draft.nodes(places, role, unit, shard);
+        boolean several = role.equals("storage") || role.equals("query-processor") || role.equals("crossbar");
+        if (several && dice.chance("some", 0.5)) {
+            nodes.put("share", "50%");
+        }
+        return nodes;
+    }
+
+    /** Two roles at once, such as a leader and the journals. */
+    private List<Map<String, Object>> pair(Dice dice, String unit) {
+        List<String> any = roles(topology.design());
+        boolean dsql = topology.design().family() == Family.DSQL;
+        List<String> ones = dsql ? List.of("adjudicator-leader", "journal") : any;
+        List<String> others = dsql ? List.of("adjudicator-standby", "journal", "crossbar", "storage") : any;
+        Map<String, Object> first = nodes(dice.of("first"), unit, ones);
+        Map<String, Object> second = nodes(dice.of("second"), unit, others);
+        return List.of(first, second);
+    }
+
+    private Map<String, Object> between(Dice dice, String place) {
+        List<String> others = places.failureDomains().stream()
+                .filter(each -> !each.equals(place))
+                .toList();
+        return Draft.entries("between", List.of(place, dice.pick("other", others)));
+    }
+
+    private Map<String, Object> sides(Dice dice, String place) {
+        return dice.chance("one link", 0.5) ? between(dice, place) : Draft.entries("isolate", List.of(place));
+    }
+
+    private static Map<String, Object> impair(Dice dice, Map<String, Object> sides) {
+        boolean datagrams = dice.chance("datagrams", 0.4);
+        if (datagrams || dice.chance("lossy", 0.5)) {
+            sides.put("loss", dice.pick("loss", "1%", "5%", "20%", "50%"));
+        }
+        if (datagrams) {
+            sides.put("duplicate", dice.pick("duplicate", "1%", "10%"));
+            sides.put("jitter", "exponential(" + dice.spread("jitter", 1, 50) + "ms)");
+            sides.put("datagrams", "true");
+        }
+        if (!sides.containsKey("loss") || dice.chance("slow", 0.3)) {
+            sides.put("delay", dice.spread("delay", 1, 400) + "ms");
+        }
+        if (dice.chance("some flows", 0.3)) {
+            sides.put("share", "50%");
+        }
+        return sides;
+    }
+
+    private static Map<String, Object> clock(Dice dice, Map<String, Object> nodes) {
+        return switch (dice.between("wrong", 0, 3)) {
+            case 0 -> with(nodes, "lose-sync", "true");
+            case 1 -> with(nodes, "drift", dice.pick("drift", "-40ppm", "40ppm"));
+            case 2 -> with(nodes, "step", dice.pick("step", "-0.03ms", "0.03ms"));
+            default -> with(nodes, "disrupt", "true");
+        };
+    }
+
+    private Map<String, Object> disk(Dice dice, String unit) {
+        Map<String, Object> nodes = nodes(dice, unit, disks(topology.design()));
+        return switch (dice.between("wrong", 0, 2)) {
+            case 0 -> with(nodes, "stall", "true");
+            case 1 -> with(nodes, "slow", "x" + dice.spread("factor", 3, 100));
+            default -> with(one(dice, unit, nodes), "lose", "true");
+        };
+    }
+
+    /** Draws a loss, which is within one failure domain. */
+    private Map<String, Object> one(Dice dice, String unit, Map<String, Object> nodes) {
+        if (unit == null) {
+            String place = dice.pick("lost in", places.failureDomains());
+            nodes.put(places.isZone(place) ? "zone" : "region", place);
+            if (place.equals(places.witnessName())) {
+                nodes.put("role", "journal");
+            }
+        }
+        return nodes;
+    }
+
+    private Map.Entry<String, Object> front(Dice dice) {
+        String region = dice.pick("region", places.fullRegionNames());
+        if (dice.chance("schema", 0.5)) {
+            return Map.entry("schema-change", Draft.entries("share", dice.pick("sessions", "100%", "100%", "50%")));
+        }
+        return switch (dice.between("front", 0, 2)) {
+            case 0 -> Map.entry("connection-failure", Draft.entries("target", region, "share", "50%", "mode", "drop"));
+            case 1 -> Map.entry("conflict", Draft.entries("share", "20%"));
+            default ->
+                Map.entry(
+                        "hot-keys", Draft.entries("workload", scope.workloads().get(0), "share", "50%", "keys", "1"));
+        };
+    }
+
+    private static Map<String, Object> with(Map<String, Object> fields, String key, Object value) {
+        fields.put(key, value);
+        return fields;
+    }
+}

@@ -1,0 +1,64 @@
+package dsqlsim.explore.internal.generator;
+
+import dsqlsim.architecture.Topology;
+import dsqlsim.explore.Budget;
+import java.util.List;
+import java.util.Map;
+
+/** Adds upgrades and blue/green switchovers to a generated Aurora scenario, at any time relative to its faults. */
+final class MaintenanceDice {
+    /** The share of Aurora scenarios that have maintenance. */
+    static final double SHARE = 0.4;
+
+    private static final int FIRST_MS = 1_500;
+    /** Maintenance starts early enough to end, or to be rolled back, before the last fault heals. */
+    private static final int LONGEST_MS = 1_000;
+
+    private MaintenanceDice() {}
+
+    static void addTo(
+            List<Map<String, Object>> faults,
+            Map<String, Object> settings,
+            Dice dice,
+            Topology topology,
+            Budget budget,
+            int lastMs) {
+        settings.put("aurora.major-upgrade-time", dice.pick("major", "300ms", "uniform(500ms, 2s)"));
+        settings.put("aurora.minor-upgrade-time", dice.pick("minor", "0ms", "400ms"));
+        settings.put("aurora.green-apply-rate", dice.pick("rate", "20/s", "100/s", "500/s", "unlimited"));
+        settings.put("aurora.blue-green-time", dice.pick("switch", "0ms", "300ms"));
+        settings.put("aurora-global.blue-green-time", dice.pick("global switch", "0ms", "600ms"));
+        settings.put("aurora.blue-green-timeout", dice.pick("timeout", "500ms", "2s"));
+        settings.put("aurora-global.dns-update", dice.pick("dns", "100ms", "1s"));
+        settings.put("aurora-global.switchover-time", "300ms");
+        int count = dice.between("count", 1, 3);
+        for (int i = 1; i <= count; i++) {
+            Dice one = dice.of("maintenance", i);
+            int atMs = one.between("at", FIRST_MS, Math.max(FIRST_MS, lastMs - LONGEST_MS));
+            faults.add(maintenance(one, "m" + i, atMs));
+            if (budget == Budget.ANY && one.chance("operator", 0.3)) {
+                faults.add(operation(one, "o" + i, atMs + one.between("offset", -500, 1_000), topology));
+            }
+        }
+    }
+
+    private static Map<String, Object> maintenance(Dice dice, String id, int atMs) {
+        Map<String, Object> fault = Draft.entries("id", id, "at", atMs + "ms");
+        if (dice.chance("timed", 0.5)) {
+            fault.put("for", dice.spread("for", 20, LONGEST_MS) + "ms");
+        }
+        if (dice.chance("in place", 0.35)) {
+            fault.put("upgrade", Draft.entries("version", dice.pick("version", "major", "minor")));
+        } else {
+            fault.put("blue-green", Draft.entries("replicating-for", dice.pick("following", "0s", "500ms", "1m")));
+        }
+        return fault;
+    }
+
+    /** A failover or switchover just before or during the maintenance. */
+    private static Map<String, Object> operation(Dice dice, String id, int atMs, Topology topology) {
+        String kind = topology.multiRegion() ? dice.pick("kind", "failover", "switchover") : "failover";
+        String to = dice.pick("to", topology.places().fullRegionNames());
+        return Draft.entries("id", id, "at", atMs + "ms", kind, Draft.entries("to", to));
+    }
+}

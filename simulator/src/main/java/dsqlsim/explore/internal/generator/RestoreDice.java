@@ -1,0 +1,50 @@
+package dsqlsim.explore.internal.generator;
+
+import java.util.List;
+import java.util.Map;
+
+/** Adds one or two mistakes, each with a restore, to a generated scenario. The restores are short enough to end within the run. */
+final class RestoreDice {
+    /** The share of scenarios that get them. It is small, because a mistake counts as a permanent fault and limits the liveness checks. */
+    static final double SHARE = 0.05;
+
+    private RestoreDice() {}
+
+    static void addTo(Draft draft, Dice dice) {
+        int durationMs = 1_000 * Integer.parseInt(draft.word("duration").replace("s", ""));
+        for (int number = dice.between("mistakes", 1, 2); number > 0; number--) {
+            addMistake(draft, dice.of("mistake", number), number, durationMs);
+        }
+        Map<String, Object> settings = draft.block("settings");
+        settings.put("backup.every", dice.pick("every", "500ms", "2s"));
+        settings.put("backup.duration", "100ms");
+        settings.put("backup.copy-time", "200ms");
+        settings.put("backup.point-in-time", dice.pick("point-in-time", "on", "on", "off"));
+        settings.put("backup.point-in-time-lag", dice.pick("lag", "0ms", "500ms"));
+        settings.put("backup.data-size", "10MB");
+        settings.put("backup.restore-time", dice.pick("restore-time", "100ms", "exponential(500ms)"));
+        settings.put("backup.repoint", dice.pick("repoint", "0ms", "300ms"));
+        settings.put("lifecycle.peer-time", "100ms");
+        settings.putIfAbsent("aurora.instance-creation", "200ms");
+    }
+
+    private static void addMistake(Draft draft, Dice dice, int number, int durationMs) {
+        int atMs = dice.between("at", 1_000, durationMs / 2);
+        int noticedMs = atMs + dice.spread("noticed", 1, 1_500);
+        Map<String, Object> table = draft.has("tables")
+                ? Draft.entries(
+                        "table",
+                        dice.pick("table", List.copyOf(draft.block("tables").keySet())))
+                : Draft.entries();
+        Map<String, Object> restore = Draft.entries("decision-time", dice.pick("decision", "0ms", "200ms"));
+        if (dice.chance("backup", 0.3)) {
+            restore.put("from", "backup");
+        }
+        if (dice.chance("chosen point", 0.3)) {
+            restore.put("point", dice.chance("latest", 0.3) ? "latest" : dice.between("point", 0, noticedMs) + "ms");
+        }
+        String kind = dice.pick("kind", "bad-write", "drop-table");
+        draft.list("faults").add(Draft.entries("id", "mistake-" + number, "at", atMs + "ms", kind, table));
+        draft.list("faults").add(Draft.entries("id", "restore-" + number, "at", noticedMs + "ms", "restore", restore));
+    }
+}

@@ -1,0 +1,217 @@
+package dsqlsim.explore.internal.generator;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.architecture.Architectures;
+import dsqlsim.architecture.Topology;
+import dsqlsim.explore.Request;
+import dsqlsim.explore.internal.generator.DesignDice.LwwDice;
+import dsqlsim.fault.Targets.FaultScope;
+import dsqlsim.kernel.Randomness;
+import dsqlsim.ledger.PlantedBug;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.world.Geography;
+import dsqlsim.world.Geography.Region;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Draws whole scenarios: topology, load, settings and faults, all from one seed and a number. */
+public final class ScenarioDice {
+    private final Request request;
+
+    public ScenarioDice(Request request) {
+        this.request = request;
+    }
+
+    public Draft draw(int number) {
+        Dice dice = new Dice(Randomness.key(Randomness.key(request.seed(), "exploration"), number));
+        Draft draft = request.base() != null
+                ? BaseDice.vary(request, dice)
+                : request.bug() == PlantedBug.VECTOR_CLOCK_TOTAL_ORDER
+                        ? LwwDice.draw(dice, number)
+                        : request.dsql() && request.design().canHave(request.bug())
+                                ? anything(dice, number)
+                                : new DesignDice(request, dice).draw(number);
+        if (request.base() == null && request.bug() == PlantedBug.NONE && dice.chance("clients", ClientDice.SHARE)) {
+            ClientDice.addTo(draft, dice.of("clients"));
+        }
+        if (request.base() == null && request.bug() == PlantedBug.NONE && dice.chance("restores", RestoreDice.SHARE)) {
+            RestoreDice.addTo(draft, dice.of("restores"));
+        }
+        if (request.base() == null && request.bug() == PlantedBug.NONE) {
+            RecoveryGenerator.addTo(draft, dice.of("recoveries"), request.budget());
+            ServiceGenerator.addTo(draft, dice.of("service"));
+        }
+        if (request.bug() != PlantedBug.NONE) {
+            draft.block("settings").put("faults.planted-bug", request.bug().label());
+        }
+        return draft;
+    }
+
+    private Draft anything(Dice dice, int number) {
+        Bias drawn = Bias.drawn(dice, request.bug());
+        Topology topology = topology(dice.of("topology"), drawn);
+        Bias bias = drawn.fits(topology.multiRegion()) ? drawn : Bias.NONE;
+        RunLength span = RunLength.drawn(dice, topology.multiRegion(), bias);
+        Draft draft = new Draft()
+                .put("dsqlsim", "1")
+                .put("name", "explored-" + number)
+                .put("duration", span.seconds() + "s")
+                .put("warmup", "1s")
+                .put("seed", String.valueOf(dice.bits("seed") >>> 44))
+                .put("topology", written(topology));
+        if (dice.chance("serializable", 0.15)) {
+            draft.put("isolation", "serializable");
+        }
+        if (bias == Bias.CLOCKS) {
+            draft.put("clocks", EdgeClocks.draw(dice.of("clocks"), topology));
+        }
+        draft.put("workload", WorkloadDice.draw(dice.of("workload"), topology, bias));
+        FaultScope scope = new FaultScope(topology, List.of(WorkloadDice.FIRST));
+        draft.put("faults", new FaultDice(dice.of("faults"), scope, request.budget(), span.healedMs(), bias).draw());
+        draft.put("settings", SettingsDice.draw(dice.of("settings"), topology, bias));
+        if (request.bug() == PlantedBug.NONE) {
+            honest(draft);
+            if (dice.chance("steps", StepsDice.SHARE)) {
+                StepsDice.addTo(draft, dice.of("steps"));
+            }
+            if (dice.chance("splits", SplitGenerator.SHARE)) {
+                new SplitGenerator(draft, topology, request.budget(), span.healedMs()).add(dice.of("splits"), bias);
+            }
+        }
+        return draft;
+    }
+
+    /** Two drifts together could pass the bound of drift, and then clocks lie, which is another budget. */
+    private static void honest(Draft draft) {
+        boolean drifts = draft.list("faults").stream()
+                .anyMatch(each -> each.containsKey("clock")
+                        && Draft.map(each.get("clock")).containsKey("drift"));
+        if (drifts) {
+            draft.block("settings").remove("clock.drift");
+        }
+    }
+
+    private Topology topology(Dice dice, Bias bias) {
+        int shards = dice.between("shards", bias.spreads() ? 2 : 1, bias.elects() ? 2 : 4);
+        boolean multi = request.architecture() == null
+                ? !bias.fits(false) || dice.chance("multi", bias.elects() ? 0.3 : 0.6)
+                : request.design().span().several();
+        Topology usual = usual(Architectures.of(Family.DSQL, multi), shards, dice.between("partitions", 1, 2));
+        if (multi && request.bug() == PlantedBug.NONE) {
+            return new Topology(usual.design(), RegionChoice.draw(dice.of("regions")), shards, usual.partitions());
+        }
+        if (multi || !dice.chance("five zones", bias == Bias.LEARNERS ? 0.4 : 0.08)) {
+            return usual;
+        }
+        Geography five = Geography.of(List.of(Region.of(usual.places().regionName(0), 5)), null);
+        return new Topology(usual.design(), five, Math.min(2, shards), usual.partitions());
+    }
+
+    /** A design in one region, or in two with a witness if it has use for one. */
+    static Topology usual(Architecture design, int shards, int partitions) {
+        List<String> regions = design.span().several() ? List.of("us-east-1", "us-east-2") : List.of("us-east-1");
+        List<Region> full = regions.stream().map(name -> Region.of(name, 3)).toList();
+        Geography places = Geography.of(full, design.span().witness() ? "us-west-2" : null);
+        return new Topology(design, places, shards, partitions);
+    }
+
+    /** The block of a scenario that says it. */
+    static Object written(Topology topology) {
+        int zones = topology.places().zones(0);
+        return Draft.entries(
+                "architecture", topology.design().name(),
+                "regions",
+                        zones == 3
+                                ? topology.places().fullRegionNames()
+                                : Draft.entries(topology.places().regionName(0), Draft.entries("zones", zones)),
+                "witness", topology.places().witnessName(),
+                "shards", topology.shards(),
+                "partitions", topology.partitions());
+    }
+
+    /** Clocks that are honest and no more: true time lies just inside the bound, ahead of some and behind others. */
+    static final class EdgeClocks {
+        private static final int PERCENT = 95;
+
+        private EdgeClocks() {}
+
+        /** Draws the clocks of a scenario: by place, and of one role differently. */
+        static List<Map<String, Object>> draw(Dice dice, Topology topology) {
+            int boundUs = dice.spread("bound", 1_000, 15_000);
+            List<Map<String, Object>> clocks = new ArrayList<>();
+            for (String place : topology.places().failureDomains()) {
+                clocks.add(clock(dice.of(place), boundUs, topology.places().isZone(place) ? "zone" : "region", place));
+            }
+            if (dice.chance("role", 0.7)) {
+                String role = dice.pick("which", "adjudicator", "query-processor", "storage", "crossbar");
+                clocks.add(clock(dice.of(role), boundUs, "role", role));
+            }
+            return clocks;
+        }
+
+        private static Map<String, Object> clock(Dice dice, int boundUs, String what, String name) {
+            int offset = boundUs * PERCENT / 100;
+            return Draft.entries(
+                    what,
+                    name,
+                    "offset",
+                    (dice.chance("behind", 0.5) ? -offset : offset) + "us",
+                    "bound",
+                    boundUs + "us");
+        }
+    }
+
+    /**
+     * Varies a scenario that a user gave: its topology, load and settings stay, its own faults stay, others are added, and the seed
+     * changes. Expectations go: what is explored is whether anything breaks that must never break.
+     */
+    static final class BaseDice {
+        /** A shorter scenario is lengthened, so that it has room for a fault and a recovery. */
+        private static final long SHORTEST_NANOS = 5_000_000_000L;
+
+        private BaseDice() {}
+
+        static Draft vary(Request request, Dice dice) {
+            Scenario base = request.base();
+            Draft draft = Draft.of(base.source().text());
+            base.source().overrides().forEach(draft::set);
+            for (String key : new String[] {"expect", "objectives", "sweep", "repeat", "precision"}) {
+                draft.remove(key);
+            }
+            draft.put("seed", String.valueOf(dice.bits("seed") >>> 44));
+            if (base.durationNanos() < SHORTEST_NANOS || (base.stopAttempts() == 0 && !draft.has("duration"))) {
+                draft.put("duration", Math.max(SHORTEST_NANOS, base.durationNanos()) / 1_000_000 + "ms");
+            }
+            int lastMs = (int) (Math.max(SHORTEST_NANOS, base.durationNanos()) * 11 / 20 / 1_000_000);
+            Topology topology = base.topology();
+            boolean dsql = topology.design().family() == Family.DSQL;
+            if (!dsql) { // No other design has anything in a witness.
+                topology = new Topology(
+                        topology.design(),
+                        topology.places().withWitness(null),
+                        topology.shards(),
+                        topology.partitions());
+            }
+            FaultScope scope = new FaultScope(
+                    topology, base.workloads().stream().map(WorkloadSpec::name).toList());
+            Bias drawn = dsql ? Bias.drawn(dice, request.bug()) : Bias.NONE;
+            Bias bias = drawn.fits(topology.multiRegion()) && drawn != Bias.MINUTES ? drawn : Bias.NONE;
+            int durationMs = (int) (base.durationNanos() / 1_000_000);
+            boolean aimed = dsql
+                    && dice.chance("aimed at splits", 0.5)
+                    && new SplitGenerator(draft, topology, request.budget(), durationMs)
+                            .aimAtOrdersOf(base, dice.of("splits"));
+            if (aimed) {
+                return draft;
+            }
+            List<Map<String, Object>> more =
+                    new FaultDice(dice.of("faults"), scope, request.budget(), lastMs, bias).draw();
+            more.forEach(each -> each.put("id", "drawn-" + each.get("id")));
+            draft.list("faults").addAll(more);
+            return draft;
+        }
+    }
+}

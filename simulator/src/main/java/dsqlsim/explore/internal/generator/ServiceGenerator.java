@@ -1,0 +1,112 @@
+package dsqlsim.explore.internal.generator;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.architecture.Architectures;
+import java.util.List;
+import java.util.Map;
+
+/** Adds an application tier and table locks to a generated scenario. */
+final class ServiceGenerator {
+    private ServiceGenerator() {}
+
+    static void addTo(Draft draft, Dice dice) {
+        Map<String, Object> topology = draft.block("topology");
+        Architecture design =
+                Architectures.find((String) topology.get("architecture")).orElseThrow();
+        if (!(topology.get("regions") instanceof List<?> regions)) {
+            return;
+        }
+        // A permanent fault of the application is a correct outage, which the liveness check would report.
+        boolean heals =
+                draft.list("faults").stream().allMatch(each -> each.containsKey("for") || each.containsKey("restore"));
+        if (heals && dice.chance("application", design.family() == Family.DSQL ? 0.05 : 0.3)) {
+            addApplications(draft, regions.stream().map(String::valueOf).toList(), dice.of("application"));
+        }
+        if ((design.family() == Family.AURORA || design.family() == Family.SELF_MANAGED) && dice.chance("lock", 0.2)) {
+            addTableLock(draft, "migration", dice.of("lock"));
+            if (dice.chance("second lock", 0.3)) {
+                addTableLock(draft, "second-migration", dice.of("second lock"));
+            }
+        }
+    }
+
+    private static void addApplications(Draft draft, List<String> regions, Dice dice) {
+        List<Map<String, Object>> workloads = draft.list("workload");
+        for (int i = 0; i < workloads.size(); i++) {
+            Dice own = dice.of("workload", i);
+            Object home = workloads.get(i).getOrDefault("region", regions.get(0));
+            List<String> others =
+                    regions.stream().filter(each -> !each.equals(home)).toList();
+            workloads
+                    .get(i)
+                    .put(
+                            "application",
+                            others.isEmpty() || own.chance("alone", 0.2)
+                                    ? Draft.entries("standby", "none")
+                                    : standby(own.pick("standby", others), own));
+        }
+        if (dice.chance("fault", 0.4)) {
+            String kind = dice.pick("kind", "crash", "pause", "partition");
+            Map<String, Object> nodes = Draft.entries("role", "application", "region", dice.pick("region", regions));
+            draft.list("faults")
+                    .add(Draft.entries(
+                            "id",
+                            "app-outage",
+                            "at",
+                            dice.between("at", 1_000, 1_500) + "ms",
+                            "for",
+                            dice.spread("for", 100, 1_500) + "ms",
+                            kind,
+                            kind.equals("partition") ? Draft.entries("isolate", List.of(nodes)) : nodes));
+        }
+        Map<String, Object> settings = draft.block("settings");
+        settings.put("application.health-check", dice.pick("zone check", "0ms", "uniform(100ms, 600ms)"));
+        settings.put("application.zonal-shift", dice.pick("zonal-shift", "never", "500ms"));
+        settings.put("application.keep-alive", dice.pick("keep-alive", "0ms", "500ms"));
+        settings.putIfAbsent("routing.dns-ttl", dice.pick("ttl", "100ms", "500ms"));
+        settings.putIfAbsent("route53.interval", "300ms");
+        settings.put("application.accelerator-delay", "900ms");
+        settings.putIfAbsent("route53.checkers", "3");
+        settings.putIfAbsent("route53.failure-threshold", dice.pick("threshold", "1", "2"));
+        settings.putIfAbsent("route53.response-timeout", "500ms");
+    }
+
+    private static Map<String, Object> standby(String region, Dice dice) {
+        String kind = dice.pick("switch", "dns", "accelerator", "operator");
+        return Draft.entries(
+                "standby",
+                region,
+                "capacity",
+                dice.pick("capacity", "0%", "25%", "100%"),
+                "scale-up",
+                dice.pick("scale-up", "0ms", "400ms"),
+                "scale-first",
+                dice.pick("scale-first", "false", "false", "true"),
+                "switch",
+                kind,
+                "probe",
+                dice.pick("probe", "deep", "shallow"),
+                "decision-time",
+                kind.equals("operator") ? "200ms" : null);
+    }
+
+    private static void addTableLock(Draft draft, String id, Dice dice) {
+        draft.list("faults")
+                .add(Draft.entries(
+                        "id",
+                        id,
+                        "at",
+                        dice.between("at", 1_000, 2_000) + "ms",
+                        "for",
+                        dice.spread("for", 20, 800) + "ms",
+                        "schema-change",
+                        Draft.entries(
+                                "holds",
+                                dice.pick("holds", "0ms", "10ms", "200ms"),
+                                "lock-timeout",
+                                dice.pick("timeout", "never", "never", "100ms"),
+                                "retry-after",
+                                dice.pick("retry", "200ms", "never"))));
+    }
+}

@@ -1,0 +1,47 @@
+package dsqlsim.explore.internal.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.explore.Budget;
+import dsqlsim.explore.Exploration;
+import dsqlsim.kernel.Simulation.EventListener;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.run.Trial;
+import dsqlsim.scenario.Scenario;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+class DeterminismCheckTest {
+    private static Function<EventListener, Trial> run(Scenario scenario, long seed) {
+        return listener ->
+                Experiment.trial(scenario, scenario.topology().design(), seed, Options.STANDARD.listening(listener));
+    }
+
+    @Test
+    void drawnScenariosRunTheSameTwice() throws Exception {
+        for (int number = 0; number < 5; number++) {
+            String text = Exploration.drawn(11, number, Budget.ANY);
+            assertThat(DeterminismCheck.differs(text, Budget.ANY, Checked.run(text, Budget.ANY)))
+                    .isEmpty();
+        }
+    }
+
+    /** Another run's result stands for what chance might have made of this one. */
+    @Test
+    void aRunThatIsNotTheSameIsAFinding() throws Exception {
+        String text = Exploration.drawn(11, 0, Budget.ANY);
+        Checked.Result other = Checked.run(Exploration.drawn(11, 1, Budget.ANY), Budget.ANY);
+        Violation violation = DeterminismCheck.differs(text, Budget.ANY, other).orElseThrow();
+        assertThat(violation.check()).isEqualTo(Violation.DIFFERS);
+        assertThat(violation.evidence()).hasSize(2);
+        assertThat(violation.evidence().get(1)).contains("it does not differ each time");
+    }
+
+    @Test
+    void theFirstEventThatDiffersIsNamed() throws Exception {
+        Scenario scenario = Checked.read(Exploration.drawn(11, 0, Budget.ANY));
+        assertThat(DeterminismCheck.where(run(scenario, 1), run(scenario, 2)))
+                .contains("the first event that differs is number ");
+    }
+}

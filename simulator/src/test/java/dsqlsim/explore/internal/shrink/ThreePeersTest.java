@@ -1,0 +1,89 @@
+package dsqlsim.explore.internal.shrink;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.event.EventTypes;
+import dsqlsim.explore.Budget;
+import dsqlsim.explore.Request;
+import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.generator.Draft;
+import dsqlsim.explore.internal.generator.RegionChoice;
+import dsqlsim.explore.internal.generator.ScenarioDice;
+import dsqlsim.ledger.PlantedBug;
+import dsqlsim.world.Geography;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Eviction and readmission among three peers, and their share of generated scenarios. */
+class ThreePeersTest {
+    @ParameterizedTest
+    @CsvSource({
+        "lost-decision, 1, 1",
+        "withdrawn-proposal, 0, 0",
+        "unused-link, 0, 0",
+        "needed-link, 1, 1",
+        "second-peer-lost, 2, 1",
+    })
+    void membershipChangesOnlyWhenNeeded(String name, long evictions, long readmissions) throws Exception {
+        Checked.Result result = Checked.run(scenario(name), Budget.ANY);
+
+        Map<String, Long> events = result.watch().events();
+        assertThat(result.violations()).isEmpty();
+        assertThat(events).doesNotContainKeys("slow", "overloaded", "quorum-lost");
+        assertThat(events.getOrDefault(EventTypes.EVICTION_DECIDED, 0L)).isEqualTo(evictions);
+        assertThat(events.getOrDefault(EventTypes.READMITTED, 0L)).isEqualTo(readmissions);
+    }
+
+    @Test
+    void theFarthestPeerGetsItsShardBackUnderLoad() throws Exception {
+        Draft draft = Draft.of(scenario("needed-link")).put("duration", "11s");
+        draft.set("topology.shards=1");
+        draft.set("workload.virginia.arrivals=400/s");
+        draft.set("faults=[{at: 1s, for: 3s, partition: {isolate: [us-west-2]}}]");
+        draft.block("settings").put("adjudicator.leader-placement", "us-west-2");
+
+        Checked.Result result = Checked.run(draft.text(), Budget.ANY);
+
+        assertThat(result.violations()).isEmpty();
+        assertThat(result.watch().events()).containsEntry(EventTypes.HAND_OVER, 1L);
+    }
+
+    @Test
+    @Tag("slow")
+    void generatedClustersHaveTwoOrThreePeersNearAndFar() throws Exception {
+        ScenarioDice generator =
+                new ScenarioDice(new Request(1, 200, 0, Budget.ANY, PlantedBug.NONE, null, null, true, false, 1));
+        Set<String> kinds = new HashSet<>();
+        for (int i = 0; i < 200; i++) {
+            Geography places = Checked.read(generator.draw(i).text()).topology().places();
+            kinds.add(places.fullRegions() + (RegionChoice.extraRoundTripNanos(places) > 0 ? " far" : " near"));
+        }
+        assertThat(kinds).containsExactlyInAnyOrder("1 near", "2 near", "2 far", "3 near", "3 far");
+    }
+
+    @Test
+    void shrinkingTurnsAPeerIntoAWitness() throws Exception {
+        Draft draft = Draft.of(scenario("needed-link")).put("seed", "1");
+        draft.block("topology").put("architecture", "dsql-multi-region");
+
+        List<Object> witnesses = Reductions.ALL.stream()
+                .flatMap(each -> each.of(draft).stream())
+                .filter(each -> each.block("topology").containsKey("witness"))
+                .map(each -> each.block("topology").get("witness"))
+                .toList();
+
+        assertThat(witnesses).containsExactly("us-east-1", "us-east-2", "us-west-2");
+    }
+
+    private static String scenario(String name) throws Exception {
+        return Files.readString(Path.of("src/test/resources/dsqlsim/mechanisms", name + ".yaml"));
+    }
+}
