@@ -1,6 +1,7 @@
 package dsqlsim.measure;
 
-import dsqlsim.measure.Tally.Scope;
+import dsqlsim.measure.internal.counts.Tally.Scope;
+import dsqlsim.measure.internal.outage.ServiceOutage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,8 +1,20 @@
 package dsqlsim.measure;
 
 import dsqlsim.kernel.LongMap;
-import dsqlsim.measure.Tally.Scope;
 import dsqlsim.measure.internal.SampleWeights;
+import dsqlsim.measure.internal.counts.ByPhase;
+import dsqlsim.measure.internal.counts.FaultWindows;
+import dsqlsim.measure.internal.counts.OpenTransactions;
+import dsqlsim.measure.internal.counts.Period;
+import dsqlsim.measure.internal.counts.Phases;
+import dsqlsim.measure.internal.counts.StateSlices;
+import dsqlsim.measure.internal.counts.Tally;
+import dsqlsim.measure.internal.counts.Tally.Scope;
+import dsqlsim.measure.internal.outage.MeasuredSeries;
+import dsqlsim.measure.internal.outage.RequestRouter;
+import dsqlsim.measure.internal.outage.RequestsBeforeFaults;
+import dsqlsim.measure.internal.outage.RunOutages;
+import dsqlsim.measure.internal.outage.ServiceOutage;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Observer;
 import dsqlsim.txn.Operation;

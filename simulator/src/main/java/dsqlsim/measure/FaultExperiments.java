@@ -1,14 +1,22 @@
 package dsqlsim.measure;
 
-import static dsqlsim.measure.FaultWindows.NEVER;
-import static dsqlsim.measure.OutageRules.RULES;
+import static dsqlsim.measure.internal.counts.FaultWindows.NEVER;
+import static dsqlsim.measure.internal.counts.OutageRules.RULES;
 
 import dsqlsim.event.EventTypes;
-import dsqlsim.measure.Attribution.Charge;
-import dsqlsim.measure.FaultWindows.Injection;
 import dsqlsim.measure.MeasurePlan.FaultEntry;
-import dsqlsim.measure.WaitLog.WaitState;
 import dsqlsim.measure.internal.ControlRunner;
+import dsqlsim.measure.internal.counts.FaultWindows.Injection;
+import dsqlsim.measure.internal.counts.Period;
+import dsqlsim.measure.internal.downtime.Attribution;
+import dsqlsim.measure.internal.downtime.Attribution.Charge;
+import dsqlsim.measure.internal.downtime.FaultRecovery;
+import dsqlsim.measure.internal.outage.MeasuredSeries;
+import dsqlsim.measure.internal.outage.PlanQueries;
+import dsqlsim.measure.internal.outage.RunOutages;
+import dsqlsim.measure.internal.outage.Sample;
+import dsqlsim.measure.internal.outage.ServiceOutage;
+import dsqlsim.measure.internal.outage.WaitLog.WaitState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -44,7 +52,7 @@ final class FaultExperiments {
     private final ControlRunner runner;
     /** The control runs by the faults that they lack; null for one that is impossible. */
     private final Map<Set<Integer>, Recorder> controls = new HashMap<>(); // Looked up, never iterated.
-    /** By fault: its first injection; {@link FaultWindows#NEVER} for a response and for a fault that was not injected. */
+    /** By fault: its first injection; {@code FaultWindows.NEVER} for a response and for a fault that was not injected. */
     private final long[] firstAt;
 
     FaultExperiments(List<RunOutages> main, ControlRunner runner) {

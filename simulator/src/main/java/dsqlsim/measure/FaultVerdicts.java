@@ -1,6 +1,8 @@
 package dsqlsim.measure;
 
 import dsqlsim.measure.MeasurePlan.ObjectiveTarget;
+import dsqlsim.measure.internal.downtime.FaultRecovery;
+import dsqlsim.measure.internal.outage.ServiceOutage;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.Judge;
 import dsqlsim.report.MeasuredRange;

@@ -1,5 +1,10 @@
 package dsqlsim.measure;
 
+import dsqlsim.measure.internal.counts.Period;
+import dsqlsim.measure.internal.outage.MeasuredSeries;
+import dsqlsim.measure.internal.outage.RunOutages;
+import dsqlsim.measure.internal.outage.SeriesId;
+import dsqlsim.measure.internal.outage.ServiceOutage;
 import dsqlsim.report.Figures;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package dsqlsim.measure;
 
-import static dsqlsim.measure.OutageRules.RULES;
+import static dsqlsim.measure.internal.counts.OutageRules.RULES;
 
 import dsqlsim.report.FaultResult.LostTransaction;
 import dsqlsim.report.FaultResult.RecoveryPoint;

@@ -2,7 +2,8 @@ package dsqlsim.measure;
 
 import dsqlsim.measure.Metric.Argument;
 import dsqlsim.measure.Metric.Restriction;
-import dsqlsim.measure.Tally.Scope;
+import dsqlsim.measure.internal.counts.Tally;
+import dsqlsim.measure.internal.counts.Tally.Scope;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.internal.AbortSample;
 import dsqlsim.report.internal.ConnectionLimit;

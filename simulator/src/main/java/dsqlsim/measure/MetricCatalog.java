@@ -1,6 +1,7 @@
 package dsqlsim.measure;
 
 import dsqlsim.event.EventTypes;
+import dsqlsim.measure.internal.counts.Latency;
 import dsqlsim.report.internal.StudySummary;
 import java.util.Collection;
 import java.util.LinkedHashMap;

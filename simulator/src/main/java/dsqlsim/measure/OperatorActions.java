@@ -1,7 +1,8 @@
 package dsqlsim.measure;
 
 import dsqlsim.fault.internal.ResponseRule;
-import dsqlsim.measure.FaultWindows.Injection;
+import dsqlsim.measure.internal.counts.FaultWindows;
+import dsqlsim.measure.internal.counts.FaultWindows.Injection;
 import java.util.function.LongPredicate;
 
 /** Applies the {@link ResponseRule} during a run. An operator's action that responds to no fault is a disruption of its own. */

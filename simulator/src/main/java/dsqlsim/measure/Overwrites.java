@@ -1,5 +1,7 @@
 package dsqlsim.measure;
 
+import dsqlsim.measure.internal.counts.FaultWindows;
+
 /**
  * Finds the lost updates that a fault caused. An architecture with several writers also loses updates in normal operation. A lost
  * update is due to a fault if it surfaces when a write arrives from another region much later than any write did before the fault.

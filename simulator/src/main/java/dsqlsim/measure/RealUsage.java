@@ -1,6 +1,7 @@
 package dsqlsim.measure;
 
 import dsqlsim.kernel.internal.LoadScale;
+import dsqlsim.measure.internal.counts.Tally;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Plan;
 

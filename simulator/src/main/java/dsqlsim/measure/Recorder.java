@@ -9,6 +9,25 @@ import dsqlsim.measure.internal.ControlRunner;
 import dsqlsim.measure.internal.NormalRun;
 import dsqlsim.measure.internal.SampleWeights;
 import dsqlsim.measure.internal.ScenarioTraits;
+import dsqlsim.measure.internal.counts.ClusterGrowth;
+import dsqlsim.measure.internal.counts.ContentionCounts;
+import dsqlsim.measure.internal.counts.DatabaseWaits;
+import dsqlsim.measure.internal.counts.FaultWindows;
+import dsqlsim.measure.internal.counts.LeaderChanges;
+import dsqlsim.measure.internal.counts.NotedEvents;
+import dsqlsim.measure.internal.counts.OutageRules;
+import dsqlsim.measure.internal.counts.PhaseCounts;
+import dsqlsim.measure.internal.counts.Phases;
+import dsqlsim.measure.internal.counts.PoolWaits;
+import dsqlsim.measure.internal.counts.RowConflicts;
+import dsqlsim.measure.internal.counts.Tally;
+import dsqlsim.measure.internal.downtime.AwayPeriods;
+import dsqlsim.measure.internal.outage.MeasuredRun;
+import dsqlsim.measure.internal.outage.MeasuredSeries;
+import dsqlsim.measure.internal.outage.RequestRouter;
+import dsqlsim.measure.internal.outage.RunOutages;
+import dsqlsim.measure.internal.outage.ServiceOutage;
+import dsqlsim.measure.internal.outage.WaitRecorder;
 import dsqlsim.report.Figures;
 import dsqlsim.report.ScalingResult;
 import dsqlsim.report.internal.ConnectionLimit;
@@ -453,7 +472,7 @@ public final class Recorder implements Observer {
     }
 
     /** Returns the judged requests by fault, after {@link #finishWithoutFaults}. The type of the result is not API. */
-    List<RunOutages> outagesWithoutFaults() {
+    public List<RunOutages> outagesWithoutFaults() {
         return withoutFaults;
     }
 

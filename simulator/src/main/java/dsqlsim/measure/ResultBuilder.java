@@ -1,8 +1,16 @@
 package dsqlsim.measure;
 
 import dsqlsim.measure.MeasurePlan.ObjectiveTarget;
-import dsqlsim.measure.NotedEvents.Mark;
-import dsqlsim.measure.Tally.Scope;
+import dsqlsim.measure.internal.counts.DatabaseWaits;
+import dsqlsim.measure.internal.counts.ErrorCounts;
+import dsqlsim.measure.internal.counts.Latency;
+import dsqlsim.measure.internal.counts.NotedEvents.Mark;
+import dsqlsim.measure.internal.counts.Period;
+import dsqlsim.measure.internal.counts.Phases;
+import dsqlsim.measure.internal.counts.Tally;
+import dsqlsim.measure.internal.counts.Tally.Scope;
+import dsqlsim.measure.internal.downtime.AwayPeriods;
+import dsqlsim.measure.internal.downtime.FaultRecovery;
 import dsqlsim.report.Contention;
 import dsqlsim.report.Extent;
 import dsqlsim.report.FaultDetail;

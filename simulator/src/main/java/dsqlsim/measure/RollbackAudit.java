@@ -3,6 +3,7 @@ package dsqlsim.measure;
 import dsqlsim.kernel.LongMap;
 import dsqlsim.kernel.LongQueue;
 import dsqlsim.measure.DurabilityAudit.AcknowledgedCommits;
+import dsqlsim.measure.internal.counts.Period;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.RestoredCluster;
 import dsqlsim.txn.RestoredCluster.Rollback;

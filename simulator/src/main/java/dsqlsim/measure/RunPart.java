@@ -1,6 +1,8 @@
 package dsqlsim.measure;
 
-import dsqlsim.measure.Tally.Scope;
+import dsqlsim.measure.internal.counts.Phases;
+import dsqlsim.measure.internal.counts.Tally;
+import dsqlsim.measure.internal.counts.Tally.Scope;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -1,8 +1,13 @@
 package dsqlsim.measure;
 
 import dsqlsim.event.EventTypes;
-import dsqlsim.measure.FaultWindows.Injection;
-import dsqlsim.measure.StateSlices.TimeSlice;
+import dsqlsim.measure.internal.counts.FaultWindows.Injection;
+import dsqlsim.measure.internal.counts.NotedEvents;
+import dsqlsim.measure.internal.counts.Period;
+import dsqlsim.measure.internal.counts.StateCounts;
+import dsqlsim.measure.internal.counts.StateSlices;
+import dsqlsim.measure.internal.counts.StateSlices.TimeSlice;
+import dsqlsim.measure.internal.downtime.AwayPeriods;
 import dsqlsim.report.SettledState;
 import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.SettledState.StateChange;

@@ -1,6 +1,7 @@
 package dsqlsim.measure;
 
 import dsqlsim.measure.internal.SampleWeights;
+import dsqlsim.measure.internal.counts.WorkloadOverTime;
 import dsqlsim.report.Timeline;
 import dsqlsim.report.Timeline.Heatmap;
 import dsqlsim.report.Timeline.Series;

@@ -1,6 +1,7 @@
 package dsqlsim.measure;
 
 import dsqlsim.measure.MeasurePlan.FaultEntry;
+import dsqlsim.measure.internal.outage.PlanQueries;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package dsqlsim.measure;
 
-import dsqlsim.measure.Tally.Scope;
+import dsqlsim.measure.internal.counts.Tally;
+import dsqlsim.measure.internal.counts.Tally.Scope;
 import dsqlsim.txn.Operation;
 import dsqlsim.txn.Outcome;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dsqlsim.measure;
 
-import static dsqlsim.measure.OutageOracle.NEVER;
+import static dsqlsim.measure.internal.outage.OutageOracle.NEVER;
 
-import dsqlsim.measure.OutageOracle.Op;
+import dsqlsim.measure.internal.outage.OutageOracle.Op;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.run.Trial;

@@ -1,15 +1,16 @@
 package dsqlsim.measure;
 
-import static dsqlsim.measure.OutageOracle.NEVER;
 import static dsqlsim.measure.Run.MS;
+import static dsqlsim.measure.internal.outage.OutageOracle.NEVER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.answers.UserSystem;
 import dsqlsim.event.EventTypes;
 import dsqlsim.measure.MeasurePlan.MeasuredWorkload;
-import dsqlsim.measure.OutageOracle.Op;
-import dsqlsim.measure.OutageOracle.Outage;
+import dsqlsim.measure.internal.outage.OutageOracle;
+import dsqlsim.measure.internal.outage.OutageOracle.Op;
+import dsqlsim.measure.internal.outage.OutageOracle.Outage;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult;

@@ -9,8 +9,8 @@ import dsqlsim.txn.Survivors;
 import java.util.List;
 
 /** A run told by hand, for tests: times in milliseconds, one workload {@code orders} in region {@code east}. */
-final class Run {
-    static final long MS = 1_000_000L;
+public final class Run {
+    public static final long MS = 1_000_000L;
     static final Survivors ALL_SURVIVES = new Survivors() {
         @Override
         public Found find(long attempt, int journal, long sequence, long commit) {
@@ -25,7 +25,7 @@ final class Run {
 
     private long ids;
 
-    static MeasurePlan plan(long durationMs, long warmupMs, String... faults) {
+    public static MeasurePlan plan(long durationMs, long warmupMs, String... faults) {
         List<MeasurePlan.FaultEntry> entries =
                 java.util.Arrays.stream(faults).map(Run::fault).toList();
         return new MeasurePlan(
@@ -37,11 +37,11 @@ final class Run {
                 entries);
     }
 
-    static MeasurePlan.FaultEntry fault(String id) {
+    public static MeasurePlan.FaultEntry fault(String id) {
         return new MeasurePlan.FaultEntry(id, "crash", "a crash", "infrastructure", 1_000 * MS);
     }
 
-    static Plan write(int... rows) {
+    public static Plan write(int... rows) {
         return new Plan(0, 0, rows, 0, 0, true, 1, 0);
     }
 

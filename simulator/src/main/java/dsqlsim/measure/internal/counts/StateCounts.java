@@ -1,0 +1,69 @@
+package dsqlsim.measure.internal.counts;
+
+import dsqlsim.report.SettledState.StateFigures;
+
+/** The counts of one workload in a slice of time. In a scale model, each transaction counts with its weight. */
+public final class StateCounts {
+    public long offered;
+    long finished;
+    long served;
+    public long committed;
+
+    /** The sum of the latencies of the finished transactions. */
+    double latencyNanos;
+
+    /** The time for which answered attempts held a connection. It counts where they end, so that a later outage adds nothing. */
+    double heldNanos;
+    /** The transactions that ended in this slice after their last attempt was answered. */
+    public long released;
+
+    /** The offered transactions, without weights. */
+    public long arrivals;
+    /** The sum over the arrivals of the transactions that were open at that time, without weights. */
+    long backlog;
+    /** The time for which answered attempts waited for a connection, without weights. */
+    public double waitedNanos;
+
+    public final Latency commits = new Latency();
+    public final AbortBatches aborts = new AbortBatches();
+
+    public void add(StateCounts other) {
+        offered += other.offered;
+        finished += other.finished;
+        served += other.served;
+        committed += other.committed;
+        aborts.add(other.aborts);
+        latencyNanos += other.latencyNanos;
+        heldNanos += other.heldNanos;
+        released += other.released;
+        arrivals += other.arrivals;
+        backlog += other.backlog;
+        waitedNanos += other.waitedNanos;
+        commits.add(other.commits);
+    }
+
+    /** The mean latency in nanoseconds; NaN without a sample. */
+    public double meanLatency() {
+        return latencyNanos / finished;
+    }
+
+    /** The mean number of open transactions; NaN without a sample. */
+    public double meanBacklog() {
+        return (double) backlog / arrivals;
+    }
+
+    /** Unfinished transactions are in flight in a steady state, and unserved in any other. An open loop has 0 {@code clients}. */
+    public StateFigures figures(long nanos, boolean steady, double clients) {
+        StateFigures figures = new StateFigures(
+                aborts.attempts,
+                null,
+                commits.quantile(50),
+                commits.quantile(99),
+                Tally.share(served, steady ? finished : offered),
+                released == 0 || committed == 0 || nanos <= 0
+                        ? null
+                        : (Double) Math.min(
+                                clients > 0 ? clients : Double.MAX_VALUE, heldNanos / released * offered / nanos));
+        return aborts.sample().map(each -> each.in(figures)).orElse(figures);
+    }
+}

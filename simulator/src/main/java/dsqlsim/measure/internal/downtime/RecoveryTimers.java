@@ -1,0 +1,168 @@
+package dsqlsim.measure.internal.downtime;
+
+import dsqlsim.event.EventTypes;
+import dsqlsim.kernel.Randomness;
+import dsqlsim.kernel.internal.TimerLog;
+import dsqlsim.kernel.internal.TimerLog.StartedTimer;
+import dsqlsim.measure.MeasurePlan;
+import dsqlsim.measure.internal.counts.OutageMarks;
+import dsqlsim.measure.internal.counts.Period;
+import dsqlsim.report.internal.RecoveryPhase;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds the timers that ran during an outage. Steps log their timers. For the timeouts of detectors, the events show which one fired. */
+record RecoveryTimers(RecoveryParts outage, OutageMarks marks, TimerLog log, MeasurePlan.Engine engine) {
+    private static final long NONE = OutageMarks.NONE;
+    private static final int SAMPLES = 1_000;
+
+    /** Returns the id of each phase's longest timer, the longest phase first. Phases without a timer are left out. */
+    Map<String, String> byPhase() {
+        Map<String, Double> parts = outage.parts();
+        List<String> phases = new ArrayList<>(parts.keySet());
+        phases.sort((one, other) -> Double.compare(parts.get(other), parts.get(one)));
+        Map<String, String> found = new LinkedHashMap<>();
+        for (String phase : phases) {
+            String id = timer(RecoveryPhase.of(phase).orElseThrow());
+            if (id != null) {
+                found.put(phase, id);
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Returns the percentiles of a downtime in steps of 5, if its timers are sampled again; empty if none is random. The database's steps
+     * follow each other. Clients and the application wait beside them, and the later of the two ends the outage.
+     */
+    List<Double> spread(double seconds) {
+        List<StartedTimer> beside = ranIn(RecoveryPhase.TRAFFIC_SWITCH);
+        List<StartedTimer> steps = new ArrayList<>();
+        for (RecoveryPhase phase : RecoveryPhase.values()) {
+            ranIn(phase).stream()
+                    .filter(each -> !beside.contains(each) && !steps.contains(each))
+                    .forEach(steps::add);
+        }
+        if (Stream.concat(steps.stream(), beside.stream())
+                .allMatch(each -> each.setting().length().isConstant())) {
+            return List.of();
+        }
+        double slack = RecoveryPhase.OF_CLIENTS.stream()
+                .mapToDouble(each -> each.secondsIn(outage.parts()))
+                .sum();
+        double[] lengths = new double[SAMPLES];
+        Arrays.setAll(
+                lengths,
+                i -> Math.max(seconds - slack + change(steps, i), slack > 0 ? seconds + change(beside, i) : 0));
+        Arrays.sort(lengths);
+        return IntStream.range(1, 20)
+                .mapToObj(i -> Math.round(1e3 * lengths[i * SAMPLES / 20]) / 1e3)
+                .toList();
+    }
+
+    /** Returns the seconds that another sample of some timers adds to them. */
+    private static double change(List<StartedTimer> timers, int sample) {
+        double nanos = 0;
+        for (int i = 0; i < timers.size(); i++) {
+            nanos += timers.get(i).setting().length().sample(Randomness.key(Randomness.mix(sample + 1L), i))
+                    - timers.get(i).nanos();
+        }
+        return nanos / 1e9;
+    }
+
+    private List<StartedTimer> ranIn(RecoveryPhase phase) {
+        Period span = outage.span(phase);
+        return span == null ? List.of() : log.dueIn(span.from(), span.to(), phase::isTimedBy);
+    }
+
+    private String timer(RecoveryPhase phase) {
+        if ((phase == RecoveryPhase.DETECT || phase == RecoveryPhase.DECIDE)
+                && !marks.restoreSteps(outage.isOpen()).isEmpty()) {
+            return null; // The scenario states these times.
+        }
+        if (phase == RecoveryPhase.TRAFFIC_SWITCH) {
+            String checks = marks.byAccelerator() ? "application.accelerator-delay" : "route53.interval";
+            String ofZone = marks.applicationStep(EventTypes.ZONAL_SHIFT) != NONE
+                    ? "application.zonal-shift"
+                    : "application.health-check";
+            return saw(EventTypes.TRAFFIC_SWITCH_STARTED) ? checks : ofZone;
+        }
+        boolean byHealthCheck = marks.elected() == NONE && marks.unhealthyDuringFault() != NONE;
+        boolean byName = marks.rerouted(true) != NONE || byHealthCheck;
+        if (phase == RecoveryPhase.DNS && byName && marks.renamed() == NONE) {
+            return "routing.dns-ttl";
+        }
+        if (phase == RecoveryPhase.DETECT && saw(EventTypes.ALARM_RAISED) && saw(EventTypes.OPERATOR_DECIDED)) {
+            return "monitoring.period";
+        }
+        if (phase == RecoveryPhase.DECIDE && saw(EventTypes.ALARM_RAISED)) {
+            return "monitoring.reaction";
+        }
+        if (phase == RecoveryPhase.DETECT
+                && byName
+                && (byHealthCheck || marks.first(EventTypes.ENDPOINT_UNHEALTHY) > marks.elected())) {
+            return "route53.interval";
+        }
+        List<StartedTimer> ran = ranIn(phase);
+        if (!ran.isEmpty()) {
+            return ran.get(0).setting().id();
+        }
+        return switch (engine) {
+            case DSQL, DSQL_LEASE_ELECTIONS -> dsql(phase);
+            case AURORA, RDS -> aurora(phase);
+            case SELF_MANAGED -> phase == RecoveryPhase.PROXY ? "self-managed.proxy-interval" : agents(phase);
+            case OTHER -> null;
+        };
+    }
+
+    private String dsql(RecoveryPhase phase) {
+        String election = engine == MeasurePlan.Engine.DSQL ? "adjudicator.election-timeout" : "adjudicator.lease";
+        return switch (phase) {
+            case DETECT -> {
+                if (marks.tookOver()) {
+                    yield "adjudicator.takeover-timeout";
+                }
+                yield saw(EventTypes.EVICTION_DECIDED)
+                        ? "membership.detect"
+                        : saw(EventTypes.CANDIDACY) ? election : null;
+            }
+            case SUSPECT -> "health.sustain";
+            case EVICT -> "membership.vote-time";
+            case ELECT -> marks.evicted() != NONE ? election : null;
+            case RESUME -> marks.elected() != NONE && marks.evicted() == NONE ? "adjudicator.lease" : null;
+            case READMIT -> "membership.stable-time";
+            default -> null;
+        };
+    }
+
+    private String aurora(RecoveryPhase phase) {
+        return switch (phase) {
+            case DETECT ->
+                saw(EventTypes.FAILURE_DETECTED) || saw(EventTypes.READER_MISSED) ? "aurora.failover-detect" : null;
+            case GREEN_CATCH_UP -> "aurora.green-apply-rate";
+            case SCALE -> "aurora.acu-doubling-time";
+            default -> null;
+        };
+    }
+
+    private String agents(RecoveryPhase phase) {
+        boolean restarted = saw(EventTypes.RESTART_BEGUN);
+        if (phase != RecoveryPhase.DETECT) {
+            return null;
+        } else if (saw(EventTypes.LEASE_RELEASED)) {
+            return restarted ? "self-managed.start-timeout" : "self-managed.loop-wait";
+        }
+        return saw(EventTypes.AGENT_PROMOTED) || saw(EventTypes.FAILURE_DETECTED)
+                ? "self-managed.failover-after"
+                : restarted ? "self-managed.loop-wait" : null;
+    }
+
+    private boolean saw(String type) {
+        return marks.first(type) != NONE;
+    }
+}

@@ -1,0 +1,156 @@
+package dsqlsim.measure.internal.downtime;
+
+import static dsqlsim.measure.internal.counts.OutageRules.RULES;
+
+import dsqlsim.measure.MeasurePlan.FaultEntry;
+import dsqlsim.measure.internal.downtime.DowntimeJudge.SeriesDowntime;
+import dsqlsim.measure.internal.outage.MeasuredSeries;
+import dsqlsim.measure.internal.outage.RunOutages;
+import dsqlsim.measure.internal.outage.SeriesId;
+import dsqlsim.measure.internal.outage.SeriesId.SeriesSource;
+import dsqlsim.measure.internal.outage.ServiceOutage;
+import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.ServiceReturn;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** The recovery times that a fault's result lists. Each region and workload is represented by its worst series. No verdict reads them. */
+public final class RecoveryTimes {
+    /** Per client region and operation. */
+    public final List<RecoveryTime> ofRegions = new ArrayList<>();
+
+    public final List<RecoveryTime> ofWorkloads = new ArrayList<>();
+    public final List<RecoveryTime> ofEndpoints = new ArrayList<>();
+    public final List<RecoveryTime> degraded = new ArrayList<>();
+
+    /** The series of client regions whose recovery time is unknown for at least one workload. */
+    public final List<SeriesId> undetermined = new ArrayList<>();
+
+    /** The entries of {@link #ofRegions} whose outage began too late in the run to be judged. No metric counts them. */
+    public final List<RecoveryTime> cutShort = new ArrayList<>();
+
+    private final RunOutages run;
+    private final FaultEntry entry;
+    private final OutageDetails details;
+
+    /** By {@link SeriesId#index}; null for a series that was not judged. */
+    private final SeriesDowntime[] judged;
+
+    /** {@code tolerated} holds the partial failures of each workload that are charged to the fault. */
+    RecoveryTimes(
+            RunOutages run,
+            int fault,
+            Set<Integer> omitted,
+            List<SeriesDowntime> clients,
+            List<SeriesCharges> tolerated,
+            List<SeriesDowntime> endpoints) {
+        this.run = run;
+        this.entry = run.plan().faults().get(fault);
+        this.details = new OutageDetails(run, fault, omitted);
+        this.judged = new SeriesDowntime[run.series().size()];
+        clients.forEach(each -> judged[each.series().index()] = each);
+        clients.stream()
+                .filter(each -> each.series().source() == SeriesSource.REGION)
+                .forEach(this::addRegion);
+        for (SeriesCharges each : tolerated) {
+            if (!each.charges().isEmpty()) {
+                degraded.add(details.time(each, name(each.series()), details.service(each, List.of())));
+            }
+        }
+        for (SeriesDowntime each : endpoints) {
+            if (each.known()) {
+                ofEndpoints.add(details.time(each.counted(), null, details.service(each.counted(), List.of())));
+            }
+        }
+        if (!undetermined.isEmpty()) {
+            ofRegions.removeIf(each -> each.operation().equals("connect") && isHarmless(each));
+            ofEndpoints.removeIf(this::isHarmless);
+        }
+    }
+
+    /** Without evidence from transactions, a short recovery time of connections or endpoints would be false comfort. */
+    private boolean isHarmless(RecoveryTime time) {
+        return time.recovered() && time.seconds() * 1e9 <= Math.min(RULES.lastingNanos(), entry.rtoNanos());
+    }
+
+    private void addRegion(SeriesDowntime pooled) {
+        SeriesId region = pooled.series();
+        SeriesDowntime worst = pooled;
+        SeriesDowntime worstWorkload = null;
+        boolean known = pooled.known();
+        List<ServiceReturn> services = new ArrayList<>();
+        for (MeasuredSeries workload : run.workloadsOf(region)) {
+            SeriesDowntime mix = judged[workload.id().index()];
+            SeriesDowntime own = mix;
+            List<SeriesCharges> types = new ArrayList<>();
+            for (MeasuredSeries type : run.transactionsOf(workload.id())) {
+                types.add(judged[type.id().index()].counted());
+                own = worse(own, judged[type.id().index()]);
+            }
+            known &= own.known();
+            if (own.known()) {
+                ServiceReturn service = details.service(mix.counted(), types);
+                if (own.hasOutage()) {
+                    services.add(service);
+                }
+                ofWorkloads.add(details.time(own.counted(), name(workload.id()), service));
+                worst = worse(worst, own);
+                worstWorkload = worstWorkload == null ? own : worse(worstWorkload, own);
+            }
+        }
+        if (!known && region.carriesTransactions()) {
+            undetermined.add(region);
+        }
+        if (worst.hasOutage()) {
+            SeriesDowntime named = worst.series().workload() >= 0 ? worst : alike(worstWorkload, worst);
+            ServiceReturn service =
+                    services.isEmpty() ? details.service(pooled.counted(), List.of()) : ServiceReturn.worst(services);
+            ofRegions.add(details.time(worst.counted(), named == null ? null : name(named.series()), service));
+        } else if (known && pooled.met()) {
+            ofRegions.add(details.time(worst.counted(), null, null));
+        } else if (pooled.unfinished() != null) {
+            cutShort.add(details.cutShort(region, pooled.unfinished().from()));
+            ofRegions.add(cutShort.get(cutShort.size() - 1));
+        }
+    }
+
+    /** Returns a workload if its region's figures are also its own, within the precision of the measurement; otherwise null. */
+    private SeriesDowntime alike(SeriesDowntime workload, SeriesDowntime region) {
+        if (workload == null || !workload.hasOutage()) {
+            return null;
+        }
+        double own = workload.counted().longest().outage().unserved();
+        double pooled = region.counted().longest().outage().unserved();
+        boolean asLong = region.counted().nanos() - workload.counted().nanos() <= entry.withinNanos();
+        return asLong && Math.min(own, pooled) >= RULES.sameLength() * Math.max(own, pooled) ? workload : null;
+    }
+
+    /** A narrower series is reported instead of a wider one if it lasted longer, or about as long and was hit harder. */
+    private SeriesDowntime worse(SeriesDowntime wide, SeriesDowntime narrow) {
+        if (!wide.hasOutage() || !narrow.hasOutage()) {
+            return narrow.hasOutage() || (!wide.hasOutage() && !narrow.known()) ? narrow : wide;
+        }
+        SeriesDowntime longer = narrow.counted().nanos() > wide.counted().nanos() ? narrow : wide;
+        if (isHarder(narrow.counted(), wide.counted())) {
+            return narrow.asLongAs(longer);
+        }
+        return isHarder(wide.counted(), narrow.counted()) ? wide.asLongAs(longer) : longer;
+    }
+
+    private boolean isHarder(SeriesCharges one, SeriesCharges other) {
+        ServiceOutage outage = one.longest().outage();
+        boolean together = outage.period().overlaps(other.longest().outage().period());
+        boolean ofSeveral = other.series().workload() < 0;
+        // A region's share is an average, so a workload that is only a little above it already tells more.
+        double ratio = ofSeveral ? 1 / RULES.sameLength() : RULES.harderRatio();
+        boolean moreTelling =
+                outage.unserved() >= ratio * other.longest().outage().unserved()
+                        || (ofSeveral && run.series(one.series()).grid().hungClients(outage.period()) > 0);
+        return together && moreTelling && one.nanos() >= other.nanos() - entry.withinNanos();
+    }
+
+    private String name(SeriesId series) {
+        return run.plan().workloads().get(series.workload()).name();
+    }
+}

@@ -1,0 +1,77 @@
+package dsqlsim.measure.internal.outage;
+
+import static dsqlsim.measure.internal.counts.OutageRules.RULES;
+
+import dsqlsim.measure.internal.counts.FaultWindows;
+import dsqlsim.measure.internal.outage.ServiceGrid.Cells;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+
+/**
+ * Finds the cells of a grid in which the unserved share exceeds a limit. A test of each cell would cross a low limit by chance, so the
+ * excess is accumulated (a CUSUM test): a period runs from where the sum starts to rise to where it peaks.
+ *
+ * @param excluded the cells that no period may contain
+ * @param noisy true if single cells exceed the limit in normal operation too
+ */
+record ShareSearch(ServiceGrid grid, FaultWindows windows, double limit, IntPredicate excluded, boolean noisy) {
+    ShareSearch(ServiceGrid grid, FaultWindows windows, double limit, IntPredicate excluded) {
+        this(grid, windows, limit, excluded, false);
+    }
+
+    /** Returns the periods from one cell to another, inclusive, in order. */
+    List<Cells> within(int firstCell, int lastCell) {
+        List<Cells> all = new ArrayList<>();
+        int cell = firstCell;
+        while (cell <= lastCell) {
+            if (!excluded.test(cell) && grid.excess(cell, limit) > 0) {
+                Cells found = new Cells(cell, peak(cell, lastCell));
+                if (!all.isEmpty() && continues(all.get(all.size() - 1), found)) {
+                    found = new Cells(all.remove(all.size() - 1).first(), found.last());
+                }
+                all.add(found);
+                cell = found.last();
+            }
+            cell++;
+        }
+        return all;
+    }
+
+    /** The cell at which the sum that starts at {@code first} peaks. */
+    private int peak(int first, int lastCell) {
+        double sum = grid.excess(first, limit);
+        double best = sum;
+        int peak = first;
+        long lastUnserved = grid.lastUnserved(first);
+        for (int cell = first + 1;
+                cell <= lastCell && !excluded.test(cell) && sum > 0 && best - sum < RULES.fewestUnserved();
+                cell++) {
+            if (grid.lastUnserved(cell) >= 0) {
+                long next = grid.firstUnserved(cell);
+                if (next - lastUnserved > RULES.lastingNanos() && windows.separates(lastUnserved, next)) {
+                    break;
+                }
+                lastUnserved = grid.lastUnserved(cell);
+            }
+            sum += grid.excess(cell, limit);
+            if (sum > best) {
+                best = sum;
+                peak = cell;
+            }
+        }
+        return peak;
+    }
+
+    private boolean continues(Cells before, Cells after) {
+        boolean close = windows.isPause(grid.lastUnserved(before.last()), grid.firstUnserved(after.first()));
+        for (int cell = before.last() + 1; close && cell < after.first(); cell++) {
+            close = !excluded.test(cell);
+        }
+        // The excess of a real outage must not make the usual failures after it count.
+        return close
+                && grid.sample(noisy ? before.last() + 1 : before.first(), after.last())
+                                .share()
+                        > limit;
+    }
+}

@@ -1,0 +1,128 @@
+package dsqlsim.measure.internal.outage;
+
+import static dsqlsim.measure.internal.counts.OutageRules.RULES;
+
+import dsqlsim.measure.internal.counts.FaultWindows;
+import dsqlsim.measure.internal.counts.Period;
+import dsqlsim.measure.internal.outage.Baseline.LatencyLimits;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Distinguishes slow service from a stall. During a stall, waiting times fall by one second per second, because all requests are
+ * answered when it ends. During slow service they stay level. Late requests that succeed during slow service count as served.
+ * A backlog that drains slowly after a stall looks level too, so a request that mostly waited for a connection is never slow service.
+ */
+final class SlowPeriods {
+    private static final long CHECK_EVERY_NANOS = 1_000_000_000L;
+    /** The most that the median may move between the thirds of a period. A stall moves it by more than six seconds. */
+    private static final long LEVEL_NANOS = 2_000_000_000L;
+
+    private record SlowPeriod(long from, long to, long limitNanos) {}
+
+    private final OperationLog log;
+    private final LatencyLimits limits;
+    private final FaultWindows windows;
+    private final long periodNanos;
+    /** By kind: a request that took this long ran into its timeout. Null if slow requests never count as served. */
+    private final long[] timeouts;
+
+    private final List<SlowPeriod> periods = new ArrayList<>();
+
+    /** The times of all periods so far, joined where they overlap. */
+    private final List<Period> history = new ArrayList<>();
+
+    /** The number of the first request that may still start a period. */
+    private long next;
+
+    private long nextCheck;
+
+    SlowPeriods(OperationLog log, LatencyLimits limits, FaultWindows windows, long windowNanos, long[] timeouts) {
+        this.log = log;
+        this.limits = limits;
+        this.windows = windows;
+        this.periodNanos = Math.max(RULES.lastingNanos(), Math.min(windowNanos, 6 * RULES.lastingNanos()));
+        this.timeouts = timeouts;
+        this.next = log.first();
+    }
+
+    /** Examines the requests that can be classified now. Returns the start time before which all of them are. */
+    long advance(long now) {
+        if (timeouts == null) {
+            return Long.MAX_VALUE;
+        }
+        for (; next < log.next(); next++) {
+            long start = log.start(next);
+            long timeout = timeouts[log.kind(next)];
+            if (log.open(next) && now - start < timeout) {
+                return start;
+            }
+            if (start >= nextCheck && isLateSuccess(next)) {
+                if (now - start < periodNanos + timeout) {
+                    return start;
+                }
+                check(start);
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
+    /** True if a request that took so long belongs to slow service. */
+    boolean covers(long number, long nanos) {
+        long start = log.start(number);
+        for (int i = periods.size() - 1; i >= 0 && periods.get(i).to > start; i--) {
+            if (periods.get(i).from <= start && nanos <= periods.get(i).limitNanos) {
+                return nanos < timeouts[log.kind(number)] && !log.queued(number);
+            }
+        }
+        return false;
+    }
+
+    /** True if service was slow at some time of a period. */
+    boolean overlaps(Period period) {
+        return history.stream().anyMatch(period::overlaps);
+    }
+
+    private boolean isLateSuccess(long number) {
+        long nanos = log.end(number) - log.start(number);
+        int kind = log.kind(number);
+        return log.succeeded(number)
+                && !log.queued(number)
+                && nanos > limits.limitOf(limits.usualNanos(log, number))
+                && nanos < timeouts[kind];
+    }
+
+    private void check(long from) {
+        nextCheck = from + CHECK_EVERY_NANOS;
+        long to = from + periodNanos;
+        if (windows.repeatsWithin(from, to)) {
+            return; // Repeated stalls would look level.
+        }
+        long lowest = Long.MAX_VALUE;
+        long highest = 0;
+        for (int third = 0; third < 3; third++) {
+            long median = medianOfLate(from + third * periodNanos / 3, from + (third + 1) * periodNanos / 3);
+            lowest = Math.min(lowest, median);
+            highest = Math.max(highest, median);
+        }
+        if (highest - lowest < Math.min(LEVEL_NANOS, lowest / 2)) {
+            periods.removeIf(each -> each.to < log.start(log.first()));
+            periods.add(new SlowPeriod(from, to, RULES.latencySpread() * lowest));
+            boolean continues =
+                    !history.isEmpty() && history.get(history.size() - 1).to() >= from;
+            history.add(
+                    new Period(continues ? history.remove(history.size() - 1).from() : from, to));
+        }
+    }
+
+    /** The median latency of the late successes that started in an interval; 0 without any. */
+    private long medianOfLate(long from, long to) {
+        SortedLongs late = new SortedLongs();
+        for (long i = next; i < log.next() && log.start(i) < to; i++) {
+            if (log.start(i) >= from && isLateSuccess(i)) {
+                late.add(log.end(i) - log.start(i));
+            }
+        }
+        return late.size() == 0 ? 0 : late.get((late.size() - 1) / 2);
+    }
+}
