@@ -73,7 +73,7 @@ final class DsqlDeployment implements Deployment, Survivors, DeadlineSource {
 
     @Override
     public Waiting waiting() {
-        return Standstill.tell(layout, world.now());
+        return StallDiagnosis.tell(layout, world.now());
     }
 
     @Override
@@ -88,7 +88,7 @@ final class DsqlDeployment implements Deployment, Survivors, DeadlineSource {
 
     @Override
     public List<String> stoppedForGood() {
-        return Standstill.forGood(layout);
+        return StallDiagnosis.forGood(layout);
     }
 
     @Override

@@ -125,7 +125,7 @@ final class DsqlOutlook {
 
     /** True if a running node is behind. The snapshot of a region that is down always lags, and does not count. */
     private boolean anyNodeLags() {
-        List<String> lagging = Standstill.lagging(layout, world.now());
+        List<String> lagging = StallDiagnosis.lagging(layout, world.now());
         return !lagging.isEmpty()
                 && world.nodes().stream().anyMatch(each -> lagging.contains(each.name) && !isCutOff(each));
     }

@@ -63,7 +63,7 @@ final class HeldAttempt {
         if (!leader.serving()) {
             return "a quorum has adopted its log after the election";
         }
-        if (!adjudicator.inheritance.isComplete()) {
+        if (!adjudicator.childSplit.isComplete()) {
             return "it has every commit up to the split that created its shard";
         }
         Entry entry = find(leader.log());

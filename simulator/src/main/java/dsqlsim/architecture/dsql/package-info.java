@@ -19,8 +19,8 @@
  *   <li>{@code Adjudicator} is the node, {@code Leadership} its state machine and {@code Election} its candidacy, which begins with a {@code PreVote}.
  *       {@code Succession} orders the regions that may replace a failed one.
  *   <li>{@code Leader} is one term. It uses {@code Followers} and {@code FollowerProgress} for replication, {@code Lease},
- *       {@code Promising} and {@code ClockLead} for closed timestamps, {@code Acknowledgements} for commit wait, and
- *       {@code TransferTarget} and {@code HandingOver} for leadership transfer.
+ *       {@code ClosedTimestamps} and {@code ClockLead} for closed timestamps, {@code Acknowledgements} for commit wait, and
+ *       {@code TransferTarget} and {@code LeadershipTransfer} for leadership transfer.
  *   <li>{@code Certifier} decides each request. {@code ConflictCheck} compares its {@code RowClaims} with {@code CommittedClaims}, which
  *       are {@code ConflictTable}s, and finds the winner in {@code RecentClaims}. {@code ConflictRules} holds the invariants, and
  *       {@code GivenVerdicts} answers resent requests.
@@ -33,7 +33,7 @@
  * <ul>
  *   <li>{@code ShardMap} is one version of the assignment of rows to shards. {@code ShardOrigin} holds a shard's first rows.
  *       {@code Halving} chooses the rows that a split moves.
- *   <li>{@code ShardSplits} creates the new shard. {@code Inheritance} is that shard's side of the split, and {@code Splitting} the
+ *   <li>{@code ShardSplits} creates the new shard. {@code ChildSplit} is that shard's side of the split, and {@code ParentSplit} the
  *       parent's side.
  *   <li>{@code Ownership} keeps a leader to its own rows, and redirects query processors.
  *   <li>Messages: {@code SplitMessages}.
@@ -88,7 +88,7 @@
  * <ul>
  *   <li>{@code ControlPlane} detects failures and runs each {@code MembershipVote}. {@code Peers} is its view of the
  *       other regions, and {@code OpenProposal} keeps three peers from evicting two. {@code Readmission} brings a region back, and
- *       {@code HandingBack} returns leadership to it. {@code MembershipReports} informs observers.
+ *       {@code LeaderFailback} returns leadership to it. {@code MembershipReports} informs observers.
  *   <li>Messages: {@code MembershipMessages}.
  * </ul>
  *
@@ -98,7 +98,7 @@
  *   <li>{@code HealthMonitor}, a part of the control plane, wakes when a node complains. Its {@code Survey} collects
  *       {@code Observations}, and a {@code HealthDiagnosis} names each suspected {@code ClusterPart}. {@code HealthRules} holds the parameters.
  *   <li>{@code ServiceMeter} counts unserved transactions, without which a bad network evicts no region.
- *   <li>A {@code Suspicion} adds up the evidence, {@code Remainder} checks that the other parts can take over, and {@code Probation}
+ *   <li>A {@code Suspicion} adds up the evidence, {@code TakeoverCheck} checks that the other parts can take over, and {@code Probation}
  *       delays the return.
  *   <li>{@code Drains} lists the drained parts for endpoints, hosts and journals. {@code LeaderReplacement} replaces a drained leader.
  *   <li>Messages: {@code HealthMessages}.
@@ -111,7 +111,7 @@
  *       {@code Kinds}.
  *   <li>{@code LocalKnowledge} lists everything that a node may know without a message.
  *   <li>Invariants that need a global view: {@code Evidence}, {@code QuorumRules}. The protocol never decides by them.
- *   <li>Diagnostics: {@code Standstill}, {@code HeldAttempt}, {@code PlaceBeliefs}.
+ *   <li>Diagnostics: {@code StallDiagnosis}, {@code HeldAttempt}, {@code PlaceBeliefs}.
  * </ul>
  */
 package dsqlsim.architecture.dsql;

@@ -50,7 +50,7 @@ public final class Adjudicator extends DsqlNode implements Subscriber {
 
     public final Election election;
     public final ShardOrigin origin;
-    public final Inheritance inheritance;
+    public final ChildSplit childSplit;
     private final LeaderReplacement takeover = new LeaderReplacement(this);
     private final Station station;
     /** What waits for its decision, by attempt: a re-send of it adds no work, nor does a later try. */
@@ -108,7 +108,7 @@ public final class Adjudicator extends DsqlNode implements Subscriber {
         super(world, layout, "adjudicator", name, region, zone, shard);
         this.journal = journal;
         this.origin = origin;
-        this.inheritance = new Inheritance(this);
+        this.childSplit = new ChildSplit(this);
         this.election = new Election(this);
         this.station = new Station(config.adjudicatorCapacity);
         this.lastSequence = new long[ShardMap.MAX_SHARDS];
@@ -302,7 +302,7 @@ public final class Adjudicator extends DsqlNode implements Subscriber {
             rule(entry.timestamp >= last || entry.timestamp <= complete, "follows-in-order");
             last = Math.max(last, entry.timestamp);
             noteSequence(entry);
-            if (entry.timestamp > complete && ((entry.shards >>> shard & 1) != 0 || inheritance.includes(entry))) {
+            if (entry.timestamp > complete && ((entry.shards >>> shard & 1) != 0 || childSplit.includes(entry))) {
                 follow(entry);
             }
         }

@@ -44,7 +44,7 @@ public final class Certifier {
     private final Coordination coordination;
     private final GivenVerdicts verdicts;
     private final Ownership ownership;
-    private final Splitting splitting;
+    private final ParentSplit parentSplit;
     private List<Certify> deferred = new ArrayList<>();
     private List<Certify> retrying = new ArrayList<>();
 
@@ -72,7 +72,7 @@ public final class Certifier {
         coordination = new Coordination(self, leader, this, reservations);
         verdicts = new GivenVerdicts(span);
         ownership = new Ownership(self, leader, this);
-        splitting = new Splitting(self, leader, ownership, reservations);
+        parentSplit = new ParentSplit(self, leader, ownership, reservations);
     }
 
     /** Records the commits of an adopted log, so that resent requests are recognized. */
@@ -88,8 +88,8 @@ public final class Certifier {
         return coordination;
     }
 
-    Splitting splitting() {
-        return splitting;
+    ParentSplit parentSplit() {
+        return parentSplit;
     }
 
     ConflictRules rules() {
@@ -327,7 +327,7 @@ public final class Certifier {
             self.atLeast(candidate, leader.floor() + 1, "votes-above-its-floor");
             self.atLeast(candidate, m.start() + 1, "votes-after-the-start");
             self.rule(tauMax >= candidate, "reserves-for-some-time");
-            self.rule(!splitting.drains(m.request.claims()), "reserves-no-row-that-will-move");
+            self.rule(!parentSplit.drains(m.request.claims()), "reserves-no-row-that-will-move");
             earlier = new Reservation(
                     m.attempt(),
                     m.tryNumber,
@@ -421,7 +421,7 @@ public final class Certifier {
         if (config.bug(PlantedBug.FORGET_PROMISE)) {
             settled |= reservations.settle(self.clock.earliest());
         }
-        splitting.advance();
+        parentSplit.advance();
         if (settled || !deferred.isEmpty()) {
             retry();
         }

@@ -109,7 +109,7 @@ final class Coordination {
 
     private void commit(Ballot ballot) {
         Certify m = ballot.certify;
-        leader.promising().keepUp();
+        leader.closedTimestamps().keepUp();
         long above = config.bug(PlantedBug.NO_FLOOR_IN_VOTE) ? 0 : leader.floor() + 1;
         long timestamp = Math.max(ballot.candidate, above);
         boolean expired = timestamp > ballot.tauMax && !config.bug(PlantedBug.NO_TAU_MAX);

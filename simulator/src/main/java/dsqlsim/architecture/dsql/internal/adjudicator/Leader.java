@@ -40,8 +40,8 @@ public final class Leader {
 
     private final Followers followers;
     private final Acknowledgements acknowledgements;
-    private final Promising promising;
-    private final HandingOver handingOver;
+    private final ClosedTimestamps closedTimestamps;
+    private final LeadershipTransfer transfer;
     private long durable;
     private final Lease lease;
     private long highestHeardLease;
@@ -77,11 +77,11 @@ public final class Leader {
         self.rule(log.last() < log.first() || log.at(log.last()).epoch < epoch, "log-of-earlier-epochs");
         followers = new Followers(self, members, self.election.took());
         acknowledgements = new Acknowledgements(self, this);
-        promising = new Promising(self, this, followers);
+        closedTimestamps = new ClosedTimestamps(self, this, followers);
         certifier = new Certifier(self, this);
         lead = new ClockLead(self, followers);
         lease = new Lease(self, followers);
-        handingOver = new HandingOver(self, this, followers);
+        transfer = new LeadershipTransfer(self, this, followers);
         keepAliveTimer = Timer.routine(self, Kinds.TIMER, this::keepAlive);
         planLease();
     }
@@ -140,7 +140,7 @@ public final class Leader {
 
     /** Returns true if the leader decides commits now: it serves, and no leadership transfer is under way. */
     public boolean deciding() {
-        return serving && !handingOver.underWay();
+        return serving && !transfer.underWay();
     }
 
     public boolean hasQuorum() {
@@ -155,8 +155,8 @@ public final class Leader {
         return acknowledgements;
     }
 
-    public Promising promising() {
-        return promising;
+    public ClosedTimestamps closedTimestamps() {
+        return closedTimestamps;
     }
 
     void noteTauMax(long tauMax) {
@@ -166,7 +166,7 @@ public final class Leader {
 
     /** The highest timestamp that this leader has committed, closed or reserved. */
     long spokenFor() {
-        return Math.max(Math.max(floor, firstFloor), Math.max(promising.floor(), highestTauMax));
+        return Math.max(Math.max(floor, firstFloor), Math.max(closedTimestamps.floor(), highestTauMax));
     }
 
     /** How far promises and commit timestamps lead this leader's clock, in nanoseconds. */
@@ -250,15 +250,15 @@ public final class Leader {
         self.become("a quorum adopted its log");
         acknowledgements.begin();
         keepAlive();
-        promising.begin();
+        closedTimestamps.begin();
     }
 
     void stop() {
         serving = false;
         keepAliveTimer.cancel();
-        promising.stop();
+        closedTimestamps.stop();
         acknowledgements.stop();
-        handingOver.stop();
+        transfer.stop();
     }
 
     private void adopt(Journal member) {
@@ -308,7 +308,7 @@ public final class Leader {
             fencedBy = grantedEpoch;
             world.observer().happened(EventTypes.FENCED, self.id, self.shard, epoch, world.now());
         }
-        if (handingOver.underWay() || !served || self.layout().known.learns(self)) {
+        if (transfer.underWay() || !served || self.layout().known.learns(self)) {
             self.stepDown("a replica has granted a higher epoch");
             return;
         }
@@ -456,7 +456,7 @@ public final class Leader {
             return;
         }
         self.atLeast(followers.enoughAnsweredAt(), now - config.electionMax, "goes-on-while-nobody-else-can-lead");
-        long ask = handingOver.underWay() ? 0 : lease.ask(serving, lead);
+        long ask = transfer.underWay() ? 0 : lease.ask(serving, lead);
         for (Journal each : members) {
             if (followers.silent(each)) {
                 continue;
@@ -470,9 +470,9 @@ public final class Leader {
         }
         self.tellStandbys(epoch, lease.held());
         followers.tryDetours();
-        self.inheritance.request(this);
+        self.childSplit.request(this);
         certifier.coordination().sweep();
-        if (certifier.awaitsStream() || !self.inheritance.isComplete()) {
+        if (certifier.awaitsStream() || !self.childSplit.isComplete()) {
             self.followElsewhere();
         }
         keepAliveTimer.set(keepAliveEvery);
@@ -512,7 +512,7 @@ public final class Leader {
             return;
         }
         if (m.granted >= 0 && follower.adopted()) {
-            self.rule(!m.lowered || handingOver.underWay(), "grants-fall-only-in-a-hand-over");
+            self.rule(!m.lowered || transfer.underWay(), "grants-fall-only-in-a-hand-over");
             follower.onLeaseGranted(m.granted, m.lowered);
             advanceLease();
         }
@@ -534,8 +534,8 @@ public final class Leader {
     }
 
     private void advanceLease() {
-        if (handingOver.underWay()) {
-            handingOver.onGrant(lease.granted());
+        if (transfer.underWay()) {
+            transfer.onGrant(lease.granted());
         } else if (lease.advance(lead)) {
             certifier.retry();
         }
@@ -551,8 +551,8 @@ public final class Leader {
         self.rule(serving || followers.adoptions() < config.quorum, "serves-once-a-quorum-follows");
         followers.audit(epoch);
         acknowledgements.audit();
-        promising.audit();
-        handingOver.audit();
+        closedTimestamps.audit();
+        transfer.audit();
         certifier.audit();
     }
 
@@ -567,7 +567,7 @@ public final class Leader {
                 && !self.election.underWay()
                 && !self.election.renews()
                 && new TransferTarget(self, this, target).isReady()) {
-            handingOver.begin(target, spokenFor());
+            transfer.begin(target, spokenFor());
         }
     }
 }

@@ -31,7 +31,7 @@ final class Ownership {
     /** Returns true if the leader may check a request now. Otherwise it defers the request or abandons this try. */
     boolean accepts(Certify m) {
         CommitRequest request = m.request;
-        if (!self.inheritance.isComplete()) {
+        if (!self.childSplit.isComplete()) {
             certifier.await(m, request.map().since(shard));
             return false;
         }
@@ -39,7 +39,7 @@ final class Ownership {
             redirect(m);
             return false;
         }
-        if (!request.singleShard() && certifier.splitting().drains(request.claims())) {
+        if (!request.singleShard() && certifier.parentSplit().drains(request.claims())) {
             certifier.giveWay(m);
             return false;
         }

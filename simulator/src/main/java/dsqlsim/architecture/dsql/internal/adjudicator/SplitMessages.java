@@ -28,7 +28,7 @@ final class SplitMessages {
         @Override
         protected void deliver() {
             if (to.leader() != null) {
-                to.leader().certifier().splitting().onRequest(this);
+                to.leader().certifier().parentSplit().onRequest(this);
             }
         }
 

@@ -398,7 +398,7 @@ public final class LocalKnowledge {
         for (Adjudicator[] shard : layout.adjudicators) {
             for (Adjudicator each : shard) {
                 if (each.leader() != null && each.up() && !each.paused()) {
-                    each.leader().promising().reaching(start);
+                    each.leader().closedTimestamps().reaching(start);
                 }
             }
         }

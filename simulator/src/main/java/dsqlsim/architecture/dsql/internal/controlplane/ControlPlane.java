@@ -48,7 +48,7 @@ public final class ControlPlane extends DsqlNode {
     private boolean proposing;
     private boolean toldEver;
     private final Readmission readmission = new Readmission(this, peers);
-    private final HandingBack handingBack = new HandingBack(this, peers);
+    private final LeaderFailback failback = new LeaderFailback(this, peers);
     private final MembershipReports reports = new MembershipReports(this, peers);
     /** What it asks the others to vote for, until that or more is decided. */
     private Membership asking = Membership.WHOLE;
@@ -127,7 +127,7 @@ public final class ControlPlane extends DsqlNode {
             propose();
         }
         considerReturn();
-        handingBack.consider();
+        failback.consider();
         considerRefusing();
         if (membership.epoch() > 0) {
             tellParts();

@@ -20,7 +20,7 @@ import java.util.List;
 /**
  * A control plane's detector for degraded parts. It sleeps until a node complains, and then runs one round per interval: a
  * {@link Survey} sends probes, a {@link HealthDiagnosis} names the suspects, and a {@link Suspicion} adds up the evidence against each. A lasting
- * suspect is drained, or proposed for eviction, if the {@link Remainder} can do its work.
+ * suspect is drained, or proposed for eviction, if the {@link TakeoverCheck} can do its work.
  *
  * <p>No guarantee depends on this class. It only starts leadership transfers, elections and votes, which are safe at any time.
  */
@@ -136,7 +136,7 @@ public final class HealthMonitor {
     /** Returns true if this region's probes fail more often in one region than in another, and not only at a single node. */
     boolean hearsWorse(int region, int other) {
         HealthDiagnosis diagnosis = diagnose();
-        Remainder rest = new Remainder(self, diagnosis);
+        TakeoverCheck rest = new TakeoverCheck(self, diagnosis);
         Observations direct = diagnosis.direct.where(path -> !rest.hasZonalCause(path));
         Observations samples = direct.on(ClusterPart.ofRegion(region));
         return samples.bad().paths().size() > 1
@@ -222,7 +222,7 @@ public final class HealthMonitor {
     }
 
     private void decide(HealthDiagnosis diagnosis) {
-        Remainder rest = new Remainder(self, diagnosis);
+        TakeoverCheck rest = new TakeoverCheck(self, diagnosis);
         List<Suspicion> before = drained();
         before.forEach(each -> rest.exclude(each.part));
         List<Suspect> suspects = diagnosis.findings.stream()
@@ -250,7 +250,7 @@ public final class HealthMonitor {
         return suspicions.get(suspicions.size() - 1);
     }
 
-    private void considerRemoval(Suspect finding, Remainder rest) {
+    private void considerRemoval(Suspect finding, TakeoverCheck rest) {
         Suspicion suspicion = suspicionOf(finding.part());
         if (!isRemovable(suspicion)) {
             return;
@@ -277,7 +277,7 @@ public final class HealthMonitor {
     }
 
     /** An eviction stops all service in a region. A bad network justifies that only if it persists, and clients go unserved. */
-    private void considerEviction(Suspicion suspicion, Remainder rest) {
+    private void considerEviction(Suspicion suspicion, TakeoverCheck rest) {
         boolean harmful = !suspicion.blamesNetwork() || service.isHarmed() || peers.anyIsHarmed();
         boolean persistent = suspicion.badNanos() >= rules.sustain() / 2;
         if (harmful && persistent) {
@@ -312,7 +312,7 @@ public final class HealthMonitor {
         return part.isRegion() ? Math.max(rules.sustain(), heartbeats) : rules.sustain();
     }
 
-    private void remove(Suspicion suspicion, Remainder rest) {
+    private void remove(Suspicion suspicion, TakeoverCheck rest) {
         self.rule(suspicion.hasLasted(rules.sustain()), "removes-only-a-lasting-suspect");
         if (suspicion.part.isRegion()) {
             if (degradedPeer() != suspicion.part.region()) {
@@ -331,7 +331,7 @@ public final class HealthMonitor {
     }
 
     /** A part that is only late does less harm than an overload of the rest. After such an overload, it stays for its probation. */
-    private static boolean isNeededForLoad(Suspicion suspicion, Remainder rest) {
+    private static boolean isNeededForLoad(Suspicion suspicion, TakeoverCheck rest) {
         return suspicion.stillServes() && (rest.isOverloadedWithout(suspicion.part) || suspicion.overloadedTheRest());
     }
 
@@ -347,7 +347,7 @@ public final class HealthMonitor {
                 : "its reads move to other replicas";
     }
 
-    private void considerReturn(Suspicion suspicion, Remainder rest) {
+    private void considerReturn(Suspicion suspicion, TakeoverCheck rest) {
         long healthyFor = now() - suspicion.lastBadAt;
         boolean recovered = healthyFor > rules.window();
         if (!rest.canReplace(suspicion.part)) {
@@ -372,7 +372,7 @@ public final class HealthMonitor {
     }
 
     /** Tests that suspicion is never unsafe. */
-    private void suspectAtRandom(Remainder rest) {
+    private void suspectAtRandom(TakeoverCheck rest) {
         alertAt = now();
         long bits = self.draw(17, now());
         List<DsqlNode> nodes = survey.nodesOf(self.region);
@@ -392,7 +392,7 @@ public final class HealthMonitor {
         }
     }
 
-    private void announce(Remainder rest) {
+    private void announce(TakeoverCheck rest) {
         announcedAt = now();
         announcements++;
         List<DrainedPart> all = drained().stream()
@@ -414,7 +414,7 @@ public final class HealthMonitor {
     }
 
     /** Chooses a standby to replace a drained leader. Each announcement chooses another, in case the last one could not win. */
-    private void tellSuccessor(int shard, Drains drains, Remainder rest) {
+    private void tellSuccessor(int shard, Drains drains, TakeoverCheck rest) {
         List<Adjudicator> fit = new ArrayList<>(List.of(layout.adjudicators[shard]));
         if (fit.stream().noneMatch(drains::covers)) {
             return;

@@ -245,7 +245,7 @@ final class Survey {
 
     private boolean hasSubstitute(DsqlNode node) {
         return nodesOf(node.region).stream()
-                .anyMatch(each -> Remainder.isSameService(each, node) && !layout.known.refusesConnections(each));
+                .anyMatch(each -> TakeoverCheck.isSameService(each, node) && !layout.known.refusesConnections(each));
     }
 
     /** Returns the longest healthy round trip of a probe. */

@@ -13,8 +13,8 @@ import java.util.Optional;
 /**
  * Starts the shard splits of a cluster, one at a time, and holds the versions of the shard map that the merged stream has decided.
  *
- * <p>It only creates the nodes of the new shard, which start without rows. Those nodes drive the split: see {@code Inheritance} and
- * {@code Splitting}. Until the split record is merged, no read or commit depends on them.
+ * <p>It only creates the nodes of the new shard, which start without rows. Those nodes drive the split: see {@code ChildSplit} and
+ * {@code ParentSplit}. Until the split record is merged, no read or commit depends on them.
  */
 public final class ShardSplits implements Resizer {
     /** The step in which the new shard elects a leader and reads the recent commits. */

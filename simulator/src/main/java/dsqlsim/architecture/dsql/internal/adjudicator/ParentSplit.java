@@ -11,7 +11,7 @@ import dsqlsim.architecture.dsql.internal.scaling.ShardSplits;
  *
  * <p>The record alone decides the split. A successor whose log lacks it owns all rows again, and starts over on the next request.
  */
-final class Splitting {
+final class ParentSplit {
     private final Adjudicator self;
     private final Leader leader;
     private final Ownership ownership;
@@ -20,7 +20,7 @@ final class Splitting {
     /** The request for which the leader drains reservations, or null. */
     private SplitRequest request;
 
-    Splitting(Adjudicator self, Leader leader, Ownership ownership, Reservations reservations) {
+    ParentSplit(Adjudicator self, Leader leader, Ownership ownership, Reservations reservations) {
         this.self = self;
         this.leader = leader;
         this.ownership = ownership;
@@ -28,7 +28,7 @@ final class Splitting {
     }
 
     void onRequest(SplitRequest m) {
-        if (request == null && leader.deciding() && self.inheritance.isComplete() && isNext(m)) {
+        if (request == null && leader.deciding() && self.childSplit.isComplete() && isNext(m)) {
             request = m;
             self.layout().shardSplits.onStep(m.newShard, ShardSplits.DRAIN);
         }

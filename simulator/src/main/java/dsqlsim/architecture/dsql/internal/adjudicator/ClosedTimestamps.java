@@ -8,8 +8,11 @@ import dsqlsim.kernel.LongMap;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
 
-/** A leader's promises: to commit nothing at or below a floor that runs ahead of its clock, again and again. */
-public final class Promising {
+/**
+ * Publishes a leader's closed timestamps at intervals. Each {@code Promise} message guarantees that the leader commits nothing at or
+ * below a floor, which runs ahead of its clock.
+ */
+public final class ClosedTimestamps {
     private static final long CONTINUOUS_TICK = 5_000_000L;
     /** While nobody asks, continuous promises may be rare: who does ask is promised at once. */
     private static final long IDLE_TICK = 250_000_000L;
@@ -34,7 +37,7 @@ public final class Promising {
     private long promises;
     private long stirredAt = Long.MIN_VALUE / 2;
 
-    Promising(Adjudicator self, Leader leader, Followers followers) {
+    ClosedTimestamps(Adjudicator self, Leader leader, Followers followers) {
         this.self = self;
         this.leader = leader;
         this.followers = followers;

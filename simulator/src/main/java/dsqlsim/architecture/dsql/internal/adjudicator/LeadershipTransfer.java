@@ -9,8 +9,11 @@ import dsqlsim.event.EventTypes;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
 
-/** A leader's last act when its shard is to be led elsewhere: it has its grants lowered to what it promised, then lets another stand. */
-final class HandingOver {
+/**
+ * Transfers the leadership of a shard to a standby. The leader has its lease lowered to its highest closed timestamp, and then asks the
+ * standby to start an election.
+ */
+final class LeadershipTransfer {
     private final Adjudicator self;
     private final Leader leader;
     private final Followers followers;
@@ -22,7 +25,7 @@ final class HandingOver {
     private Adjudicator successor;
     private long lowersTo;
 
-    HandingOver(Adjudicator self, Leader leader, Followers followers) {
+    LeadershipTransfer(Adjudicator self, Leader leader, Followers followers) {
         this.self = self;
         this.leader = leader;
         this.followers = followers;

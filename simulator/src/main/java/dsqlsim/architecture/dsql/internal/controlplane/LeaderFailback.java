@@ -4,8 +4,8 @@ import dsqlsim.architecture.dsql.internal.adjudicator.Adjudicator;
 import dsqlsim.architecture.dsql.internal.adjudicator.ElectionMessages.HandOver;
 import dsqlsim.architecture.dsql.internal.cluster.Layout;
 
-/** The return of leaders to a region that is a member again: those are asked to hand over that lead what belongs there. */
-final class HandingBack {
+/** Returns leadership to a readmitted region. It asks the leaders of its own region to transfer each shard that belongs elsewhere. */
+final class LeaderFailback {
     /** Leaders are asked so often at first; each time in vain it takes twice as long until the next. */
     private static final long AFTER = 2_000_000_000L;
 
@@ -18,7 +18,7 @@ final class HandingBack {
     private long askedAt = Long.MIN_VALUE / 2;
     private long after = AFTER;
 
-    HandingBack(ControlPlane self, Peers peers) {
+    LeaderFailback(ControlPlane self, Peers peers) {
         this.self = self;
         this.layout = self.layout();
         this.peers = peers;

@@ -10,8 +10,8 @@ import dsqlsim.architecture.dsql.internal.journal.Journal;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Judges the rest of the cluster for one round of probes: whether it can do a suspect's work, and whether it is any healthier. */
-final class Remainder {
+/** Checks, for one round of probes, whether the rest of the cluster can do a suspect's work and is healthier than the suspect. */
+final class TakeoverCheck {
     /** A zone or region stands out if its share of bad probes is this many times that of the others. */
     private static final int CONTRAST = 4;
 
@@ -31,7 +31,7 @@ final class Remainder {
     /** The parts that are drained or certainly bad. */
     private final List<ClusterPart> explained = new ArrayList<>();
 
-    Remainder(ControlPlane self, HealthDiagnosis diagnosis) {
+    TakeoverCheck(ControlPlane self, HealthDiagnosis diagnosis) {
         this.self = self;
         this.layout = self.layout();
         this.diagnosis = diagnosis;

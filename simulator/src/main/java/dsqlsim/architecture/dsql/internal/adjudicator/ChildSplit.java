@@ -8,11 +8,11 @@ import dsqlsim.architecture.dsql.internal.journal.Entry;
  * The new shard's side of a split. Its adjudicators learn the recent commits of their rows from the merged stream, where those commits
  * still name earlier owners. Its leader asks the parent for the rows.
  */
-public final class Inheritance {
+public final class ChildSplit {
     private final Adjudicator self;
     private final ShardOrigin origin;
 
-    Inheritance(Adjudicator self) {
+    ChildSplit(Adjudicator self) {
         this.self = self;
         this.origin = self.origin;
     }
@@ -49,7 +49,7 @@ public final class Inheritance {
         if (isComplete() || !isReady(leader)) {
             return;
         }
-        self.rule(leader.hasQuorum() && leader.promising().floor() > 0, "requests-a-split-when-ready");
+        self.rule(leader.hasQuorum() && leader.closedTimestamps().floor() > 0, "requests-a-split-when-ready");
         for (Adjudicator each : self.layout().adjudicators[origin.parent]) {
             if (!self.membership().silentTowards(each.region)) {
                 self.send(
@@ -61,8 +61,9 @@ public final class Inheritance {
     }
 
     private boolean isReady(Leader leader) {
-        boolean closesTimestamps =
-                leader.deciding() && leader.hasQuorum() && leader.promising().floor() > 0;
+        boolean closesTimestamps = leader.deciding()
+                && leader.hasQuorum()
+                && leader.closedTimestamps().floor() > 0;
         return closesTimestamps && self.complete() > self.horizon();
     }
 }

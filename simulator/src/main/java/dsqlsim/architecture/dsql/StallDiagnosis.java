@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Says who waits for whom at this moment, and whether the quorums that are there allow it to go on: for runs that stand still. */
-final class Standstill {
+/** Explains a stalled run. It lists what each node is waiting for, and decides whether the available quorums allow progress. */
+final class StallDiagnosis {
     private static final long BEHIND = 1_000_000_000L;
 
     private final Layout layout;
@@ -32,18 +32,18 @@ final class Standstill {
     private final List<String> lagging = new ArrayList<>();
     private boolean possible = true;
 
-    private Standstill(Layout layout, long now) {
+    private StallDiagnosis(Layout layout, long now) {
         this.layout = layout;
         this.now = now;
     }
 
     static Waiting tell(Layout layout, long now) {
-        Standstill standstill = examine(layout, now);
+        StallDiagnosis diagnosis = examine(layout, now);
         return new Waiting(
-                standstill.sentences.stream().map(Supplier::get).toList(),
-                standstill.lagging,
-                standstill.possible,
-                standstill.stalled());
+                diagnosis.sentences.stream().map(Supplier::get).toList(),
+                diagnosis.lagging,
+                diagnosis.possible,
+                diagnosis.stalled());
     }
 
     /** Returns the names of the parts that are behind. This is cheaper than {@link #tell}, because it writes no sentence. */
@@ -51,19 +51,19 @@ final class Standstill {
         return examine(layout, now).lagging;
     }
 
-    private static Standstill examine(Layout layout, long now) {
-        Standstill standstill = new Standstill(layout, now);
-        standstill.members();
+    private static StallDiagnosis examine(Layout layout, long now) {
+        StallDiagnosis diagnosis = new StallDiagnosis(layout, now);
+        diagnosis.members();
         for (int shard = 0; shard < layout.shards; shard++) {
-            standstill.shard(shard);
+            diagnosis.shard(shard);
         }
-        standstill.split();
-        standstill.parts();
-        standstill.hosts();
-        standstill.streams();
-        standstill.storage();
-        standstill.snapshots();
-        return standstill;
+        diagnosis.split();
+        diagnosis.parts();
+        diagnosis.hosts();
+        diagnosis.streams();
+        diagnosis.storage();
+        diagnosis.snapshots();
+        return diagnosis;
     }
 
     /** The shards with too few voters left to elect a leader, or to confirm a learner; and a region that is left without all data. */
@@ -170,7 +170,7 @@ final class Standstill {
                         .anyMatch(crossbar -> runs(crossbar)
                                 && layout.partsOf(region).stream()
                                         .filter(each -> each.zone == crossbar.zone)
-                                        .allMatch(Standstill::runs));
+                                        .allMatch(StallDiagnosis::runs));
     }
 
     private boolean isMember(int region) {
@@ -180,7 +180,8 @@ final class Standstill {
 
     /** An evicted region is readmitted when it is needed. Readmission takes all control planes, or two of three peers. */
     private boolean hasQuorum(Journal[] replicas) {
-        long running = Stream.of(layout.controlPlanes).filter(Standstill::runs).count();
+        long running =
+                Stream.of(layout.controlPlanes).filter(StallDiagnosis::runs).count();
         boolean evictedRuns = Stream.of(layout.controlPlanes).allMatch(each -> runs(each) || isMember(each.region));
         boolean readmits = running == layout.controlPlanes.length || layout.threePeers() && running == 2 && evictedRuns;
         return Stream.of(replicas)
