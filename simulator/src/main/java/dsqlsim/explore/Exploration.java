@@ -3,11 +3,11 @@ package dsqlsim.explore;
 import dsqlsim.explore.Totals.ExploredRun;
 import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
 import dsqlsim.explore.internal.GeneratedFailure.SystemFailures;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.check.DeterminismCheck;
 import dsqlsim.explore.internal.check.Violation;
 import dsqlsim.explore.internal.generator.Draft;
-import dsqlsim.explore.internal.generator.ScenarioDice;
+import dsqlsim.explore.internal.generator.ScenarioGenerator;
 import dsqlsim.explore.internal.shrink.Reductions;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.report.SearchResult;
@@ -33,7 +33,7 @@ public final class Exploration {
 
     private final Request request;
     private final Totals totals;
-    private final ScenarioDice dice;
+    private final ScenarioGenerator dice;
     private final Consumer<Totals> progress;
     private final AtomicInteger next;
     private final Map<Integer, ExploredRun> early = new TreeMap<>();
@@ -52,7 +52,7 @@ public final class Exploration {
         this.request = request;
         this.totals = totals;
         this.progress = progress;
-        dice = new ScenarioDice(request);
+        dice = new ScenarioGenerator(request);
         search = request.failureKinds() == null ? null : new ObjectiveSearch(request);
         next = new AtomicInteger(totals.runs());
         last = request.untilFound() && totals.violated() > 0 ? totals.runs() : request.runs();
@@ -68,7 +68,7 @@ public final class Exploration {
     /** The text of the scenario that has this number under a seed: for tests that bring their own loop. */
     public static String drawn(long seed, int number, Budget budget) {
         Request request = new Request(seed, number + 1, 0, budget, PlantedBug.NONE, null, null, false, false, 1);
-        return new ScenarioDice(request).draw(number).text();
+        return new ScenarioGenerator(request).draw(number).text();
     }
 
     /**
@@ -157,8 +157,8 @@ public final class Exploration {
         }
         String text = dice.draw(number).text();
         boolean whole = request.base() != null || !request.dsql() || request.verify();
-        Checked.Result result =
-                whole ? Checked.run(text, request.budget()) : Checked.runUntilSettled(text, request.budget());
+        CheckedRun.Result result =
+                whole ? CheckedRun.run(text, request.budget()) : CheckedRun.runUntilSettled(text, request.budget());
         List<Violation> violations = new ArrayList<>(result.violations());
         if (request.bug() != PlantedBug.NONE && !violations.isEmpty()) {
             List<Violation> without = withoutBug(text);
@@ -181,7 +181,7 @@ public final class Exploration {
     private List<Violation> withoutBug(String text) throws InvalidScenario {
         Draft draft = Draft.of(text);
         draft.block("settings").remove(Reductions.BUG);
-        return Checked.run(draft.text(), request.budget()).violations();
+        return CheckedRun.run(draft.text(), request.budget()).violations();
     }
 
     private synchronized void failed(Throwable thrown) {

@@ -2,7 +2,7 @@ package dsqlsim.explore;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.event.EventTypes;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.check.Coverage;
 import dsqlsim.explore.internal.check.Coverage.Phase;
 import dsqlsim.explore.internal.check.LivenessWatch;
@@ -39,7 +39,7 @@ public final class ExploreReport {
                     PromptClients.COUNTER,
                     "runs in which clients waited because of their own pool settings or routing"),
             Map.entry("partial-transient", "runs with partial service that control runs did not confirm"),
-            Map.entry(Checked.OVER_BUDGET, "runs ended at the event limit, so that liveness was not checked"),
+            Map.entry(CheckedRun.OVER_BUDGET, "runs ended at the event limit, so that liveness was not checked"),
             Map.entry("quorum-lost", "runs that stalled because no quorum was left (not survivable)"),
             Map.entry("aborted", "conflicts and other aborts"),
             Map.entry("committed", "commits"));

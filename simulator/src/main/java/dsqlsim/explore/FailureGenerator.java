@@ -7,9 +7,9 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.internal.AssessmentRequest;
 import dsqlsim.assess.internal.FailureCell;
 import dsqlsim.explore.internal.GeneratedFailure.SystemFailures;
-import dsqlsim.explore.internal.generator.Dice;
 import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.explore.internal.generator.FaultKinds;
+import dsqlsim.explore.internal.generator.KeyedRandom;
 import dsqlsim.explore.internal.shrink.FaultReductions;
 import dsqlsim.explore.internal.shrink.Reductions;
 import dsqlsim.fault.Disruption;
@@ -58,7 +58,7 @@ final class FailureGenerator implements SystemFailures {
     private final List<String> targets = new ArrayList<>();
 
     /** One kind at one target. Within a kind, targets with a lower rank are tried first. */
-    record TargetedKind(String kind, String target, int rank, Function<Dice, VariedFailure> generator) {
+    record TargetedKind(String kind, String target, int rank, Function<KeyedRandom, VariedFailure> generator) {
         String label() {
             return kind + ": " + target;
         }
@@ -158,8 +158,8 @@ final class FailureGenerator implements SystemFailures {
 
     @Override
     public VariedFailure generate(long seed, int number) {
-        Dice dice = new Dice(Randomness.key(seed, "objectives"));
-        Dice pass = dice.of("pass", number / sources.size());
+        KeyedRandom dice = new KeyedRandom(Randomness.key(seed, "objectives"));
+        KeyedRandom pass = dice.of("pass", number / sources.size());
         List<TargetedKind> order = new ArrayList<>(sources);
         order.sort(Comparator.comparingInt(TargetedKind::rank)
                 .thenComparingLong(each -> pass.of(each.kind).bits(each.target)));
@@ -171,7 +171,7 @@ final class FailureGenerator implements SystemFailures {
                 .thenComparingInt(each -> priority(each.kind))
                 .thenComparing(turns::get));
         TargetedKind source = order.get(number % order.size());
-        Dice own = dice.of("try", number);
+        KeyedRandom own = dice.of("try", number);
         VariedFailure failure = source.generator.apply(own);
         return new VariedFailure(
                 source.kind, failure.cell(), failure.draft().put("seed", String.valueOf(own.bits("seed") >>> 44)));
@@ -199,9 +199,9 @@ final class FailureGenerator implements SystemFailures {
             String target,
             FailureCell like,
             boolean sameResponse,
-            Function<Dice, Map<String, Object>> fault) {
-        Function<Dice, FailureCell> cell = dice -> like.with(kind, target, fault.apply(dice), sameResponse);
-        FailureCell sample = cell.apply(new Dice(0));
+            Function<KeyedRandom, Map<String, Object>> fault) {
+        Function<KeyedRandom, FailureCell> cell = dice -> like.with(kind, target, fault.apply(dice), sameResponse);
+        FailureCell sample = cell.apply(new KeyedRandom(0));
         if (sample.isJudged()) {
             sources.add(new TargetedKind(kind, target, rank(sample.fault()), cell.andThen(VariedFailure::of)));
         }
@@ -311,12 +311,12 @@ final class FailureGenerator implements SystemFailures {
     }
 
     /** Returns the length of a temporary fault. It is too short to use up the RTO by itself. */
-    private static int briefSeconds(Dice dice, FailureCell cell) {
+    private static int briefSeconds(KeyedRandom dice, FailureCell cell) {
         return dice.between("for", 1, (int) Math.max(1, Math.min(40, cell.rtoSeconds() / 4)));
     }
 
     /** Returns one of the {@code choices} levels below the {@code spared} highest. Shrinking finds the lower ones. */
-    private static String severe(Dice dice, String field, int spared, int choices) {
+    private static String severe(KeyedRandom dice, String field, int spared, int choices) {
         List<String> levels = FaultReductions.LEVELS.get(field);
         return levels.get(levels.size() - spared - dice.spread(field, 1, choices));
     }

@@ -1,7 +1,7 @@
 package dsqlsim.explore;
 
 import dsqlsim.explore.Totals.Finding;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.explore.internal.shrink.Shrinker;
 import dsqlsim.ledger.PlantedBug;
@@ -185,9 +185,9 @@ public final class KillTable {
         return count == 1 ? "1 " + what : count + " " + what + "s";
     }
 
-    private static Checked.Result runOf(Draft draft) {
+    private static CheckedRun.Result runOf(Draft draft) {
         try {
-            return Checked.run(draft.text(), Budget.ANY);
+            return CheckedRun.run(draft.text(), Budget.ANY);
         } catch (InvalidScenario e) {
             throw new IllegalStateException("the shrunk scenario is invalid", e);
         }

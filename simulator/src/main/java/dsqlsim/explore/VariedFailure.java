@@ -3,7 +3,7 @@ package dsqlsim.explore;
 import dsqlsim.assess.internal.FailureCell;
 import dsqlsim.explore.internal.GeneratedFailure;
 import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.explore.internal.shrink.FaultReductions;
 import dsqlsim.explore.internal.shrink.Shrinker;
@@ -384,7 +384,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft) implements Gene
 
     private static Scenario read(String text) {
         try {
-            return Checked.read(text);
+            return CheckedRun.read(text);
         } catch (InvalidScenario e) {
             throw new IllegalStateException("a generated scenario is invalid: " + e.getMessage(), e);
         }

@@ -1,7 +1,7 @@
 package dsqlsim.explore;
 
 import dsqlsim.explore.Totals.Finding;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.check.Violation;
 import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.explore.internal.shrink.Shrinker;
@@ -111,7 +111,7 @@ public final class ViolationFile {
 
     private static ViolationStory story(String text, Budget budget) {
         try {
-            return ViolationStory.of(Checked.read(text), budget);
+            return ViolationStory.of(CheckedRun.read(text), budget);
         } catch (InvalidScenario e) {
             throw new IllegalStateException("the shrunk scenario is invalid", e);
         }

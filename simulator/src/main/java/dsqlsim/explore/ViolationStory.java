@@ -1,7 +1,7 @@
 package dsqlsim.explore;
 
 import dsqlsim.event.EventTypes;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.check.Violation;
 import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.fault.Fault;
@@ -35,7 +35,7 @@ public final class ViolationStory {
         this.scenario = scenario;
         this.budget = budget;
         recorded = new StoryRecorder(scenario);
-        Checked.Result result = known(scenario, budget, Checked.run(scenario, budget, recorded));
+        CheckedRun.Result result = known(scenario, budget, CheckedRun.run(scenario, budget, recorded));
         violations = result.violations();
         quorumLost = result.watch().events().containsKey("quorum-lost");
         name();
@@ -46,11 +46,11 @@ public final class ViolationStory {
         return new ViolationStory(scenario, budget);
     }
 
-    private static Checked.Result known(Scenario scenario, Budget budget, Checked.Result result) {
+    private static CheckedRun.Result known(Scenario scenario, Budget budget, CheckedRun.Result result) {
         Draft draft = Draft.of(scenario.source().text());
         scenario.source().overrides().forEach(draft::set);
         try {
-            return Checked.known(draft.text(), scenario, budget, result);
+            return CheckedRun.known(draft.text(), scenario, budget, result);
         } catch (InvalidScenario e) {
             return result; // The longer control run is invalid, for example because of an expectation.
         }
@@ -181,7 +181,7 @@ public final class ViolationStory {
             Scenario twin = ScenarioReader.read(
                     scenario.source().path(), without.text(), scenario.source().overrides());
             boolean liveness = violations.stream().anyMatch(each -> each.check().equals(Violation.STUCK));
-            Checked.Result result = Checked.run(twin, budget);
+            CheckedRun.Result result = CheckedRun.run(twin, budget);
             return (liveness ? known(twin, budget, result) : result)
                     .violations().stream().noneMatch(each -> violations.stream().anyMatch(each::like));
         } catch (InvalidScenario e) {

@@ -3,11 +3,11 @@
  * {@code Request} of either kind. In class names, "dice" means a generator, and "twin" a control run.
  *
  * <ol>
- *   <li><b>Generate.</b> {@code ScenarioDice} (DSQL) and {@code DesignDice} (other architectures) write a {@code Draft}, with one
+ *   <li><b>Generate.</b> {@code ScenarioGenerator} (DSQL) and {@code OtherArchitectureGenerator} (other architectures) write a {@code Draft}, with one
  *       generator for each feature. {@code Budget} limits the faults, and {@code Bias} places rare events close together.
  *       {@code FailureGenerator} instead adds failures to a user's system.
- *   <li><b>Check.</b> {@code Checked} is one run with its {@code Violation}s. {@code LivenessWatch} and {@code HangDetector} look
- *       for stalls, which {@code LongerTwin}, {@code LastingLossTwin} and {@code PromptClients} confirm. {@code ObjectiveSearch}
+ *   <li><b>Check.</b> {@code CheckedRun} is one run with its {@code Violation}s. {@code LivenessWatch} and {@code HangDetector} look
+ *       for stalls, which {@code ExtendedControlRun}, {@code PartialServiceCheck} and {@code PromptClients} confirm. {@code ObjectiveSearch}
  *       judges objectives.
  *   <li><b>Shrink.</b> {@code Shrinker} applies {@code Reductions} while the violation remains. {@code ViolationFile} writes the
  *       result.

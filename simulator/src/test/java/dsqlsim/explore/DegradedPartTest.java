@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsqlsim.event.EventTypes;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.check.Violation;
 import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.scenario.InvalidScenario;
@@ -90,7 +90,7 @@ class DegradedPartTest {
         String text = Files.readString(Path.of("src/test/resources/dsqlsim/mechanisms", name + ".yaml"));
         Log log = new Log();
 
-        assertThat(Checked.run(Checked.read(text), Budget.ANY, log).violations())
+        assertThat(CheckedRun.run(CheckedRun.read(text), Budget.ANY, log).violations())
                 .allMatch(each -> each.check().equals(Violation.STUCK));
         assertThat(log.removed).hasSize(drains).doesNotContain("us-east-1", "us-east-2");
     }
@@ -149,7 +149,7 @@ class DegradedPartTest {
                 """;
         Log log = new Log();
 
-        Checked.run(Checked.read(text), Budget.ANY, log);
+        CheckedRun.run(CheckedRun.read(text), Budget.ANY, log);
 
         assertThat(log.returnedSeconds).hasSameSizeAs(log.removed);
         assertThat(log.lastPromptSeconds).isGreaterThan(29);
@@ -238,7 +238,7 @@ class DegradedPartTest {
                 """.formatted(reserve);
         Log log = new Log();
 
-        Checked.run(Checked.read(text), Budget.ANY, log);
+        CheckedRun.run(CheckedRun.read(text), Budget.ANY, log);
 
         assertThat(log.lastPromptSeconds > 7).isEqualTo(recovers);
     }
@@ -268,7 +268,7 @@ class DegradedPartTest {
             Draft draft = Draft.of(Exploration.drawn(Long.getLong("dsqlsim.suspicions.seed", 1), number, Budget.ANY));
             draft.block("settings").putAll(Map.of("health.detector", "on", "health.false-suspicions-until", "1m"));
 
-            Checked.Result result = Checked.run(Checked.read(draft.text()), Budget.ANY, log);
+            CheckedRun.Result result = CheckedRun.run(CheckedRun.read(draft.text()), Budget.ANY, log);
 
             assertThat(result.violations())
                     .as(draft.text())
@@ -291,7 +291,8 @@ class DegradedPartTest {
                 faults: [{%s}]
                 """.formatted(seconds, TOPOLOGIES.get(peers - 1), settings, String.join("}, {", faults));
         Log log = new Log();
-        Checked.Result result = Checked.run(Checked.read(text), text.contains("lie:") ? Budget.LIES : Budget.ANY, log);
+        CheckedRun.Result result =
+                CheckedRun.run(CheckedRun.read(text), text.contains("lie:") ? Budget.LIES : Budget.ANY, log);
         assertThat(result.violations()).allMatch(each -> each.check().equals(Violation.STUCK));
         return log;
     }

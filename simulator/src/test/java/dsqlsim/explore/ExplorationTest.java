@@ -8,14 +8,14 @@ import dsqlsim.architecture.Deployment.Waiting;
 import dsqlsim.explore.ExploreReport.PossibleRows;
 import dsqlsim.explore.Totals.ExploredRun;
 import dsqlsim.explore.Totals.Finding;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.check.Coverage;
 import dsqlsim.explore.internal.check.LivenessWatch;
 import dsqlsim.explore.internal.check.PartStates;
 import dsqlsim.explore.internal.check.Violation;
 import dsqlsim.explore.internal.generator.Draft;
-import dsqlsim.explore.internal.generator.ScenarioDice;
-import dsqlsim.explore.internal.generator.SettingsDice;
+import dsqlsim.explore.internal.generator.ScenarioGenerator;
+import dsqlsim.explore.internal.generator.SettingsGenerator;
 import dsqlsim.explore.internal.shrink.Shrinker;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.run.Experiment;
@@ -46,7 +46,7 @@ public class ExplorationTest {
     @Tag("campaign")
     void everyDrawnScenarioIsARightOne() throws Exception {
         for (Budget budget : Budget.values()) {
-            ScenarioDice dice = new ScenarioDice(request(1, budget, PlantedBug.NONE, false, 1));
+            ScenarioGenerator dice = new ScenarioGenerator(request(1, budget, PlantedBug.NONE, false, 1));
             for (int number : Campaign.seeds(Campaign.size(30, 500))) {
                 String text = dice.draw(number).text();
                 assertThat(ScenarioReader.read("drawn.yaml", text, List.of()).durationNanos())
@@ -60,15 +60,15 @@ public class ExplorationTest {
     @Test
     void everySettingOfDsqlIsDrawnOrLeftOutForAReason() throws Exception {
         Set<String> read = new TreeSet<>();
-        Set<String> drawn = new TreeSet<>(SettingsDice.LEFT_OUT.keySet());
-        ScenarioDice dice = new ScenarioDice(request(1, Budget.ANY, PlantedBug.NONE, false, 1));
+        Set<String> drawn = new TreeSet<>(SettingsGenerator.LEFT_OUT.keySet());
+        ScenarioGenerator dice = new ScenarioGenerator(request(1, Budget.ANY, PlantedBug.NONE, false, 1));
         for (int number = 0; number < 3_000; number++) {
             drawn.addAll(dice.draw(number).block("settings").keySet());
         }
         for (String design : List.of("dsql-single-region", "dsql-multi-region")) {
             Request request = new Request(1, 1, 0, Budget.ANY, PlantedBug.NONE, null, design, false, false, 1);
-            Draft draft = new ScenarioDice(request).draw(0);
-            Scenario scenario = Checked.read(
+            Draft draft = new ScenarioGenerator(request).draw(0);
+            Scenario scenario = CheckedRun.read(
                     draft.put("duration", "1100ms").put("faults", List.of()).text());
             Architecture architecture = Architectures.find(design).orElseThrow();
             Experiment.run(scenario, architecture, 1, Options.STANDARD)
@@ -77,7 +77,7 @@ public class ExplorationTest {
         }
         read.removeIf(each -> each.startsWith("client.") || each.startsWith("routing.") || each.startsWith("cost."));
         assertThat(drawn).containsAll(read);
-        assertThat(SettingsDice.LEFT_OUT.keySet()).isSubsetOf(read);
+        assertThat(SettingsGenerator.LEFT_OUT.keySet()).isSubsetOf(read);
     }
 
     @Test
@@ -98,7 +98,7 @@ public class ExplorationTest {
 
     @Test
     void whatIsDrawnReadsAsItWasWritten() {
-        ScenarioDice dice = new ScenarioDice(request(1, Budget.ANY, PlantedBug.NONE, false, 1));
+        ScenarioGenerator dice = new ScenarioGenerator(request(1, Budget.ANY, PlantedBug.NONE, false, 1));
         for (int number = 0; number < 100; number++) {
             String text = dice.draw(number).text();
             assertThat(Draft.of(text).text()).isEqualTo(text);
@@ -145,13 +145,13 @@ public class ExplorationTest {
                 Shrinker.shrink(finding.text(), finding.violation(), Budget.ANY).draft();
         assertThat(draft.list("faults")).hasSizeLessThanOrEqualTo(2);
         assertThat(draft.text().length()).isLessThan(finding.text().length());
-        assertThat(Checked.run(draft.text(), Budget.ANY).violations()).anyMatch(finding.violation()::like);
+        assertThat(CheckedRun.run(draft.text(), Budget.ANY).violations()).anyMatch(finding.violation()::like);
     }
 
     @Test
     @Tag("campaign")
     void aLostDiskAndAnEvictionElsewhereAreNotDrawnTogetherWithinTheBudget() {
-        ScenarioDice dice = new ScenarioDice(request(1, Budget.SURVIVABLE, PlantedBug.NONE, false, 1));
+        ScenarioGenerator dice = new ScenarioGenerator(request(1, Budget.SURVIVABLE, PlantedBug.NONE, false, 1));
         for (int number : Campaign.seeds(Campaign.size(600, 3_000))) {
             Draft draft = dice.draw(number);
             boolean multi = draft.block("topology").get("architecture").equals("dsql-multi-region");
@@ -172,7 +172,7 @@ public class ExplorationTest {
     @Tag("campaign")
     void clocksOutsideTheBudgetOfLiesDriftNoFasterThanTheirBoundGrows() {
         for (Budget budget : List.of(Budget.SURVIVABLE, Budget.ANY)) {
-            ScenarioDice dice = new ScenarioDice(request(1, budget, PlantedBug.NONE, false, 1));
+            ScenarioGenerator dice = new ScenarioGenerator(request(1, budget, PlantedBug.NONE, false, 1));
             for (int number : Campaign.seeds(Campaign.size(200, 1_000))) {
                 Draft draft = dice.draw(number);
                 boolean drifts = draft.list("faults").stream()
@@ -201,10 +201,10 @@ public class ExplorationTest {
             faults: [{id: f1, at: 4s, for: 10ms, disk: {role: storage, region: us-east-1, lose: true}}]
             settings: {journal.catch-up-rate: x1, storage.replacement-time: 1s}
             """;
-        Checked.Result result = Checked.run(text, Budget.SURVIVABLE);
+        CheckedRun.Result result = CheckedRun.run(text, Budget.SURVIVABLE);
         assertThat(result.violations()).isEmpty();
         assertThat(result.watch().events()).containsEntry("slow", 1L);
-        assertThat(Checked.run(Checked.read(text), Budget.SURVIVABLE)
+        assertThat(CheckedRun.run(CheckedRun.read(text), Budget.SURVIVABLE)
                         .violations()
                         .get(0)
                         .evidence())
@@ -214,11 +214,11 @@ public class ExplorationTest {
     @Test
     void aRunEndsEarlyOnlyWhenItHasSettled() throws Exception {
         String fault = SLOW + "faults: [{id: f1, at: 1500ms, for: 10ms, %s}]";
-        assertThat(Checked.runUntilSettled(fault.formatted("crash: {role: journal}"), Budget.SURVIVABLE)
+        assertThat(CheckedRun.runUntilSettled(fault.formatted("crash: {role: journal}"), Budget.SURVIVABLE)
                         .result()
                         .endedEarly())
                 .isTrue();
-        assertThat(Checked.runUntilSettled(fault.formatted("disk: {role: journal, lose: true}"), Budget.SURVIVABLE)
+        assertThat(CheckedRun.runUntilSettled(fault.formatted("disk: {role: journal, lose: true}"), Budget.SURVIVABLE)
                         .violations())
                 .extracting(Violation::kind)
                 .contains("liveness/no-progress");
@@ -227,7 +227,8 @@ public class ExplorationTest {
     /** Each transaction is refused for its age, at once: that is an answer, and whether it is right another check's to say. */
     @Test
     void whoIsRefusedForAReasonIsAnswered() throws Exception {
-        List<Violation> violations = Checked.run(SLOW + "settings: {limits.transaction-age: 1us}\n", Budget.SURVIVABLE)
+        List<Violation> violations = CheckedRun.run(
+                        SLOW + "settings: {limits.transaction-age: 1us}\n", Budget.SURVIVABLE)
                 .violations();
         assertThat(violations).isEmpty();
     }
@@ -238,7 +239,7 @@ public class ExplorationTest {
         String text = SLOW + """
             faults: [{id: f1, at: 1500ms, for: 10ms, disk: {role: journal, lose: true}}]
             """;
-        assertThat(Checked.run(text, Budget.SURVIVABLE).violations())
+        assertThat(CheckedRun.run(text, Budget.SURVIVABLE).violations())
                 .extracting(Violation::kind)
                 .contains("liveness/no-progress");
     }
@@ -250,9 +251,9 @@ public class ExplorationTest {
             faults: [{id: f1, at: 1s, for: 4500ms, zone-outage: us-east-1a}]
             settings: {journal.quorum: %d}
             """;
-        assertThat(Checked.run(text.formatted(2), Budget.SURVIVABLE).violations())
+        assertThat(CheckedRun.run(text.formatted(2), Budget.SURVIVABLE).violations())
                 .isEmpty();
-        assertThat(Checked.run(text.formatted(3), Budget.SURVIVABLE).violations())
+        assertThat(CheckedRun.run(text.formatted(3), Budget.SURVIVABLE).violations())
                 .extracting(Violation::kind)
                 .contains("liveness/no-service-meanwhile");
     }
@@ -268,16 +269,16 @@ public class ExplorationTest {
             faults: [{id: f1, at: 1s, zone-outage: us-east-1a}]
             settings: {adjudicator.election-timeout: %s}
             """;
-        assertThat(Checked.run(text.formatted("100ms..200ms"), Budget.ANY).violations())
+        assertThat(CheckedRun.run(text.formatted("100ms..200ms"), Budget.ANY).violations())
                 .isEmpty();
-        assertThat(Checked.run(text.formatted("50s..60s"), Budget.ANY).violations())
+        assertThat(CheckedRun.run(text.formatted("50s..60s"), Budget.ANY).violations())
                 .extracting(Violation::kind)
                 .contains("liveness/no-service-by-the-rest");
     }
 
     @Test
     void aCopyThatStaysBehindIsAFinding() throws Exception {
-        LivenessWatch watch = new LivenessWatch(Checked.read(SLOW));
+        LivenessWatch watch = new LivenessWatch(CheckedRun.read(SLOW));
         assertThat(watch.stuck(Waiting.NOBODY)).isEmpty();
         assertThat(watch.stuck(new Waiting(List.of(), List.of("crossbar.us-east-1a"), true, false))
                         .orElseThrow()
@@ -298,11 +299,11 @@ public class ExplorationTest {
 
     @Test
     void invariantsAreToldApartByTheirRule() {
-        assertThat(Checked.failure(new AssertionError("an event was scheduled 5 ns in the past"))
+        assertThat(CheckedRun.failure(new AssertionError("an event was scheduled 5 ns in the past"))
                         .kind())
-                .isEqualTo(Checked.failure(new AssertionError("an event was scheduled 17 ns in the past"))
+                .isEqualTo(CheckedRun.failure(new AssertionError("an event was scheduled 17 ns in the past"))
                         .kind())
-                .isNotEqualTo(Checked.failure(new AssertionError("an event was scheduled twice"))
+                .isNotEqualTo(CheckedRun.failure(new AssertionError("an event was scheduled twice"))
                         .kind());
     }
 
@@ -313,7 +314,7 @@ public class ExplorationTest {
               - {id: f1, at: 2s, for: 10ms, disk: {role: journal, zone: us-east-1a, lose: true}}
               - {id: f2, at: 2s, for: 10ms, disk: {role: journal, zone: us-east-1b, lose: true}}
             """;
-        List<Violation> violations = Checked.run(text, Budget.SURVIVABLE).violations();
+        List<Violation> violations = CheckedRun.run(text, Budget.SURVIVABLE).violations();
         assertThat(violations).anyMatch(each -> each.check().equals(Violation.STUCK));
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.internal.AssessmentRequest;
 import dsqlsim.explore.internal.GeneratedFailure;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
@@ -30,7 +30,7 @@ class FailureGeneratorTest {
         Map<String, Set<Long>> limits = new LinkedHashMap<>();
         for (int number = 0; number < generator.sources().size(); number++) {
             VariedFailure failure = generator.generate(1, number);
-            Scenario varied = Checked.read(failure.text());
+            Scenario varied = CheckedRun.read(failure.text());
             Set<Long> own = limits.computeIfAbsent(failure.kind(), kind -> new TreeSet<>());
             varied.faults()
                     .forEach(each ->
@@ -78,12 +78,12 @@ class FailureGeneratorTest {
             for (int number = 0; number < generator.sources().size(); number++) {
                 VariedFailure failure = generator.generate(1, number);
                 labels.add(failure.label());
-                Checked.read(failure.text());
+                CheckedRun.read(failure.text());
                 if (failure.kind().equals("flapping") && !failure.text().contains("for: 1s")) {
                     assertThat(failure.smaller()).anyMatch(each -> each.text().contains("for: 1s"));
                 }
                 for (GeneratedFailure each : failure.smaller()) {
-                    Checked.read(each.text());
+                    CheckedRun.read(each.text());
                     assertThat(each.smaller()).hasSizeLessThan(failure.smaller().size());
                 }
             }

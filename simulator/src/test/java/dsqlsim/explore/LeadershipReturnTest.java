@@ -3,7 +3,7 @@ package dsqlsim.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.event.EventTypes;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.generator.Draft;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ class LeadershipReturnTest {
         Draft draft = Draft.of(Files.readString(Path.of("src/test/resources/dsqlsim/mechanisms", name + ".yaml")));
         draft.block("settings").put("journal.head", head);
 
-        Checked.Result result = Checked.run(draft.text(), Budget.ANY);
+        CheckedRun.Result result = CheckedRun.run(draft.text(), Budget.ANY);
 
         Map<String, Long> events = result.watch().events();
         assertThat(result.violations()).isEmpty();

@@ -3,7 +3,7 @@ package dsqlsim.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.event.EventTypes;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.check.Violation;
 import dsqlsim.explore.internal.generator.LastingFault;
 import dsqlsim.testing.Campaign;
@@ -71,7 +71,7 @@ class LivenessTest {
 
     private static Service service(LastingFault cluster, String text) throws Exception {
         Service service = new Service(cluster);
-        assertThat(Checked.run(Checked.read(text), budget(text), service).violations())
+        assertThat(CheckedRun.run(CheckedRun.read(text), budget(text), service).violations())
                 .as(text)
                 .allMatch(each -> each.check().equals(Violation.STUCK));
         return service;
@@ -79,7 +79,7 @@ class LivenessTest {
 
     static List<String> problems(LastingFault fault, String text, Service service) throws Exception {
         List<String> problems = new ArrayList<>();
-        Checked.run(Checked.read(text), budget(text), service).violations().stream()
+        CheckedRun.run(CheckedRun.read(text), budget(text), service).violations().stream()
                 .filter(each -> !each.check().equals(Violation.STUCK)) // That check assumes that faults end.
                 .forEach(each -> problems.add(each.check() + ": " + each.anomaly()));
         List<String> unserved = service.unservedRegions();

@@ -3,7 +3,7 @@ package dsqlsim.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.check.PromptClients;
 import dsqlsim.explore.internal.check.Violation;
 import dsqlsim.report.RunResult;
@@ -96,7 +96,8 @@ class MechanismTest {
                 "table-lock-queue"
             })
     void nothingIsWrongAndEverybodyComesBack(String name) throws Exception {
-        assertThat(Checked.run(read(name, List.of()), Budget.ANY).violations()).isEmpty();
+        assertThat(CheckedRun.run(read(name, List.of()), Budget.ANY).violations())
+                .isEmpty();
     }
 
     /**
@@ -190,7 +191,7 @@ class MechanismTest {
     @ValueSource(strings = {"failover-to-the-lost-region", "pool-connected-to-the-lost-region"})
     @Tag("long")
     void clientsThatWaitForTheLostRegionAreNoViolation(String name) throws Exception {
-        Checked.Result judged = Checked.run(read(name, List.of()).source().text(), Budget.SURVIVABLE);
+        CheckedRun.Result judged = CheckedRun.run(read(name, List.of()).source().text(), Budget.SURVIVABLE);
         assertThat(judged.violations()).isEmpty();
         assertThat(judged.watch().events()).containsKey(PromptClients.COUNTER);
     }
@@ -241,7 +242,7 @@ class MechanismTest {
                 opened[0]++;
             }
         };
-        assertThat(Checked.run(read("connections-grow-old", List.of()), Budget.ANY, counting)
+        assertThat(CheckedRun.run(read("connections-grow-old", List.of()), Budget.ANY, counting)
                         .violations())
                 .isEmpty();
         assertThat(opened[0]).isGreaterThan(25);
@@ -300,7 +301,7 @@ class MechanismTest {
     /** A region is not voted out while those that would be left could not go on without it. */
     @Test
     void anEvictionLeavesAQuorum() throws Exception {
-        assertThat(Checked.run(read("learner-left-alone", List.of()), Budget.SURVIVABLE)
+        assertThat(CheckedRun.run(read("learner-left-alone", List.of()), Budget.SURVIVABLE)
                         .violations())
                 .isEmpty();
     }
@@ -309,7 +310,7 @@ class MechanismTest {
     @Test
     void whatIsOnlySlowIsNoStandstill() throws Exception {
         Scenario scenario = read("storage-replaced", List.of());
-        assertThat(Checked.run(scenario, Budget.ANY).violations())
+        assertThat(CheckedRun.run(scenario, Budget.ANY).violations())
                 .extracting(Violation::check)
                 .containsExactly(Violation.STUCK);
         assertThat(ViolationStory.of(scenario, Budget.ANY).violated()).isFalse();
@@ -336,7 +337,7 @@ class MechanismTest {
         for (int seed = 1; seed <= seeds; seed++) {
             Campaign.running("seed " + seed);
             Scenario scenario = read(name, List.of(setting, "seed=" + seed));
-            boolean wrong = Checked.run(scenario, Budget.ANY).violations().stream()
+            boolean wrong = CheckedRun.run(scenario, Budget.ANY).violations().stream()
                     .anyMatch(each -> !each.check().equals(Violation.STUCK));
             if (wrong) {
                 return true;

@@ -2,7 +2,7 @@ package dsqlsim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
@@ -30,8 +30,8 @@ class PartialServiceTest {
               query-processor.read-timeout: %s
             """;
 
-    private static Checked.Result run(String clientTimeout, String readTimeout) throws InvalidScenario {
-        return Checked.run(SCENARIO.formatted(clientTimeout, readTimeout), Budget.SURVIVABLE);
+    private static CheckedRun.Result run(String clientTimeout, String readTimeout) throws InvalidScenario {
+        return CheckedRun.run(SCENARIO.formatted(clientTimeout, readTimeout), Budget.SURVIVABLE);
     }
 
     /** Without a read timeout, the query processors of one zone never try another zone's storage replica. */
@@ -71,7 +71,7 @@ class PartialServiceTest {
                   - {id: f1, at: 1500ms, for: 10500ms, partition: {isolate: [us-east-1]}}
                 settings: {adjudicator.promise-interval: 50ms, membership.detect: 1s, membership.stable-time: 500ms}
                 """;
-        Checked.Result result = Checked.run(scenario, Budget.SURVIVABLE);
+        CheckedRun.Result result = CheckedRun.run(scenario, Budget.SURVIVABLE);
         assertThat(result.violations()).isEmpty();
         assertThat(result.watch().events()).containsKey("partial-transient");
     }
@@ -79,7 +79,7 @@ class PartialServiceTest {
     @Test
     void ignoresACommitDeadlineThatIsTooShortForDistantRegions() throws InvalidScenario, IOException {
         String scenario = Files.readString(Path.of("src/test/resources/dsqlsim/mechanisms/short-commit-deadline.yaml"));
-        Checked.Result result = Checked.run(scenario, Budget.SURVIVABLE);
+        CheckedRun.Result result = CheckedRun.run(scenario, Budget.SURVIVABLE);
         assertThat(result.violations()).isEmpty();
         assertThat(result.watch().events()).containsKeys("partial-transient", "unknown-outcome");
     }
@@ -102,7 +102,7 @@ class PartialServiceTest {
                   - {id: f1, at: 1500ms, for: 10500ms, pause: {role: query-processor, region: us-east-1}}
                 settings: {adjudicator.promise-interval: 50ms, network.connection-timeout: 1s}
                 """;
-        assertThat(Checked.run(scenario, Budget.SURVIVABLE).violations()).isEmpty();
+        assertThat(CheckedRun.run(scenario, Budget.SURVIVABLE).violations()).isEmpty();
     }
 
     /** {@code -Ddsqlsim.partial=N} checks N generated scenarios for false alarms. */

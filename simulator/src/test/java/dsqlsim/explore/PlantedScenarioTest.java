@@ -3,7 +3,7 @@ package dsqlsim.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.check.Checkers;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.check.Violation;
 import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.explore.internal.shrink.Reductions;
@@ -142,7 +142,7 @@ class PlantedScenarioTest {
     /** The checks that fail, of safety only: a short scenario has no time to come back. */
     private static Set<String> checks(Draft draft) throws Exception {
         Set<String> checks = new TreeSet<>();
-        for (Violation each : Checked.run(draft.text(), Budget.ANY).violations()) {
+        for (Violation each : CheckedRun.run(draft.text(), Budget.ANY).violations()) {
             if (each.safety()) {
                 checks.add(each.check());
             }

@@ -2,7 +2,7 @@ package dsqlsim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.Experiment;
@@ -30,7 +30,7 @@ class QuietTimeTest {
     void whatIsLeftOutChangesNothing() throws Exception {
         int shortened = 0;
         for (int number : Campaign.seeds(SCENARIOS)) {
-            Scenario scenario = Checked.read(seldom(Exploration.drawn(12, number, Budget.ANY)));
+            Scenario scenario = CheckedRun.read(seldom(Exploration.drawn(12, number, Budget.ANY)));
             RunResult all = run(scenario, Options.STANDARD.tracing(List.of(new Follower())));
             RunResult some = run(scenario, Options.STANDARD);
             assertThat(some)
@@ -47,7 +47,8 @@ class QuietTimeTest {
     @Test
     void listenersAndTracersChangeNothing() throws Exception {
         for (int number : Campaign.seeds(SCENARIOS)) {
-            Scenario scenario = Checked.read(Exploration.drawn(13, number, number % 3 == 0 ? Budget.LIES : Budget.ANY));
+            Scenario scenario =
+                    CheckedRun.read(Exploration.drawn(13, number, number % 3 == 0 ? Budget.LIES : Budget.ANY));
             OutOfTurn order = new OutOfTurn();
             RunResult expected = run(scenario, Options.STANDARD.observing(order));
 

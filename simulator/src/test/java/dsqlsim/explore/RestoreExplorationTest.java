@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architectures;
 import dsqlsim.event.EventTypes;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.generator.RunLength;
-import dsqlsim.explore.internal.generator.ScenarioDice;
+import dsqlsim.explore.internal.generator.ScenarioGenerator;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.txn.Observer;
 import java.util.ArrayList;
@@ -28,13 +28,13 @@ class RestoreExplorationTest {
             }
         };
         for (Architecture each : Architectures.all()) {
-            ScenarioDice dice = new ScenarioDice(
+            ScenarioGenerator dice = new ScenarioGenerator(
                     new Request(1, 1, 0, Budget.ANY, PlantedBug.NONE, null, each.name(), false, false, 1));
             for (int number = 0, runs = 0; runs < RUNS; number++) {
                 String text = dice.draw(number).text();
-                if (text.contains("mistake-1") && !RunLength.isLong(Checked.read(text))) {
+                if (text.contains("mistake-1") && !RunLength.isLong(CheckedRun.read(text))) {
                     runs++;
-                    assertThat(Checked.run(Checked.read(text), Budget.ANY, notes)
+                    assertThat(CheckedRun.run(CheckedRun.read(text), Budget.ANY, notes)
                                     .violations())
                             .as(text)
                             .isEmpty();

@@ -3,7 +3,7 @@ package dsqlsim.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.event.EventTypes;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.generator.ShardSplitTrial;
 import dsqlsim.testing.Campaign;
 import dsqlsim.txn.Observer;
@@ -43,7 +43,7 @@ class ShardSplitCampaignTest {
     private static SplitLog check(String text) throws Exception {
         SplitLog log = new SplitLog();
 
-        Checked.Result result = Checked.run(Checked.read(text), Budget.ANY, log);
+        CheckedRun.Result result = CheckedRun.run(CheckedRun.read(text), Budget.ANY, log);
 
         assertThat(result.violations()).as(text).isEmpty();
         assertThat(log.names).as(text).filteredOn("done"::equals).hasSize(ShardSplitTrial.SPLITS);

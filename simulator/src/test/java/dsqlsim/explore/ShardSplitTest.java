@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.event.EventTypes;
 import dsqlsim.explore.ShardSplitCampaignTest.SplitLog;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
@@ -137,13 +137,13 @@ class ShardSplitTest {
 
     private static SplitLog check(String text) throws Exception {
         SplitLog log = new SplitLog();
-        assertThat(Checked.run(Checked.read(text), Budget.ANY, log).violations())
+        assertThat(CheckedRun.run(CheckedRun.read(text), Budget.ANY, log).violations())
                 .isEmpty();
         return log;
     }
 
     private static RunResult run(String text, Options options) throws Exception {
-        Scenario scenario = Checked.read(text);
+        Scenario scenario = CheckedRun.read(text);
         return Experiment.run(scenario, scenario.topology().design(), scenario.seed(), options);
     }
 

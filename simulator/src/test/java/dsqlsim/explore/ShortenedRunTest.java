@@ -6,7 +6,7 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architectures;
 import dsqlsim.compare.Decisions;
 import dsqlsim.compare.Fit;
-import dsqlsim.explore.internal.generator.ScenarioDice;
+import dsqlsim.explore.internal.generator.ScenarioGenerator;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.report.FaultResult;
 import dsqlsim.run.Experiment;
@@ -77,7 +77,7 @@ class ShortenedRunTest {
     @FullOnly
     void generatedScenarios() throws InvalidScenario {
         for (Architecture architecture : Architectures.all()) {
-            ScenarioDice dice = new ScenarioDice(new Request(
+            ScenarioGenerator dice = new ScenarioGenerator(new Request(
                     1, 0, 0, Budget.values()[0], PlantedBug.NONE, null, architecture.name(), false, false, 1));
             for (int number : Campaign.seeds(Math.max(1, CAMPAIGN))) {
                 Scenario scenario =

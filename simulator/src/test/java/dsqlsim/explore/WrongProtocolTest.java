@@ -2,7 +2,7 @@ package dsqlsim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.check.Violation;
 import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.ledger.PlantedBug;
@@ -126,8 +126,8 @@ public class WrongProtocolTest {
         Draft eager = Draft.of(text);
         eager.block("settings").put("adjudicator.pre-vote", "off");
         return Stream.concat(
-                        Checked.run(text, Budget.ANY).violations().stream(),
-                        Checked.run(eager.text(), Budget.ANY).violations().stream())
+                        CheckedRun.run(text, Budget.ANY).violations().stream(),
+                        CheckedRun.run(eager.text(), Budget.ANY).violations().stream())
                 .map(Violation::anomaly)
                 .toArray(String[]::new);
     }

@@ -9,8 +9,8 @@ public final class ControlRuns {
     private long events;
 
     /** {@code observer} may be null. */
-    Checked.Result run(Scenario scenario, Budget budget, Observer observer) {
-        Checked.Result result = Checked.run(scenario, budget, observer);
+    CheckedRun.Result run(Scenario scenario, Budget budget, Observer observer) {
+        CheckedRun.Result result = CheckedRun.run(scenario, budget, observer);
         events += result.events();
         return result;
     }

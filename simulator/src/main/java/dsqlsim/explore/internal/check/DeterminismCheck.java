@@ -20,20 +20,21 @@ public final class DeterminismCheck {
     private DeterminismCheck() {}
 
     /** The violation if they don't: with the first event that differs. */
-    public static Optional<Violation> differs(String text, Budget budget, Checked.Result first) throws InvalidScenario {
+    public static Optional<Violation> differs(String text, Budget budget, CheckedRun.Result first)
+            throws InvalidScenario {
         String one = fingerprint(first);
-        String other = fingerprint(Checked.run(text, budget));
+        String other = fingerprint(CheckedRun.run(text, budget));
         if (one.equals(other)) {
             return Optional.empty();
         }
         List<String> evidence = new ArrayList<>();
         evidence.add("two runs of the same scenario have the fingerprints " + one + " and " + other);
-        Scenario scenario = Checked.read(text);
+        Scenario scenario = CheckedRun.read(text);
         evidence.add(where(once(scenario), once(scenario)));
         return Optional.of(new Violation(Violation.DIFFERS, "fingerprint", evidence));
     }
 
-    private static String fingerprint(Checked.Result result) {
+    private static String fingerprint(CheckedRun.Result result) {
         return result.result() == null
                 ? result.violations().toString()
                 : result.result().fingerprint() + result.violations();

@@ -4,8 +4,8 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Deployment.Waiting;
 import dsqlsim.event.EventTypes;
 import dsqlsim.explore.internal.check.Coverage.Phase;
-import dsqlsim.explore.internal.check.LongerTwin.CalmerTwin;
-import dsqlsim.explore.internal.generator.DesignDice.LwwDice;
+import dsqlsim.explore.internal.check.ExtendedControlRun.ReducedLoadControlRun;
+import dsqlsim.explore.internal.generator.OtherArchitectureGenerator.LwwGenerator;
 import dsqlsim.explore.internal.generator.RunLength;
 import dsqlsim.fault.Action.InjectionStep;
 import dsqlsim.fault.Fault;
@@ -56,8 +56,10 @@ public final class LivenessWatch implements Observer {
     public LivenessWatch(Scenario scenario) {
         this.scenario = scenario;
         boolean multi = scenario.topology().places().fullRegions() > 1;
-        boolean calm = scenario.faults().stream().anyMatch(CalmerTwin::isOne);
-        lastNanos = RunLength.servedMs(multi, RunLength.isLong(scenario)) * 1_000_000L * (calm ? CalmerTwin.FEWER : 1);
+        boolean calm = scenario.faults().stream().anyMatch(ReducedLoadControlRun::isOne);
+        lastNanos = RunLength.servedMs(multi, RunLength.isLong(scenario))
+                * 1_000_000L
+                * (calm ? ReducedLoadControlRun.FEWER : 1);
         comeBackNanos = RunLength.comeBackMs(multi, RunLength.isLong(scenario)) * 1_000_000L;
         open = new AttemptPhases(
                 this::severalShards, scenario.topology().places().fullRegions());
@@ -106,7 +108,7 @@ public final class LivenessWatch implements Observer {
     /** With version vectors every conflict is noticed. */
     Optional<Violation> unnoticed() {
         boolean notices = scenario.topology().design().family() == Family.ACTIVE_ACTIVE
-                && scenario.settings().text(LwwDice.RESOLVER).equals("vector-clock");
+                && scenario.settings().text(LwwGenerator.RESOLVER).equals("vector-clock");
         if (!notices || unnoticed == 0) {
             return Optional.empty();
         }
@@ -264,7 +266,7 @@ public final class LivenessWatch implements Observer {
                 .map(each -> new Violation(Violation.STUCK, Violation.NO_SERVICE_MEANWHILE, List.of(each)));
     }
 
-    /** The spans in which a survivable fault left some clients unserved. {@link LastingLossTwin} must confirm them. */
+    /** The spans in which a survivable fault left some clients unserved. {@link PartialServiceCheck} must confirm them. */
     public List<LossSpan> partlyServed() {
         return shares.stream()
                 .filter(ServedShare::hasUnserved)
@@ -291,7 +293,7 @@ public final class LivenessWatch implements Observer {
                 lasts = Math.max(lasts, step.afterNanos() + step.lastsNanos()); // A rolling restart goes on after it.
             }
             long end = each.atNanos() + (each.count() - 1) * each.everyNanos() + lasts;
-            healed = CalmerTwin.isOne(each) ? healed : Math.max(healed, end);
+            healed = ReducedLoadControlRun.isOne(each) ? healed : Math.max(healed, end);
         }
         return healed;
     }

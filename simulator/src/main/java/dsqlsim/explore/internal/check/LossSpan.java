@@ -1,7 +1,7 @@
 package dsqlsim.explore.internal.check;
 
 import dsqlsim.architecture.Architecture.Family;
-import dsqlsim.explore.internal.check.LongerTwin.CalmerTwin;
+import dsqlsim.explore.internal.check.ExtendedControlRun.ReducedLoadControlRun;
 import dsqlsim.fault.Action;
 import dsqlsim.fault.Crash;
 import dsqlsim.fault.Fault;
@@ -30,7 +30,7 @@ record LossSpan(Fault fault, long fromNanos, long toNanos) {
             return List.of();
         }
         List<Fault> faults = scenario.faults().stream()
-                .filter(each -> !CalmerTwin.isOne(each))
+                .filter(each -> !ReducedLoadControlRun.isOne(each))
                 .toList();
         long[] changes = faults.stream()
                 .flatMapToLong(each -> starts(each).flatMap(at -> LongStream.of(at, end(each, at))))

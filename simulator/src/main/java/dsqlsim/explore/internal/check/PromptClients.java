@@ -1,7 +1,7 @@
 package dsqlsim.explore.internal.check;
 
 import dsqlsim.explore.Budget;
-import dsqlsim.explore.internal.check.LongerTwin.CalmerTwin;
+import dsqlsim.explore.internal.check.ExtendedControlRun.ReducedLoadControlRun;
 import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
@@ -32,8 +32,8 @@ public final class PromptClients {
         Draft control = Draft.of(text);
         apply(control, scenario);
         String prompt = control.text();
-        return LongerTwin.comesBack(prompt, scenario, budget, controls)
-                || CalmerTwin.comesBack(prompt, scenario, budget, controls);
+        return ExtendedControlRun.comesBack(prompt, scenario, budget, controls)
+                || ReducedLoadControlRun.comesBack(prompt, scenario, budget, controls);
     }
 
     /**
@@ -55,7 +55,7 @@ public final class PromptClients {
                 control.list("workload").get(i).put("timeout", TIMEOUT);
             }
         }
-        return LongerTwin.comesBack(control.text(), scenario, budget, controls);
+        return ExtendedControlRun.comesBack(control.text(), scenario, budget, controls);
     }
 
     private static boolean mayWaitForOtherRegion(WorkloadSpec workload) {

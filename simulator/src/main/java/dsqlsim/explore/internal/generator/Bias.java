@@ -43,12 +43,12 @@ enum Bias {
     }
 
     /** With a planted bug most scenarios lean towards what its entry says it needs; the others are drawn like all. */
-    static Bias drawn(Dice dice, PlantedBug bug) {
+    static Bias drawn(KeyedRandom dice, PlantedBug bug) {
         Bias needed = needed(bug);
         return needed != NONE && dice.chance("focused", 0.75) ? needed : drawn(dice);
     }
 
-    private static Bias drawn(Dice dice) {
+    private static Bias drawn(KeyedRandom dice) {
         int all = 0;
         for (Bias each : values()) {
             all += each.weight;

@@ -9,13 +9,13 @@ import java.util.Map;
 final class Combination {
     private static final int MOST = 12;
 
-    private final Dice dice;
+    private final KeyedRandom dice;
     private final Topology topology;
     private final String unit;
     private final int fromMs;
     private final int toMs;
 
-    private Combination(Dice dice, Topology topology, String unit, int fromMs, int toMs) {
+    private Combination(KeyedRandom dice, Topology topology, String unit, int fromMs, int toMs) {
         this.dice = dice;
         this.topology = topology;
         this.unit = unit;
@@ -24,7 +24,8 @@ final class Combination {
     }
 
     /** Within a failure domain, or anywhere if that is null; healed in time. */
-    static List<Map<String, Object>> draw(Bias bias, Dice dice, Topology topology, String unit, int fromMs, int toMs) {
+    static List<Map<String, Object>> draw(
+            Bias bias, KeyedRandom dice, Topology topology, String unit, int fromMs, int toMs) {
         if (bias.follows()) {
             return FaultSequence.draw(bias, dice, topology.places(), unit, fromMs, toMs);
         }

@@ -27,14 +27,15 @@ final class DrawnFault extends Cursor {
     private static final List<String> VALUES =
             List.of("1", "2", "20ms", "200ms", "exponential(20ms)", "x2", "10%", "50%", "20ppm", "50/s", "true");
 
-    private final Dice dice;
+    private final KeyedRandom dice;
     private final List<String> places;
     private final boolean present;
     private final Consumer<Object> written;
     private final Runnable rejected;
     private final Map<String, Object> fields = new LinkedHashMap<>();
 
-    private DrawnFault(Dice dice, List<String> places, boolean present, Consumer<Object> written, Runnable rejected) {
+    private DrawnFault(
+            KeyedRandom dice, List<String> places, boolean present, Consumer<Object> written, Runnable rejected) {
         this.dice = dice;
         this.places = places;
         this.present = present;
@@ -44,7 +45,7 @@ final class DrawnFault extends Cursor {
 
     /** What stands behind the name of a kind, of these places; nothing if its parser refused all that was tried, or it did not fit. */
     static Optional<Object> draw(
-            FaultKind kind, FaultScope scope, Dice dice, List<String> places, Predicate<Action> fits) {
+            FaultKind kind, FaultScope scope, KeyedRandom dice, List<String> places, Predicate<Action> fits) {
         for (int i = 0; i < TRIES; i++) {
             List<Object> text = new ArrayList<>();
             List<Boolean> refusals = new ArrayList<>();

@@ -78,7 +78,7 @@ public final class FaultKinds {
             "schema-change",
             "hot-keys");
 
-    /** No faults to survive: operators' decisions, which may lose data, and what draws faults itself. {@link MaintenanceDice} generates maintenance. */
+    /** No faults to survive: operators' decisions, which may lose data, and what draws faults itself. {@link MaintenanceGenerator} generates maintenance. */
     private static final Set<String> LEFT_OUT = Set.of(
             "bad-write",
             "drop-table",
@@ -107,7 +107,7 @@ public final class FaultKinds {
     }
 
     /** The kinds and roles of one scenario: about half of all. */
-    static FaultKinds swarm(Dice dice, FaultScope scope, Budget budget) {
+    static FaultKinds swarm(KeyedRandom dice, FaultScope scope, Budget budget) {
         return new FaultKinds(
                 half(dice.of("kinds"), ALL),
                 half(dice.of("roles"), roles(scope.topology().design())),
@@ -127,7 +127,7 @@ public final class FaultKinds {
                 : List.of(design.roleWithDisk());
     }
 
-    private static List<String> half(Dice dice, List<String> all) {
+    private static List<String> half(KeyedRandom dice, List<String> all) {
         List<String> some = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
             if (dice.of("one", i).chance("in", 0.5)) {
@@ -154,7 +154,7 @@ public final class FaultKinds {
     }
 
     /** One whole failure domain, or a role in it, that is away. */
-    Map.Entry<String, Object> loss(Dice dice) {
+    Map.Entry<String, Object> loss(KeyedRandom dice) {
         String unit = dice.pick("unit", places.failureDomains());
         return switch (dice.pick("gone", "outage", "crash", "pause", "leaders")) {
             case "leaders" -> Map.entry("crash", nodes(dice, unit, List.of("adjudicator")));
@@ -165,7 +165,7 @@ public final class FaultKinds {
     }
 
     /** One fault within a failure domain; null is anywhere. */
-    Map.Entry<String, Object> draw(Dice dice, String unit) {
+    Map.Entry<String, Object> draw(KeyedRandom dice, String unit) {
         if (budget == Budget.LIES && dice.chance("lie", 0.5)) {
             return Map.entry("clock", with(nodes(dice, unit, roles), "lie", lie(dice)));
         }
@@ -197,7 +197,7 @@ public final class FaultKinds {
     }
 
     /** Most messages come as ever, so that all goes on; a few never, twice, or when much has changed since they were sent. */
-    Map.Entry<String, Object> stragglers(Dice dice, String unit) {
+    Map.Entry<String, Object> stragglers(KeyedRandom dice, String unit) {
         Map<String, Object> links = unit == null && dice.chance("all", 0.4)
                 ? Draft.entries("between", List.of(places.regionNames(), places.regionNames()))
                 : way(dice, unit);
@@ -211,13 +211,13 @@ public final class FaultKinds {
     }
 
     /** Journals so slow that much happens between a write and its being on disk. */
-    Map.Entry<String, Object> slowDisks(Dice dice, String unit) {
+    Map.Entry<String, Object> slowDisks(KeyedRandom dice, String unit) {
         return Map.entry(
                 "disk", with(Draft.nodes(places, "journal", unit, -1), "slow", "x" + dice.spread("factor", 10, 80)));
     }
 
     /** A crash of parts that others can do without for a moment. */
-    Map.Entry<String, Object> restart(Dice dice, String unit) {
+    Map.Entry<String, Object> restart(KeyedRandom dice, String unit) {
         String place = unit == null ? dice.pick("place", places.failureDomains()) : unit;
         return Map.entry(
                 "crash",
@@ -234,7 +234,7 @@ public final class FaultKinds {
     }
 
     /** The links between two roles, of which the first is within a failure domain or anywhere. */
-    private Map<String, Object> way(Dice dice, String unit) {
+    private Map<String, Object> way(KeyedRandom dice, String unit) {
         if (topology.design().family() != Family.DSQL) {
             return sides(dice, unit == null ? dice.pick("place", places.failureDomains()) : unit);
         }
@@ -251,7 +251,7 @@ public final class FaultKinds {
     }
 
     /** Any other kind of the language that means something to the design. */
-    private Optional<Map.Entry<String, Object>> other(Dice dice, String unit) {
+    private Optional<Map.Entry<String, Object>> other(KeyedRandom dice, String unit) {
         List<FaultKind> others = Faults.all().stream()
                 .filter(each -> !KNOWN.contains(each.name()) && !LEFT_OUT.contains(each.name()))
                 .filter(each -> each.meaningFor(topology.design()) != null)
@@ -273,11 +273,11 @@ public final class FaultKinds {
         return Stream.concat(places.failureDomains().stream(), zones).toList();
     }
 
-    private static String lie(Dice dice) {
+    private static String lie(KeyedRandom dice) {
         return (dice.chance("back", 0.5) ? "-" : "") + dice.spread("off", 1, 300) + "ms";
     }
 
-    private Map.Entry<String, Object> outage(Dice dice, String place) {
+    private Map.Entry<String, Object> outage(KeyedRandom dice, String place) {
         if (places.isZone(place)) {
             return Map.entry("zone-outage", place);
         }
@@ -288,7 +288,7 @@ public final class FaultKinds {
     }
 
     /** The selection of nodes of some role, within a failure domain or anywhere. */
-    private Map<String, Object> nodes(Dice dice, String unit, List<String> among) {
+    private Map<String, Object> nodes(KeyedRandom dice, String unit, List<String> among) {
         boolean witness = unit != null && unit.equals(places.witnessName());
         String role = witness ? "journal" : dice.pick("role", among);
         boolean sharded = role.startsWith("adjudicator") || role.equals("journal");
@@ -302,7 +302,7 @@ public final class FaultKinds {
     }
 
     /** Two roles at once, such as a leader and the journals. */
-    private List<Map<String, Object>> pair(Dice dice, String unit) {
+    private List<Map<String, Object>> pair(KeyedRandom dice, String unit) {
         List<String> any = roles(topology.design());
         boolean dsql = topology.design().family() == Family.DSQL;
         List<String> ones = dsql ? List.of("adjudicator-leader", "journal") : any;
@@ -312,18 +312,18 @@ public final class FaultKinds {
         return List.of(first, second);
     }
 
-    private Map<String, Object> between(Dice dice, String place) {
+    private Map<String, Object> between(KeyedRandom dice, String place) {
         List<String> others = places.failureDomains().stream()
                 .filter(each -> !each.equals(place))
                 .toList();
         return Draft.entries("between", List.of(place, dice.pick("other", others)));
     }
 
-    private Map<String, Object> sides(Dice dice, String place) {
+    private Map<String, Object> sides(KeyedRandom dice, String place) {
         return dice.chance("one link", 0.5) ? between(dice, place) : Draft.entries("isolate", List.of(place));
     }
 
-    private static Map<String, Object> impair(Dice dice, Map<String, Object> sides) {
+    private static Map<String, Object> impair(KeyedRandom dice, Map<String, Object> sides) {
         boolean datagrams = dice.chance("datagrams", 0.4);
         if (datagrams || dice.chance("lossy", 0.5)) {
             sides.put("loss", dice.pick("loss", "1%", "5%", "20%", "50%"));
@@ -342,7 +342,7 @@ public final class FaultKinds {
         return sides;
     }
 
-    private static Map<String, Object> clock(Dice dice, Map<String, Object> nodes) {
+    private static Map<String, Object> clock(KeyedRandom dice, Map<String, Object> nodes) {
         return switch (dice.between("wrong", 0, 3)) {
             case 0 -> with(nodes, "lose-sync", "true");
             case 1 -> with(nodes, "drift", dice.pick("drift", "-40ppm", "40ppm"));
@@ -351,7 +351,7 @@ public final class FaultKinds {
         };
     }
 
-    private Map<String, Object> disk(Dice dice, String unit) {
+    private Map<String, Object> disk(KeyedRandom dice, String unit) {
         Map<String, Object> nodes = nodes(dice, unit, disks(topology.design()));
         return switch (dice.between("wrong", 0, 2)) {
             case 0 -> with(nodes, "stall", "true");
@@ -361,7 +361,7 @@ public final class FaultKinds {
     }
 
     /** Draws a loss, which is within one failure domain. */
-    private Map<String, Object> one(Dice dice, String unit, Map<String, Object> nodes) {
+    private Map<String, Object> one(KeyedRandom dice, String unit, Map<String, Object> nodes) {
         if (unit == null) {
             String place = dice.pick("lost in", places.failureDomains());
             nodes.put(places.isZone(place) ? "zone" : "region", place);
@@ -372,7 +372,7 @@ public final class FaultKinds {
         return nodes;
     }
 
-    private Map.Entry<String, Object> front(Dice dice) {
+    private Map.Entry<String, Object> front(KeyedRandom dice) {
         String region = dice.pick("region", places.fullRegionNames());
         if (dice.chance("schema", 0.5)) {
             return Map.entry("schema-change", Draft.entries("share", dice.pick("sessions", "100%", "100%", "50%")));

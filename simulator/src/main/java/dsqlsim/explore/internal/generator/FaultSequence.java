@@ -14,7 +14,7 @@ final class FaultSequence {
     private static final List<String> RESTARTED =
             List.of("journal", "crossbar", "storage", "adjudicator-leader", "adjudicator-standby", "query-processor");
 
-    private final Dice dice;
+    private final KeyedRandom dice;
     private final Geography geography;
     /** Where all of it has to happen; null for anywhere. */
     private final String unit;
@@ -23,7 +23,7 @@ final class FaultSequence {
     private final int toMs;
     private final List<Map<String, Object>> faults = new ArrayList<>();
 
-    private FaultSequence(Dice dice, Geography geography, String unit, int fromMs, int toMs) {
+    private FaultSequence(KeyedRandom dice, Geography geography, String unit, int fromMs, int toMs) {
         this.dice = dice;
         this.geography = geography;
         this.unit = unit;
@@ -32,7 +32,7 @@ final class FaultSequence {
     }
 
     static List<Map<String, Object>> draw(
-            Bias bias, Dice dice, Geography geography, String unit, int fromMs, int toMs) {
+            Bias bias, KeyedRandom dice, Geography geography, String unit, int fromMs, int toMs) {
         FaultSequence sequence = new FaultSequence(dice, geography, unit, fromMs, toMs);
         switch (bias) {
             case TURNS -> sequence.takeTurns();
@@ -125,7 +125,7 @@ final class FaultSequence {
         }
         int restarts = dice.between("restarts", 0, 2);
         for (int i = 0; i < restarts; i++) {
-            Dice one = dice.of("restart", i);
+            KeyedRandom one = dice.of("restart", i);
             int when = at + lasts * one.between("when", 30, 130) / 100;
             add(when, one.spread("down", 2, 300), "crash", restarted("restart" + i, place));
         }
@@ -253,7 +253,7 @@ final class FaultSequence {
         String place = unit != null || dice.chance("there", 0.6) ? region : null;
         int briefs = dice.between("briefs", 1, 2);
         for (int i = 0; i < briefs && back < toMs - 500; i++) {
-            Dice one = dice.of("brief", i);
+            KeyedRandom one = dice.of("brief", i);
             String role = one.pick(
                     "role",
                     List.of("adjudicator-leader", "adjudicator", "journal", "control-plane", "query-processor"));
@@ -277,7 +277,7 @@ final class FaultSequence {
             return;
         }
         for (int i = 0; i < all.size(); i++) {
-            Dice one = dice.of("pair", i);
+            KeyedRandom one = dice.of("pair", i);
             List<String> pair = List.of(all.get(i), all.get((i + 1) % all.size()));
             if ((unit == null || pair.contains(unit)) && (i == 0 || one.chance("cut", 0.5))) {
                 int at = fromMs + one.between("at", 0, 1_500);
@@ -304,7 +304,7 @@ final class FaultSequence {
     private void loseDecision(List<String> peers) {
         int round = 0;
         for (int at = fromMs; at + 2_000 < toMs; at += 4_000) {
-            Dice one = dice.of("round", round++);
+            KeyedRandom one = dice.of("round", round++);
             String voter = one.pick("voter", peers);
             List<String> pair =
                     peers.stream().filter(each -> !each.equals(voter)).toList();

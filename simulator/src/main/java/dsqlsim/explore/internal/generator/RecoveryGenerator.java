@@ -29,13 +29,13 @@ final class RecoveryGenerator {
                 Math.max(1_200, 1_000 * Integer.parseInt(draft.word("duration").replace("s", "")) / 3);
     }
 
-    static void addTo(Draft draft, Dice dice, Budget budget) {
+    static void addTo(Draft draft, KeyedRandom dice, Budget budget) {
         if (draft.block("topology").get("regions") instanceof List<?> regions) {
             new RecoveryGenerator(draft, regions).add(dice, budget);
         }
     }
 
-    private void add(Dice dice, Budget budget) {
+    private void add(KeyedRandom dice, Budget budget) {
         boolean aurora = design.family() == Family.AURORA;
         // Most generated DSQL scenarios are meant for its protocol, so few of them get these additions.
         double share = design.family() == Family.DSQL ? 0.03 : 0.15;
@@ -58,7 +58,7 @@ final class RecoveryGenerator {
         }
     }
 
-    private void addWeightedDns(Dice dice) {
+    private void addWeightedDns(KeyedRandom dice) {
         Map<String, Object> weights = Draft.entries();
         for (String each : regions) {
             weights.put(
@@ -77,7 +77,7 @@ final class RecoveryGenerator {
         settings.put("route53.response-timeout", "500ms");
     }
 
-    private void addClientFault(Dice dice) {
+    private void addClientFault(KeyedRandom dice) {
         String region = dice.pick("region", regions);
         Map<String, Object> fault =
                 Draft.entries("id", "clients", "at", time(dice), "for", dice.spread("for", 20, 800) + "ms");
@@ -91,7 +91,7 @@ final class RecoveryGenerator {
         draft.list("faults").add(fault);
     }
 
-    private void addRunbook(Dice dice) {
+    private void addRunbook(KeyedRandom dice) {
         Map<String, Object> target = Draft.entries("to", regions.get(regions.size() - 1));
         String promotion = regions.size() == 1 ? "promote-reader" : dice.pick("promotion", "failover", "switchover");
         List<Map<String, Object>> steps = draft.list("operations");
@@ -111,7 +111,7 @@ final class RecoveryGenerator {
         settings.put("aurora-global.dns-update", "200ms");
     }
 
-    private void addRegionalRestore(Dice dice) {
+    private void addRegionalRestore(KeyedRandom dice) {
         int atMs = dice.between("at", 1_000, lastMs);
         draft.block("topology").put("regions", List.of(regions.get(0), COPY_REGION));
         if (dice.chance("outage", 0.8)) {
@@ -144,7 +144,7 @@ final class RecoveryGenerator {
         settings.putIfAbsent("aurora.instance-creation", "200ms");
     }
 
-    private String time(Dice dice) {
+    private String time(KeyedRandom dice) {
         return dice.between("at", 1_000, lastMs) + "ms";
     }
 }

@@ -21,7 +21,7 @@ public final class RegionChoice {
 
     private RegionChoice() {}
 
-    static Geography draw(Dice dice) {
+    static Geography draw(KeyedRandom dice) {
         List<String> names = dice.chance("far", INTERCONTINENTAL_SHARE) ? dice.pick("regions", FAR) : NEAR;
         boolean threePeers = dice.chance("three peers", THREE_PEERS_SHARE);
         List<Region> full = names.subList(0, threePeers ? 3 : 2).stream()

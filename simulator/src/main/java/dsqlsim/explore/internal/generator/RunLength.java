@@ -25,7 +25,7 @@ public record RunLength(int seconds, int healedMs) {
         return afterMinutes ? 30_000 : multi ? 2_500 : 1_500;
     }
 
-    static RunLength drawn(Dice dice, boolean multi, Bias bias) {
+    static RunLength drawn(KeyedRandom dice, boolean multi, Bias bias) {
         boolean minutes = bias == Bias.MINUTES;
         List<Integer> choices =
                 minutes ? List.of(900, 1_200, 1_800) : multi ? List.of(12, 14, 16, 20) : List.of(6, 8, 12);

@@ -10,7 +10,7 @@ import java.util.Map;
 final class ServiceGenerator {
     private ServiceGenerator() {}
 
-    static void addTo(Draft draft, Dice dice) {
+    static void addTo(Draft draft, KeyedRandom dice) {
         Map<String, Object> topology = draft.block("topology");
         Architecture design =
                 Architectures.find((String) topology.get("architecture")).orElseThrow();
@@ -31,10 +31,10 @@ final class ServiceGenerator {
         }
     }
 
-    private static void addApplications(Draft draft, List<String> regions, Dice dice) {
+    private static void addApplications(Draft draft, List<String> regions, KeyedRandom dice) {
         List<Map<String, Object>> workloads = draft.list("workload");
         for (int i = 0; i < workloads.size(); i++) {
-            Dice own = dice.of("workload", i);
+            KeyedRandom own = dice.of("workload", i);
             Object home = workloads.get(i).getOrDefault("region", regions.get(0));
             List<String> others =
                     regions.stream().filter(each -> !each.equals(home)).toList();
@@ -72,7 +72,7 @@ final class ServiceGenerator {
         settings.putIfAbsent("route53.response-timeout", "500ms");
     }
 
-    private static Map<String, Object> standby(String region, Dice dice) {
+    private static Map<String, Object> standby(String region, KeyedRandom dice) {
         String kind = dice.pick("switch", "dns", "accelerator", "operator");
         return Draft.entries(
                 "standby",
@@ -91,7 +91,7 @@ final class ServiceGenerator {
                 kind.equals("operator") ? "200ms" : null);
     }
 
-    private static void addTableLock(Draft draft, String id, Dice dice) {
+    private static void addTableLock(Draft draft, String id, KeyedRandom dice) {
         draft.list("faults")
                 .add(Draft.entries(
                         "id",

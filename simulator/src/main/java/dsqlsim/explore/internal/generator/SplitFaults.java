@@ -23,7 +23,7 @@ final class SplitFaults {
 
     private int count;
 
-    SplitFaults(Dice dice, Draft draft, Topology topology, Budget budget, int lastMs) {
+    SplitFaults(KeyedRandom dice, Draft draft, Topology topology, Budget budget, int lastMs) {
         this.draft = draft;
         this.topology = topology;
         this.places = topology.places();
@@ -34,9 +34,9 @@ final class SplitFaults {
     }
 
     /** Adds faults that begin at a moment of a split, end at it, or last throughout it. */
-    void aim(Dice dice, Growth growth, int momentMs) {
+    void aim(KeyedRandom dice, Growth growth, int momentMs) {
         for (int i = dice.between("faults", 1, 2); i > 0; i--) {
-            Dice one = dice.of("fault", i);
+            KeyedRandom one = dice.of("fault", i);
             Map.Entry<String, Object> what = draw(one, growth, unit(one));
             int lasts = one.spread("for", 3, topology.multiRegion() ? 3_000 : 1_500);
             boolean ofLinks = what.getKey().equals("partition") || what.getKey().equals("impair");
@@ -48,7 +48,7 @@ final class SplitFaults {
     }
 
     /** Keeps a new partition map from some query processors, so that they read from the old owners. */
-    void delayMaps(Dice dice, int publishedAtMs) {
+    void delayMaps(KeyedRandom dice, int publishedAtMs) {
         String unit = unit(dice);
         if (unit == null || !unit.equals(places.witnessName())) {
             Map<String, Object> hosts = Draft.nodes(places, "query-processor", unit, -1);
@@ -57,7 +57,7 @@ final class SplitFaults {
     }
 
     /** The failure domain of a fault, or null for all of them. */
-    private @Nullable String unit(Dice dice) {
+    private @Nullable String unit(KeyedRandom dice) {
         if (budget == Budget.SURVIVABLE) {
             return domain;
         }
@@ -73,7 +73,7 @@ final class SplitFaults {
                         "id", "drawn-s" + count, "at", at + "ms", "for", lasts + "ms", what.getKey(), what.getValue()));
     }
 
-    private Map.Entry<String, Object> draw(Dice dice, Growth growth, @Nullable String unit) {
+    private Map.Entry<String, Object> draw(KeyedRandom dice, Growth growth, @Nullable String unit) {
         if (dice.chance("whole place", 0.25) || (unit != null && unit.equals(places.witnessName()))) {
             String place = unit != null ? unit : dice.pick("place", places.failureDomains());
             return dice.chance("isolated", 0.4)
@@ -83,7 +83,7 @@ final class SplitFaults {
         return growth.kind() == GrowthKind.SHARD ? ofShard(dice, growth, unit) : ofStorage(dice, growth, unit);
     }
 
-    private Map.Entry<String, Object> ofShard(Dice dice, Growth growth, @Nullable String unit) {
+    private Map.Entry<String, Object> ofShard(KeyedRandom dice, Growth growth, @Nullable String unit) {
         int shard = dice.chance("new", 0.45) ? growth.created() : growth.source();
         String how = dice.pick("how", "crash", "crash", "pause", "cut", "link", "disk");
         if (how.equals("disk") && mayLoseJournal && unit != null) {
@@ -101,7 +101,7 @@ final class SplitFaults {
         return halt(how, Draft.nodes(places, role, unit, role.equals("crossbar") ? -1 : shard));
     }
 
-    private Map.Entry<String, Object> ofStorage(Dice dice, Growth growth, @Nullable String unit) {
+    private Map.Entry<String, Object> ofStorage(KeyedRandom dice, Growth growth, @Nullable String unit) {
         Map<String, Object> storage = Draft.nodes(places, "storage", unit, -1);
         storage.put("partition", dice.chance("new", 0.6) ? growth.created() : growth.source());
         String how = dice.pick("how", "crash", "crash", "pause", "cut");
@@ -130,7 +130,7 @@ final class SplitFaults {
     }
 
     /** Cuts the links between some nodes and a role, or delays, duplicates and loses their messages. */
-    private static Map.Entry<String, Object> link(Dice dice, Map<String, Object> nodes, String otherRole) {
+    private static Map.Entry<String, Object> link(KeyedRandom dice, Map<String, Object> nodes, String otherRole) {
         Map<String, Object> links = Draft.entries("between", List.of(nodes, Draft.entries("role", otherRole)));
         if (dice.chance("cut", 0.5)) {
             return Map.entry("partition", links);

@@ -54,7 +54,7 @@ public final class SplitGenerator {
         this.lastMs = lastMs;
     }
 
-    void add(Dice dice, Bias bias) {
+    void add(KeyedRandom dice, Bias bias) {
         timings(dice.of("timings"));
         boolean eager = dice.chance("eager", EAGER_SHARE);
         if (eager) {
@@ -78,7 +78,7 @@ public final class SplitGenerator {
     }
 
     /** Aims faults at the splits and new replicas that a user's scenario orders at fixed times. Returns false if it has none. */
-    boolean aimAtOrdersOf(Scenario base, Dice dice) {
+    boolean aimAtOrdersOf(Scenario base, KeyedRandom dice) {
         Settings settings = base.settings();
         restoreMs = (int) (settings.distribution("storage.split-restore-time").median() / 1_000_000);
         long snapshotAgeMs = settings.nanos("storage.split-snapshot-age") / 1_000_000;
@@ -100,7 +100,7 @@ public final class SplitGenerator {
             long atMs = each.atNanos() / 1_000_000;
             if (each.after() == null && atMs < lastMs && aimed < OPERATIONS_MAX) {
                 catchUpMs = (int) (Math.min(snapshotAgeMs, atMs) / settings.number("journal.catch-up-rate"));
-                Dice one = dice.of("order", aimed++);
+                KeyedRandom one = dice.of("order", aimed++);
                 faults.aim(one, growth, (int) (atMs + stepUs(one, growth) / 1_000));
             }
         }
@@ -113,7 +113,7 @@ public final class SplitGenerator {
     }
 
     /** Makes a storage split short enough to end within the run. */
-    private void timings(Dice dice) {
+    private void timings(KeyedRandom dice) {
         Map<String, Object> settings = draft.block("settings");
         restoreMs = dice.pick("restore", List.of(0, 50, 250, 600));
         int snapshotAgeMs = dice.pick("snapshot", List.of(0, 200, 1_000));
@@ -127,7 +127,7 @@ public final class SplitGenerator {
      * Makes the cluster a new one that grows to a few partitions under the generated load. Its shards grow too if it has only one,
      * because the workloads and faults of other scenarios name further shards.
      */
-    private void eagerController(Dice dice) {
+    private void eagerController(KeyedRandom dice) {
         Map<String, Object> settings = draft.block("settings");
         draft.block("topology").put("cluster", "new");
         draft.block("topology").put("partitions", "auto");
@@ -144,7 +144,7 @@ public final class SplitGenerator {
         settings.put("scaling.hot-share", dice.pick("hot share", "30%", "80%"));
     }
 
-    private List<Growth> growths(Dice dice, int initialPartitions) {
+    private List<Growth> growths(KeyedRandom dice, int initialPartitions) {
         List<GrowthKind> kinds = dice.pick(
                 "kinds",
                 List.of(
@@ -156,7 +156,7 @@ public final class SplitGenerator {
         int partitions = initialPartitions;
         List<Growth> growths = new ArrayList<>();
         for (int i = dice.spread("count", 1, OPERATIONS_MAX); i > 0; i--) {
-            Dice one = dice.of("growth", i);
+            KeyedRandom one = dice.of("growth", i);
             GrowthKind kind = one.pick("kind", kinds);
             int source = one.between("source", 0, (kind == GrowthKind.SHARD ? shards : partitions) - 1);
             int created = switch (kind) {
@@ -171,7 +171,7 @@ public final class SplitGenerator {
     }
 
     /** Returns the time of each order, in microseconds, and adds faults that begin or end at one of its steps. */
-    private List<Long> withOwnFaults(Dice dice, List<Growth> growths) {
+    private List<Long> withOwnFaults(KeyedRandom dice, List<Growth> growths) {
         SplitFaults faults = new SplitFaults(dice.of("faults"), draft, topology, budget, lastMs);
         List<Integer> moments = new ArrayList<>();
         for (int i = 0; i < growths.size(); i++) {
@@ -180,7 +180,7 @@ public final class SplitGenerator {
         moments.sort(Comparator.naturalOrder());
         List<Long> timesUs = new ArrayList<>();
         for (int i = 0; i < growths.size(); i++) {
-            Dice one = dice.of("order", i);
+            KeyedRandom one = dice.of("order", i);
             long orderUs = moments.get(i) * 1_000L - stepUs(one, growths.get(i));
             timesUs.add(orderUs);
             if (growths.get(i).kind == GrowthKind.PARTITION && one.chance("stale maps", 0.5)) {
@@ -192,7 +192,7 @@ public final class SplitGenerator {
     }
 
     /** Returns the time of each order, in microseconds. A step meets a fault's start or end, or the election or eviction after it. */
-    private List<Long> atExistingFaults(Dice dice, List<Growth> growths) {
+    private List<Long> atExistingFaults(KeyedRandom dice, List<Growth> growths) {
         List<Long> changes = new ArrayList<>();
         for (Map<String, Object> fault : draft.list("faults")) {
             long at = Draft.millis((String) fault.get("at"));
@@ -203,7 +203,7 @@ public final class SplitGenerator {
         }
         List<Long> moments = new ArrayList<>();
         for (int i = 0; i < growths.size(); i++) {
-            Dice one = dice.of("moment", i);
+            KeyedRandom one = dice.of("moment", i);
             long moment = changes.isEmpty() ? one.between("at", FIRST_MS, lastMs) : one.pick("change", changes);
             if (one.chance("aftermath", 0.4)) {
                 moment += one.spread("later", 10, topology.multiRegion() ? 2_500 : 400);
@@ -219,7 +219,7 @@ public final class SplitGenerator {
     }
 
     /** The time from an order to a random one of its steps, in microseconds. */
-    private long stepUs(Dice dice, Growth growth) {
+    private long stepUs(KeyedRandom dice, Growth growth) {
         if (growth.kind == GrowthKind.SHARD) {
             int wholeUs = topology.multiRegion() ? 400_000 : 40_000;
             return dice.chance("early", 0.3) ? dice.spread("step", 1, wholeUs) : dice.between("step", 0, wholeUs);

@@ -1,7 +1,7 @@
 package dsqlsim.explore.internal.shrink;
 
 import dsqlsim.explore.Budget;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
@@ -71,9 +71,9 @@ final class Schedules {
 
     private static RecordedLoad offers(Draft draft, Budget budget) {
         try {
-            Scenario scenario = Checked.read(draft.text());
+            Scenario scenario = CheckedRun.read(draft.text());
             RecordedLoad offers = new RecordedLoad(scenario);
-            Checked.run(scenario, budget, offers);
+            CheckedRun.run(scenario, budget, offers);
             return offers;
         } catch (InvalidScenario e) {
             throw new IllegalStateException("a scenario that already ran is invalid", e);

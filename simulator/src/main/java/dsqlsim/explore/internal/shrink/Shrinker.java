@@ -1,7 +1,7 @@
 package dsqlsim.explore.internal.shrink;
 
 import dsqlsim.explore.Budget;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.check.ControlRuns;
 import dsqlsim.explore.internal.check.Violation;
 import dsqlsim.explore.internal.generator.Draft;
@@ -132,7 +132,7 @@ public final class Shrinker {
      */
     private void limitCandidates() {
         try {
-            long original = Checked.run(Checked.read(best.text()), budget).events();
+            long original = CheckedRun.run(CheckedRun.read(best.text()), budget).events();
             events += original;
             candidateEventsMax = Math.max(CANDIDATE_EVENTS_MIN, 2 * original);
         } catch (InvalidScenario e) {
@@ -197,11 +197,11 @@ public final class Shrinker {
         events += EVENTS_OF_A_RUN;
         try {
             String text = draft.text();
-            Scenario scenario = Checked.read(text);
-            Checked.Result result = Checked.runWithin(scenario, budget, candidateEventsMax);
+            Scenario scenario = CheckedRun.read(text);
+            CheckedRun.Result result = CheckedRun.runWithin(scenario, budget, candidateEventsMax);
             events += result.events();
             if (needsControlRuns(result)) {
-                result = Checked.known(text, scenario, budget, result, controls);
+                result = CheckedRun.known(text, scenario, budget, result, controls);
             }
             Optional<Violation> same =
                     result.violations().stream().filter(target::like).findFirst();
@@ -213,7 +213,7 @@ public final class Shrinker {
     }
 
     /** Control runs reveal partial service, and can only refute other liveness violations. A run without the symptom needs none. */
-    private boolean needsControlRuns(Checked.Result result) {
+    private boolean needsControlRuns(CheckedRun.Result result) {
         if (!target.check().equals(Violation.STUCK)) {
             return false;
         }

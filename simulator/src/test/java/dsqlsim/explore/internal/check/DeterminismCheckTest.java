@@ -22,7 +22,7 @@ class DeterminismCheckTest {
     void drawnScenariosRunTheSameTwice() throws Exception {
         for (int number = 0; number < 5; number++) {
             String text = Exploration.drawn(11, number, Budget.ANY);
-            assertThat(DeterminismCheck.differs(text, Budget.ANY, Checked.run(text, Budget.ANY)))
+            assertThat(DeterminismCheck.differs(text, Budget.ANY, CheckedRun.run(text, Budget.ANY)))
                     .isEmpty();
         }
     }
@@ -31,7 +31,7 @@ class DeterminismCheckTest {
     @Test
     void aRunThatIsNotTheSameIsAFinding() throws Exception {
         String text = Exploration.drawn(11, 0, Budget.ANY);
-        Checked.Result other = Checked.run(Exploration.drawn(11, 1, Budget.ANY), Budget.ANY);
+        CheckedRun.Result other = CheckedRun.run(Exploration.drawn(11, 1, Budget.ANY), Budget.ANY);
         Violation violation = DeterminismCheck.differs(text, Budget.ANY, other).orElseThrow();
         assertThat(violation.check()).isEqualTo(Violation.DIFFERS);
         assertThat(violation.evidence()).hasSize(2);
@@ -40,7 +40,7 @@ class DeterminismCheckTest {
 
     @Test
     void theFirstEventThatDiffersIsNamed() throws Exception {
-        Scenario scenario = Checked.read(Exploration.drawn(11, 0, Budget.ANY));
+        Scenario scenario = CheckedRun.read(Exploration.drawn(11, 0, Budget.ANY));
         assertThat(DeterminismCheck.where(run(scenario, 1), run(scenario, 2)))
                 .contains("the first event that differs is number ");
     }

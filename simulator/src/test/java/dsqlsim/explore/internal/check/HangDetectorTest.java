@@ -78,7 +78,7 @@ class HangDetectorTest {
     @Test
     @Tag("slow")
     void waitingCommitsShareTheirPromiseTimers() throws InvalidScenario {
-        Checked.Result result = Checked.run(Checked.read(BUSY), Budget.ANY);
+        CheckedRun.Result result = CheckedRun.run(CheckedRun.read(BUSY), Budget.ANY);
         assertThat(result.violations()).isEmpty();
         assertThat(result.events()).isLessThan(1_000_000);
     }

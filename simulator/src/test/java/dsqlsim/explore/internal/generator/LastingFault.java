@@ -25,13 +25,13 @@ public final class LastingFault {
 
     public final String text;
 
-    private final Dice dice;
+    private final KeyedRandom dice;
     private final List<String> regions;
     private final int peers;
     private final int shards;
 
     public LastingFault(long seed) {
-        dice = new Dice(seed).of("lasting fault");
+        dice = new KeyedRandom(seed).of("lasting fault");
         regions = dice.pick("regions", REGIONS);
         peers = 1 + (int) (seed % 3);
         shards = dice.between("shards", 1, 4);
@@ -59,7 +59,7 @@ public final class LastingFault {
 
     /** Returns the same cluster with mild faults instead: short drops, a little loss, added delay, or several crashes. */
     public String withMildFaults() {
-        Dice mild = dice.of("mild");
+        KeyedRandom mild = dice.of("mild");
         List<String> actions = switch (mild.pick("kind", "drops", "loss", "delay", "crashes")) {
             case "drops" -> List.of(drops(mild));
             case "loss" -> List.of("impair: {%s, loss: %d%%}".formatted(mildLinks(mild), mild.between("loss", 1, 5)));
@@ -72,7 +72,7 @@ public final class LastingFault {
         return scenario.toString();
     }
 
-    private String drops(Dice mild) {
+    private String drops(KeyedRandom mild) {
         int everySeconds = mild.spread("every", 3, 60);
         return "for: %dms, every: %ds, count: %d, partition: {%s, direction: %s}"
                 .formatted(
@@ -84,7 +84,7 @@ public final class LastingFault {
     }
 
     /** Favours the links of a region, because an eviction does the most harm. */
-    private String mildLinks(Dice mild) {
+    private String mildLinks(KeyedRandom mild) {
         if (peers > 1 && mild.chance("regional", 0.6)) {
             return mild.pick("links", "isolate: [%s]", "between: [[%s], [%s]]")
                     .formatted(peer(mild), otherRegion(peer(mild)));
@@ -92,13 +92,13 @@ public final class LastingFault {
         return mild.chance("uniform", 0.3) ? "between: [%1$s, %1$s]".formatted(regions.subList(0, peers)) : links();
     }
 
-    private List<String> crashes(Dice mild) {
+    private List<String> crashes(KeyedRandom mild) {
         List<String> actions = new ArrayList<>();
         if (mild.chance("zone outage", 0.4)) {
             actions.add("zone-outage: " + zone(mild));
         }
         for (int i = mild.between("crashes", 2, 6); i > 0; i--) {
-            Dice crash = mild.of("crash", i);
+            KeyedRandom crash = mild.of("crash", i);
             actions.add("crash: {role: %s, zone: %s, pick: 0}"
                     .formatted(
                             crash.pick(
@@ -178,7 +178,7 @@ public final class LastingFault {
     }
 
     private String links() {
-        Dice other = dice.of("other end");
+        KeyedRandom other = dice.of("other end");
         return switch (scope("node", "zone", "zones", "nodes", "region", "regions", "zone and region")) {
             case "node" -> "isolate: [{%s}]".formatted(node(dice));
             case "zone" -> "isolate: [%s]".formatted(zone(dice));
@@ -210,7 +210,7 @@ public final class LastingFault {
                         .toList());
     }
 
-    private String node(Dice of) {
+    private String node(KeyedRandom of) {
         return node(
                 of,
                 of.pick(
@@ -225,7 +225,7 @@ public final class LastingFault {
                         "control-plane"));
     }
 
-    private String node(Dice of, String role) {
+    private String node(KeyedRandom of, String role) {
         boolean regional = role.equals("control-plane") || (role.equals("journal") && peers > 1);
         String which = switch (role) {
             case "adjudicator", "journal" -> ", shard: " + of.between("shard", 0, shards - 1) / 2;
@@ -235,11 +235,11 @@ public final class LastingFault {
         return "role: " + role + which + (regional ? ", region: " + peer(of) : ", zone: " + zone(of));
     }
 
-    private String peer(Dice of) {
+    private String peer(KeyedRandom of) {
         return regions.get(of.between("peer", 0, peers - 1));
     }
 
-    private String faultyRegion(Dice of) {
+    private String faultyRegion(KeyedRandom of) {
         String region = of.pick("region", regions);
         excusable.add(region);
         return region;
@@ -256,12 +256,12 @@ public final class LastingFault {
         return other;
     }
 
-    private String zone(Dice of) {
+    private String zone(KeyedRandom of) {
         return zone(of, 0);
     }
 
     /** The first zone has a leader most often, so half of the faults go there. */
-    private String zone(Dice of, int step) {
+    private String zone(KeyedRandom of, int step) {
         return peer(of) + "abc".charAt((Math.max(0, of.between("zone", -1, 2)) + step) % 3);
     }
 }

@@ -41,14 +41,14 @@ public final class ShardSplitTrial {
 
     private static final List<String> REGIONS = List.of("us-east-1", "us-east-2", "us-west-2");
 
-    private final Dice dice;
+    private final KeyedRandom dice;
     private final int peers;
     private final int shards;
     /** The parent of each split. The second one is a new shard, and the third is split for the second time. */
     private final int[] parents;
 
     public ShardSplitTrial(long seed, int peers) {
-        this.dice = new Dice(seed);
+        this.dice = new KeyedRandom(seed);
         this.peers = peers;
         this.shards = dice.between("shards", 1, 3);
         int first = dice.between("parent", 0, shards - 1);
@@ -114,7 +114,7 @@ public final class ShardSplitTrial {
 
     /** One or two faults. The first starts near a step of a split, which has the given index and began at the given time. */
     public String faults(int variant, int split, long stepNanos) {
-        Dice of = dice.of("faults", variant);
+        KeyedRandom of = dice.of("faults", variant);
         long at = stepNanos / 1000 + scaled(of.spread("after", 1, 10_000));
         if (of.chance("before", 0.25)) {
             at = Math.max(0, stepNanos / 1000 - scaled(of.spread("before by", 1, 300_000)));
@@ -126,7 +126,7 @@ public final class ShardSplitTrial {
         return faults;
     }
 
-    private String fault(Dice of, int split, long micros) {
+    private String fault(KeyedRandom of, int split, long micros) {
         String region = REGIONS.get(of.between("region", 0, peers == 1 ? 0 : 2));
         String fullRegion = REGIONS.get(of.between("full region", 0, peers - 1));
         String zone = fullRegion + of.pick("zone", "a", "b", "c");

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.explore.Budget;
 import dsqlsim.explore.Request;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.check.PromptClients;
 import dsqlsim.explore.internal.check.Violation;
 import dsqlsim.explore.internal.generator.Draft;
-import dsqlsim.explore.internal.generator.ScenarioDice;
+import dsqlsim.explore.internal.generator.ScenarioGenerator;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.scenario.InvalidScenario;
 import java.util.List;
@@ -38,7 +38,7 @@ class ClientExplorationTest {
     @ParameterizedTest
     @ValueSource(strings = {"dsql-multi-region", "aurora-multi-az"})
     void generatedScenariosAreValidAndUseEveryKey(String architecture) throws InvalidScenario {
-        ScenarioDice dice = new ScenarioDice(
+        ScenarioGenerator dice = new ScenarioGenerator(
                 new Request(5, 1, 0, Budget.ANY, PlantedBug.NONE, null, architecture, false, false, 1));
         List<String> texts = IntStream.range(0, 150)
                 .mapToObj(number -> dice.draw(number).text())
@@ -46,7 +46,7 @@ class ClientExplorationTest {
         for (String text : texts) {
             assertThat(Draft.of(text).text()).isEqualTo(text);
             if (text.contains("client:") || text.contains("autocommit") || text.contains("additive")) {
-                assertThat(Checked.read(text).workloads()).isNotEmpty();
+                assertThat(CheckedRun.read(text).workloads()).isNotEmpty();
             }
         }
         assertThat(String.join("", texts))
@@ -57,10 +57,10 @@ class ClientExplorationTest {
 
     @Test
     void aClientThatWaitsByItsOwnSettingIsNoViolation() throws InvalidScenario {
-        assertThat(Checked.run(Checked.read(WAITING), Budget.SURVIVABLE).violations())
+        assertThat(CheckedRun.run(CheckedRun.read(WAITING), Budget.SURVIVABLE).violations())
                 .anyMatch(each -> each.check().equals(Violation.STUCK));
 
-        Checked.Result judged = Checked.run(WAITING, Budget.SURVIVABLE);
+        CheckedRun.Result judged = CheckedRun.run(WAITING, Budget.SURVIVABLE);
         assertThat(judged.violations()).isEmpty();
         assertThat(judged.watch().events()).containsKey(PromptClients.COUNTER);
     }
@@ -70,7 +70,7 @@ class ClientExplorationTest {
         String text = WAITING.replace("zone-outage: us-east-1a", "crash: {role: storage, zone: us-east-1a}")
                         .replace("connections: {pool: 1}", "timeout: 500ms")
                 + "  storage.replacement-time: 100ms\n  storage.replace-after: never\n  query-processor.read-timeout: never\n";
-        assertThat(Checked.run(text, Budget.SURVIVABLE).violations())
+        assertThat(CheckedRun.run(text, Budget.SURVIVABLE).violations())
                 .anyMatch(each -> each.check().equals(Violation.STUCK));
     }
 
@@ -99,7 +99,7 @@ class ClientExplorationTest {
         assertThat(LoadReductions.plainWorkloads(Draft.of(text)))
                 .anyMatch(each -> each.text().contains("connections: {dead-after: 2s}"));
 
-        Violation violation = Checked.run(text, Budget.ANY).violations().get(0);
+        Violation violation = CheckedRun.run(text, Budget.ANY).violations().get(0);
         assertThat(violation.anomaly()).isEqualTo("G2-item");
         assertThat(Shrinker.shrink(text, violation, Budget.ANY).draft().text())
                 .contains("isolation: serializable")

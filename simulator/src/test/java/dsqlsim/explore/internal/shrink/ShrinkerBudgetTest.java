@@ -3,7 +3,7 @@ package dsqlsim.explore.internal.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.explore.Budget;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.check.Violation;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.FullOnly;
@@ -29,8 +29,8 @@ class ShrinkerBudgetTest {
     void controlRunsCountAgainstTheBudget() throws InvalidScenario {
         String text =
                 LOST_QUORUM.formatted("60s", "2s") + "  - {id: harmless, at: 1s, for: 10ms, pause: {role: crossbar}}\n";
-        Checked.Result original = Checked.run(text, Budget.SURVIVABLE);
-        long healthy = Checked.run(text.substring(0, text.indexOf("faults:")), Budget.SURVIVABLE)
+        CheckedRun.Result original = CheckedRun.run(text, Budget.SURVIVABLE);
+        long healthy = CheckedRun.run(text.substring(0, text.indexOf("faults:")), Budget.SURVIVABLE)
                 .events();
         // This covers the original, the candidate without faults and three more runs, but not their longer control
         // runs.
@@ -46,7 +46,8 @@ class ShrinkerBudgetTest {
     @FullOnly
     void aMuchMoreExpensiveCandidateIsRejected() throws InvalidScenario {
         String text = LOST_QUORUM.formatted("590s", "560s");
-        Violation violation = Checked.run(text, Budget.SURVIVABLE).violations().get(0);
+        Violation violation =
+                CheckedRun.run(text, Budget.SURVIVABLE).violations().get(0);
 
         Shrinker.Shrunk shrunk = Shrinker.shrink(text, violation, Budget.SURVIVABLE, 3_000_000);
 

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.event.EventTypes;
 import dsqlsim.explore.Budget;
 import dsqlsim.explore.Request;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.check.LivenessWatch;
 import dsqlsim.explore.internal.check.Violation;
 import dsqlsim.explore.internal.generator.Draft;
-import dsqlsim.explore.internal.generator.ScenarioDice;
+import dsqlsim.explore.internal.generator.ScenarioGenerator;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.Campaign;
@@ -43,14 +43,14 @@ class SplitExplorationTest {
     @EnumSource(Budget.class)
     @Tag("campaign")
     void generatedSplitsAreSafeAndEnd(Budget budget) throws Exception {
-        ScenarioDice dice = new ScenarioDice(request(budget, null));
+        ScenarioGenerator dice = new ScenarioGenerator(request(budget, null));
         Map<String, Long> events = new TreeMap<>();
         for (int number = 0, left = Campaign.size(5, 15, 30); left > 0; number++) {
             Campaign.running("scenario " + number);
             Draft draft = dice.draw(number);
             if (draft.block("settings").containsKey("storage.split-restore-time")) {
                 left--;
-                Checked.Result result = Checked.runUntilSettled(draft.text(), budget);
+                CheckedRun.Result result = CheckedRun.runUntilSettled(draft.text(), budget);
                 assertThat(result.violations()).as(draft.text()).isEmpty();
                 result.watch().events().forEach((type, count) -> events.merge(type, count, Long::sum));
             }
@@ -61,11 +61,11 @@ class SplitExplorationTest {
 
     @Test
     void faultsAreAimedAtTheSplitsOfAGivenScenario() throws Exception {
-        ScenarioDice dice = new ScenarioDice(request(Budget.ANY, Checked.read(SPLITS)));
+        ScenarioGenerator dice = new ScenarioGenerator(request(Budget.ANY, CheckedRun.read(SPLITS)));
         StringBuilder faults = new StringBuilder();
         for (int number = 0; number < 30; number++) {
             Draft draft = dice.draw(number);
-            assertThat(Checked.read(draft.text()).around().operations()).hasSize(3);
+            assertThat(CheckedRun.read(draft.text()).around().operations()).hasSize(3);
             faults.append(draft.list("faults"));
         }
         assertThat(faults).contains("partition=1", "shard=1");
@@ -75,7 +75,7 @@ class SplitExplorationTest {
     void overdueSplitCountsAsLagging() throws Exception {
         String text = SPLITS + "faults: [{at: 1s, crash: {role: control-plane}}]\n";
 
-        Checked.Result result = Checked.run(Checked.read(text), Budget.ANY);
+        CheckedRun.Result result = CheckedRun.run(CheckedRun.read(text), Budget.ANY);
 
         assertThat(result.result().waiting().lagging()).contains("the split of partition 0");
     }
@@ -86,7 +86,7 @@ class SplitExplorationTest {
                         .replace("duration: 6s", "duration: 2s")
                         .replace("arrivals: 20/s", "arrivals: 100/s, keys: {space: 2}")
                 + "settings: {faults.planted-bug: no-conflict-check}\n";
-        Violation violation = Checked.run(text, Budget.ANY).violations().get(0);
+        Violation violation = CheckedRun.run(text, Budget.ANY).violations().get(0);
 
         Draft shrunk = Shrinker.shrink(text, violation, Budget.ANY).draft();
 

@@ -6,7 +6,7 @@ import dsqlsim.explore.Budget;
 import dsqlsim.explore.Exploration;
 import dsqlsim.explore.ExplorationTest;
 import dsqlsim.explore.Request;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.check.Violation;
 import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.ledger.PlantedBug;
@@ -37,7 +37,7 @@ class StepsExplorationTest {
     void generatedScenariosAreValidAndUseEveryVerb() throws InvalidScenario {
         List<String> texts = withSteps(120);
         for (String text : texts) {
-            assertThat(Checked.read(text).workloads().get(0).tables()).isNotEmpty();
+            assertThat(CheckedRun.read(text).workloads().get(0).tables()).isNotEmpty();
         }
         assertThat(texts).hasSizeBetween(15, 45);
         assertThat(String.join("", texts))
@@ -60,9 +60,9 @@ class StepsExplorationTest {
 
     /** Each offered transaction as its time, pauses, verbs and rows. New rows have no lasting number. */
     private static List<String> offers(Draft draft) throws InvalidScenario {
-        Scenario scenario = Checked.read(draft.text());
+        Scenario scenario = CheckedRun.read(draft.text());
         List<String> offers = new ArrayList<>();
-        Checked.run(scenario, Budget.ANY, new Observer() {
+        CheckedRun.run(scenario, Budget.ANY, new Observer() {
             @Override
             public void offered(int workload, int region, long transaction, Plan plan, long now) {
                 StringBuilder line = new StringBuilder(now + " work " + plan.workNanos);
@@ -107,7 +107,7 @@ class StepsExplorationTest {
                 settings:
                   faults.planted-bug: engine-reference-takes-no-lock
                 """;
-        Violation violation = Checked.run(text, Budget.ANY).violations().get(0);
+        Violation violation = CheckedRun.run(text, Budget.ANY).violations().get(0);
 
         Draft shrunk = Shrinker.shrink(text, violation, Budget.ANY).draft();
 
@@ -116,6 +116,6 @@ class StepsExplorationTest {
         assertThat(schedule)
                 .allSatisfy(each -> assertThat(StepReductions.steps(each)).hasSizeBetween(1, 2));
         assertThat(shrunk.text()).contains("references: parent(").doesNotContain("random", "other", "log:");
-        assertThat(Checked.run(shrunk.text(), Budget.ANY).violations()).anyMatch(violation::like);
+        assertThat(CheckedRun.run(shrunk.text(), Budget.ANY).violations()).anyMatch(violation::like);
     }
 }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.event.EventTypes;
 import dsqlsim.explore.Budget;
 import dsqlsim.explore.Request;
-import dsqlsim.explore.internal.check.Checked;
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.explore.internal.generator.RegionChoice;
-import dsqlsim.explore.internal.generator.ScenarioDice;
+import dsqlsim.explore.internal.generator.ScenarioGenerator;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.world.Geography;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ class ThreePeersTest {
         "second-peer-lost, 2, 1",
     })
     void membershipChangesOnlyWhenNeeded(String name, long evictions, long readmissions) throws Exception {
-        Checked.Result result = Checked.run(scenario(name), Budget.ANY);
+        CheckedRun.Result result = CheckedRun.run(scenario(name), Budget.ANY);
 
         Map<String, Long> events = result.watch().events();
         assertThat(result.violations()).isEmpty();
@@ -50,7 +50,7 @@ class ThreePeersTest {
         draft.set("faults=[{at: 1s, for: 3s, partition: {isolate: [us-west-2]}}]");
         draft.block("settings").put("adjudicator.leader-placement", "us-west-2");
 
-        Checked.Result result = Checked.run(draft.text(), Budget.ANY);
+        CheckedRun.Result result = CheckedRun.run(draft.text(), Budget.ANY);
 
         assertThat(result.violations()).isEmpty();
         assertThat(result.watch().events()).containsEntry(EventTypes.HAND_OVER, 1L);
@@ -59,11 +59,12 @@ class ThreePeersTest {
     @Test
     @Tag("slow")
     void generatedClustersHaveTwoOrThreePeersNearAndFar() throws Exception {
-        ScenarioDice generator =
-                new ScenarioDice(new Request(1, 200, 0, Budget.ANY, PlantedBug.NONE, null, null, true, false, 1));
+        ScenarioGenerator generator =
+                new ScenarioGenerator(new Request(1, 200, 0, Budget.ANY, PlantedBug.NONE, null, null, true, false, 1));
         Set<String> kinds = new HashSet<>();
         for (int i = 0; i < 200; i++) {
-            Geography places = Checked.read(generator.draw(i).text()).topology().places();
+            Geography places =
+                    CheckedRun.read(generator.draw(i).text()).topology().places();
             kinds.add(places.fullRegions() + (RegionChoice.extraRoundTripNanos(places) > 0 ? " far" : " near"));
         }
         assertThat(kinds).containsExactlyInAnyOrder("1 near", "2 near", "2 far", "3 near", "3 far");

@@ -14,10 +14,11 @@ import java.util.Arrays;
 import java.util.function.Supplier;
 
 /**
- * The end of a drawn run that has settled. Its length allows for the slowest way back, and most need a fraction of that. Settled means that for a
- * while no fault was active, no part changed its state, no attempt failed or stayed open, and every workload committed; and that no copy lags.
+ * Ends a generated run early once it has settled. The planned length allows for the slowest recovery, and most runs need only a fraction
+ * of it. A run has settled if no copy lags and, for some time, no fault was active, no component changed its state, no attempt failed or
+ * stayed open, and every workload committed.
  */
-final class Settling implements Observer, EarlyEnd {
+final class SettledRunEnd implements Observer, EarlyEnd {
     /** Longer than a copy may be behind. */
     private static final long CALM_NANOS = 1_200_000_000L;
     /** So much longer after a region's return, until its shards have been asked for. */
@@ -31,7 +32,7 @@ final class Settling implements Observer, EarlyEnd {
     /** The splits and new replicas that have started and not ended. */
     private int openSplits;
 
-    Settling(Scenario scenario) {
+    SettledRunEnd(Scenario scenario) {
         earliest = scenario.durationNanos() / 3;
         calmSince = LivenessWatch.healedAt(scenario);
         for (ScheduledOrder each : scenario.around().operations()) {

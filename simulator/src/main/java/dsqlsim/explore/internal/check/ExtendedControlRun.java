@@ -8,14 +8,13 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 
 /**
- * Tells what is slow from what stands still: a twin of the run goes on for three times as long, with the same draws. What comes
- * back in it was on its way: a storage replica that replays, a client that waits for its connection's time-out. Only what would
- * never end is a finding.
+ * Distinguishes slow recovery from a stall. The control run has the same random values, and lasts three times as long. It gives a storage
+ * replica time to replay, and a client time to reach its timeout. Only a stall that outlasts it is a finding.
  */
-final class LongerTwin {
+final class ExtendedControlRun {
     private static final int TIMES = 3;
 
-    private LongerTwin() {}
+    private ExtendedControlRun() {}
 
     static boolean comesBack(String text, Scenario scenario, Budget budget, ControlRuns controls)
             throws InvalidScenario {
@@ -29,23 +28,23 @@ final class LongerTwin {
 
     /** True if everybody is served at the end of a twin, and nothing else is wrong with it. */
     static boolean comesBack(Draft twin, Budget budget, ControlRuns controls) throws InvalidScenario {
-        return controls.run(Checked.read(twin.text()), budget, null)
+        return controls.run(CheckedRun.read(twin.text()), budget, null)
                 .violations()
                 .isEmpty();
     }
 
     /**
-     * Tells overload from a protocol that stands still: a twin that is as long as that of {@link LongerTwin} has a fifth of the
-     * arrivals once the last fault has healed. What comes back then was only drowning in its clients' retries.
+     * Distinguishes overload from a stall. The control run is as long as an {@link ExtendedControlRun}, but has a fifth of the arrivals
+     * after the last fault has healed. A system that recovers then was only overloaded by its clients' retries.
      */
-    static final class CalmerTwin {
+    static final class ReducedLoadControlRun {
         private static final String ID = "calm";
         private static final String FACTOR = "x0.2";
 
         /** So much longer it takes until as many transactions have come. */
         static final int FEWER = 5;
 
-        private CalmerTwin() {}
+        private ReducedLoadControlRun() {}
 
         /** True if a fault is that calm. */
         static boolean isOne(Fault fault) {
@@ -54,10 +53,10 @@ final class LongerTwin {
 
         static boolean comesBack(String text, Scenario scenario, Budget budget, ControlRuns controls)
                 throws InvalidScenario {
-            long durationMs = LongerTwin.durationMs(scenario);
+            long durationMs = ExtendedControlRun.durationMs(scenario);
             Draft twin = Draft.of(text).put("duration", durationMs + "ms");
             calm(twin, LivenessWatch.lastChange(scenario) / 1_000_000, durationMs);
-            return LongerTwin.comesBack(twin, budget, controls);
+            return ExtendedControlRun.comesBack(twin, budget, controls);
         }
 
         /** Reduces the load to a fifth for an interval. */

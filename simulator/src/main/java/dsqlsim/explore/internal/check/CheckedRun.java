@@ -2,8 +2,8 @@ package dsqlsim.explore.internal.check;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.explore.Budget;
+import dsqlsim.explore.internal.check.ExtendedControlRun.ReducedLoadControlRun;
 import dsqlsim.explore.internal.check.HangDetector.TimeStandsStill;
-import dsqlsim.explore.internal.check.LongerTwin.CalmerTwin;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.run.Experiment;
@@ -23,7 +23,7 @@ import java.util.concurrent.CancellationException;
 import java.util.regex.Pattern;
 
 /** An explored scenario that has been run once, with all checks. */
-public final class Checked {
+public final class CheckedRun {
     /** The counter of runs that were ended for their cost. */
     public static final String OVER_BUDGET = "event-limit";
 
@@ -65,7 +65,7 @@ public final class Checked {
         }
     }
 
-    private Checked() {}
+    private CheckedRun() {}
 
     /** Reads and runs a scenario that must be a right one. */
     public static Result run(String text, Budget budget) throws InvalidScenario {
@@ -76,8 +76,8 @@ public final class Checked {
     /** The same for one that was drawn: it ends when it has settled. */
     public static Result runUntilSettled(String text, Budget budget) throws InvalidScenario {
         Scenario scenario = read(text);
-        Settling settling = new Settling(scenario);
-        return known(text, scenario, budget, run(scenario, budget, settling, settling, eventLimit(scenario)));
+        SettledRunEnd settledEnd = new SettledRunEnd(scenario);
+        return known(text, scenario, budget, run(scenario, budget, settledEnd, settledEnd, eventLimit(scenario)));
     }
 
     /** A result in which what only looks like a standstill is known for what it is: twins of the run tell. */
@@ -91,7 +91,7 @@ public final class Checked {
         Result judged = withoutSlowRecovery(text, scenario, budget, result, controls);
         boolean applies = judged.violations().isEmpty() && mustServeMeanwhile(budget, judged.watch());
         for (LossSpan span : applies ? judged.watch().partlyServed() : List.<LossSpan>of()) {
-            Optional<String> shortfall = LastingLossTwin.confirm(text, scenario, span, controls);
+            Optional<String> shortfall = PartialServiceCheck.confirm(text, scenario, span, controls);
             if (shortfall.isPresent()) {
                 String evidence = "in a longer run with a permanent fault and a fifth of the load, " + shortfall.get();
                 Violation partial = new Violation(Violation.STUCK, Violation.PARTIAL_SERVICE, List.of(evidence));
@@ -106,10 +106,10 @@ public final class Checked {
             String text, Scenario scenario, Budget budget, Result result, ControlRuns controls) throws InvalidScenario {
         boolean stuck =
                 result.violations().stream().anyMatch(each -> each.check().equals(Violation.STUCK));
-        if (stuck && LongerTwin.comesBack(text, scenario, budget, controls)) {
+        if (stuck && ExtendedControlRun.comesBack(text, scenario, budget, controls)) {
             return result.knownFor("slow");
         }
-        if (stuck && CalmerTwin.comesBack(text, scenario, budget, controls)) {
+        if (stuck && ReducedLoadControlRun.comesBack(text, scenario, budget, controls)) {
             return result.knownFor("overloaded");
         }
         return stuck

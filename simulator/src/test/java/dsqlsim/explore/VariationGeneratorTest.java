@@ -2,7 +2,7 @@ package dsqlsim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.explore.internal.generator.ScenarioDice;
+import dsqlsim.explore.internal.generator.ScenarioGenerator;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
-class BaseDiceTest {
+class VariationGeneratorTest {
     private static Request request(Scenario base, int runs, int threads) {
         return new Request(1, runs, 0, Budget.ANY, PlantedBug.NONE, base, null, false, false, threads);
     }
@@ -24,7 +24,7 @@ class BaseDiceTest {
         for (String name : Library.NAMES) {
             Scenario base = Library.load(name, List.of());
             if (base.durationNanos() < Scenario.UNBOUNDED) {
-                ScenarioDice dice = new ScenarioDice(request(base, 1, 1));
+                ScenarioGenerator dice = new ScenarioGenerator(request(base, 1, 1));
                 for (int number : Campaign.seeds(Campaign.size(1, 20))) {
                     String text = dice.draw(number).text();
                     Scenario varied = ScenarioReader.read("varied.yaml", text, List.of());
@@ -48,7 +48,7 @@ class BaseDiceTest {
                 "faults.0.at=2s",
                 "faults.0.for=1s");
         Scenario base = Library.load("region-isolation", set);
-        ScenarioDice dice = new ScenarioDice(request(base, 1, 1));
+        ScenarioGenerator dice = new ScenarioGenerator(request(base, 1, 1));
         Scenario varied = ScenarioReader.read("varied.yaml", dice.draw(3).text(), List.of());
         assertThat(varied.topology().shards()).isEqualTo(2);
         assertThat(varied.durationNanos()).isEqualTo(6_000_000_000L);

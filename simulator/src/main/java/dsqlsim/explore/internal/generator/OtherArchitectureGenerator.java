@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Draws scenarios of designs other than DSQL. What people, restores and name servers take minutes for is set short, so that it
- * happens within a run; what a design does not promise is no finding.
+ * Generates scenarios for architectures other than DSQL. Operator actions, restores and DNS changes are shortened, so that they end
+ * within a run. A violation of a guarantee that the architecture does not give is no finding.
  */
-public final class DesignDice {
+public final class OtherArchitectureGenerator {
     private final Request request;
-    private final Dice dice;
+    private final KeyedRandom dice;
     private final Map<String, Object> settings = new LinkedHashMap<>();
 
-    DesignDice(Request request, Dice dice) {
+    OtherArchitectureGenerator(Request request, KeyedRandom dice) {
         this.request = request;
         this.dice = dice;
     }
@@ -36,7 +36,7 @@ public final class DesignDice {
                 ? Architectures.of(maintenanceBug ? Family.AURORA : dice.pick("family", engines), false)
                 : request.design();
         boolean multi = design.span().several();
-        Topology topology = ScenarioDice.usual(design, 1, 1);
+        Topology topology = ScenarioGenerator.usual(design, 1, 1);
         RunLength span = RunLength.drawn(dice, multi, Bias.NONE);
         Draft draft = new Draft()
                 .put("dsqlsim", "1")
@@ -44,24 +44,26 @@ public final class DesignDice {
                 .put("duration", span.seconds() + "s")
                 .put("warmup", "1s")
                 .put("seed", String.valueOf(dice.bits("seed") >>> 44))
-                .put("topology", ScenarioDice.written(topology));
+                .put("topology", ScenarioGenerator.written(topology));
         boolean serializable = dependencyBug || dice.chance("serializable", 0.25);
         if (serializable) {
             draft.put("isolation", "serializable");
         }
-        draft.put("workload", WorkloadDice.draw(dice.of("workload"), topology, Bias.NONE));
+        draft.put("workload", WorkloadGenerator.draw(dice.of("workload"), topology, Bias.NONE));
         if (dependencyBug || serializable && dice.chance("contends", 0.6)) {
-            ClientDice.contend(draft, dice.of("contention"));
+            ClientGenerator.contend(draft, dice.of("contention"));
         }
-        FaultScope scope = new FaultScope(topology, List.of(WorkloadDice.FIRST));
-        FaultDice faults = new FaultDice(dice.of("faults"), scope, request.budget(), span.healedMs(), Bias.NONE);
+        FaultScope scope = new FaultScope(topology, List.of(WorkloadGenerator.FIRST));
+        FaultGenerator faults =
+                new FaultGenerator(dice.of("faults"), scope, request.budget(), span.healedMs(), Bias.NONE);
         List<Map<String, Object>> drawn = faults.draw();
         settings(design.family(), serializable);
         if (maintenanceBug
                 || (design.family() == Family.AURORA
                         && !engineBug
-                        && dice.chance("maintenance", MaintenanceDice.SHARE))) {
-            MaintenanceDice.addTo(drawn, settings, dice.of("maintenance"), topology, request.budget(), span.healedMs());
+                        && dice.chance("maintenance", MaintenanceGenerator.SHARE))) {
+            MaintenanceGenerator.addTo(
+                    drawn, settings, dice.of("maintenance"), topology, request.budget(), span.healedMs());
         }
         draft.put("faults", drawn);
         if (engineBug) {
@@ -70,8 +72,8 @@ public final class DesignDice {
         if (serializable && !engineBug && design.family() != Family.ACTIVE_ACTIVE) {
             perhaps("engine.serializable", "shared-locks");
         }
-        if (design.runsSteps() && !dependencyBug && (engineBug || dice.chance("steps", StepsDice.SHARE))) {
-            StepsDice.addTo(draft, dice.of("steps"));
+        if (design.runsSteps() && !dependencyBug && (engineBug || dice.chance("steps", StepsGenerator.SHARE))) {
+            StepsGenerator.addTo(draft, dice.of("steps"));
         }
         return draft.put("settings", settings);
     }
@@ -168,13 +170,13 @@ public final class DesignDice {
     }
 
     /** Draws scenarios of two regions that both accept writes and replicate later: for the bugs of that design. */
-    public static final class LwwDice {
+    public static final class LwwGenerator {
         public static final String RESOLVER = "active-active-lww.resolver";
         private static final List<String> REGIONS = List.of("us-east-1", "us-east-2");
 
-        private LwwDice() {}
+        private LwwGenerator() {}
 
-        static Draft draw(Dice dice, int number) {
+        static Draft draw(KeyedRandom dice, int number) {
             List<Map<String, Object>> loads = new ArrayList<>();
             int rows = dice.spread("rows", 20, 500);
             for (String region : REGIONS) {
@@ -205,7 +207,7 @@ public final class DesignDice {
             return draft;
         }
 
-        private static Map<String, Object> cut(Dice dice) {
+        private static Map<String, Object> cut(KeyedRandom dice) {
             return Draft.entries(
                     "id",
                     "f1",

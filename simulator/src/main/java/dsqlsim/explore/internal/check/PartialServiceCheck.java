@@ -1,7 +1,7 @@
 package dsqlsim.explore.internal.check;
 
 import dsqlsim.explore.Budget;
-import dsqlsim.explore.internal.check.LongerTwin.CalmerTwin;
+import dsqlsim.explore.internal.check.ExtendedControlRun.ReducedLoadControlRun;
 import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.fault.Fault;
 import dsqlsim.run.Experiment.SafetyRun;
@@ -17,7 +17,7 @@ import java.util.Optional;
  * Confirms partial service with control runs. A low share shortly after a fault can be slow recovery, a backlog or an impatient client. It is a
  * protocol defect only if it persists when the fault is permanent and the load is low, and disappears when the faults are removed.
  */
-final class LastingLossTwin {
+final class PartialServiceCheck {
     /** Added to the connection timeout, after which clients have replaced their broken connections. */
     private static final long SETTLING_NANOS = 15_000_000_000L;
 
@@ -30,7 +30,7 @@ final class LastingLossTwin {
 
     private static final String COMMIT_DEADLINE = "query-processor.commit-retry-for";
 
-    private LastingLossTwin() {}
+    private PartialServiceCheck() {}
 
     /** The shortfall that remains in the long run, or empty if the service recovers or is no better without faults. */
     static Optional<String> confirm(String text, Scenario scenario, LossSpan span, ControlRuns controls) {
@@ -59,7 +59,7 @@ final class LastingLossTwin {
         PromptClients.apply(draft, scenario);
         // Connection limits fail attempts in normal operation too.
         draft.block("settings").keySet().removeAll(List.of("router.connection-max-age", "router.max-connections"));
-        draft.list("workload").forEach(LastingLossTwin::enlargePool);
+        draft.list("workload").forEach(PartialServiceCheck::enlargePool);
         Geography places = scenario.topology().places();
         if (scenario.settings().nanos(COMMIT_DEADLINE) < ServedWorkloads.commitNanos(places)) {
             draft.block("settings").remove(COMMIT_DEADLINE); // It would end healthy commits between distant regions.
@@ -84,7 +84,7 @@ final class LastingLossTwin {
                 "region",
                 region,
                 "clients",
-                Draft.entries("count", clients * CalmerTwin.FEWER, "think", "1ms"),
+                Draft.entries("count", clients * ReducedLoadControlRun.FEWER, "think", "1ms"),
                 "transactions",
                 Draft.entries("reads", 1, "writes", 1, "work", "800ms"),
                 "retry",
@@ -115,9 +115,9 @@ final class LastingLossTwin {
 
     /** Empty if the run did not reach its end, or if the scenario is invalid without the parts that were removed. */
     private static Optional<ServedShare> measure(Draft draft, LossSpan span, LossSpan late, ControlRuns controls) {
-        CalmerTwin.calm(draft, span.fromNanos() / 1_000_000, late.toNanos() / 1_000_000);
+        ReducedLoadControlRun.calm(draft, span.fromNanos() / 1_000_000, late.toNanos() / 1_000_000);
         try {
-            Scenario twin = Checked.read(draft.text());
+            Scenario twin = CheckedRun.read(draft.text());
             ServedShare share = new ServedShare(twin, late, late.fromNanos());
             SafetyRun run = controls.run(twin, Budget.ANY, share).result();
             return run == null || run.endedEarly() ? Optional.empty() : Optional.of(share);

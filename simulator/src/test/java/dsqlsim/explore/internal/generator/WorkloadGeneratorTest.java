@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class WorkloadDiceTest {
+class WorkloadGeneratorTest {
     @Test
     void aLowRateSharedByThreeRegionsStaysPositive() throws InvalidScenario {
         Topology peers = ScenarioReader.read("peers.yaml", """
@@ -20,7 +20,7 @@ class WorkloadDiceTest {
                 workload: [{name: app, arrivals: 1/s, transactions: {writes: 1}}]
                 """, List.of()).topology();
         List<Map<String, Object>> workloads = IntStream.range(0, 50)
-                .mapToObj(seed -> WorkloadDice.draw(new Dice(seed), peers, Bias.MINUTES))
+                .mapToObj(seed -> WorkloadGenerator.draw(new KeyedRandom(seed), peers, Bias.MINUTES))
                 .filter(drawn -> drawn.size() == 3)
                 .flatMap(List::stream)
                 .filter(workload -> workload.containsKey("arrivals"))

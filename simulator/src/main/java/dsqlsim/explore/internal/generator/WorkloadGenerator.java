@@ -7,16 +7,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Draws a load: few transactions a second over few rows, so that they meet. */
-final class WorkloadDice {
+/** Generates workloads with a low rate on few rows, so that their transactions conflict. */
+final class WorkloadGenerator {
     private static final int RATE = 50;
 
-    private WorkloadDice() {}
+    private WorkloadGenerator() {}
 
     /** The name of the workload that every drawn scenario has. */
     static final String FIRST = "w1";
 
-    static List<Map<String, Object>> draw(Dice dice, Topology topology, Bias bias) {
+    static List<Map<String, Object>> draw(KeyedRandom dice, Topology topology, Bias bias) {
         int regions = topology.places().fullRegions();
         int count = topology.multiRegion()
                 ? dice.between("count", bias == Bias.LOSS ? 2 : 1, regions)
@@ -38,7 +38,7 @@ final class WorkloadDice {
     }
 
     /** A second; of those that are to leave journals alone for a while, few. */
-    private static int rate(Dice dice, Bias bias) {
+    private static int rate(KeyedRandom dice, Bias bias) {
         return switch (bias) {
             case RETENTION -> dice.spread("rate", 8, RATE);
             case MINUTES -> 2;
@@ -47,7 +47,7 @@ final class WorkloadDice {
     }
 
     private static Map<String, Object> one(
-            Dice dice, Topology topology, Bias bias, String name, String region, int rate, Object keys) {
+            KeyedRandom dice, Topology topology, Bias bias, String name, String region, int rate, Object keys) {
         Map<String, Object> one = Draft.entries("name", name, "region", region);
         if (dice.chance("closed", 0.2)) {
             one.put(
@@ -83,7 +83,7 @@ final class WorkloadDice {
     }
 
     /** Few rows, enough that each shard has some; where requests overtake each other, many, since most would conflict else. */
-    private static Object keys(Dice dice, Topology topology, Bias bias) {
+    private static Object keys(KeyedRandom dice, Topology topology, Bias bias) {
         int most = bias == Bias.OVERTAKING ? 10_000 : bias == Bias.CLOCKS ? 40 : bias == Bias.VOTES ? 60 : 200;
         if (bias == Bias.RETENTION
                 && dice.chance("quiet", 0.5)) { // All rows but the first, and their shards, are seldom touched.
@@ -95,7 +95,7 @@ final class WorkloadDice {
                 : Draft.entries("space", space);
     }
 
-    private static Map<String, Object> transaction(Dice dice, Topology topology, Bias bias, String name) {
+    private static Map<String, Object> transaction(KeyedRandom dice, Topology topology, Bias bias, String name) {
         int reads = dice.between("reads", 0, bias == Bias.OVERTAKING ? 1 : 3);
         int writes = dice.chance("read-only", 0.15) ? 0 : dice.between("writes", 1, 3);
         writes = writes == 1 && bias.spreads() ? dice.between("more", 1, 2) : writes;
@@ -123,7 +123,7 @@ final class WorkloadDice {
         return one;
     }
 
-    private static Object retry(Dice dice) {
+    private static Object retry(KeyedRandom dice) {
         if (dice.chance("none", 0.2)) {
             return "none";
         }

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Draws faults in swarm style: each scenario leaves out some kinds altogether, so that the others meet more often. Under the
- * survivable budget faults come in episodes, each within one failure domain, with time to come back in between.
+ * Generates faults in swarm style: each scenario omits some kinds, so that the others coincide more often. With the survivable budget,
+ * faults come in episodes. Each episode stays within one failure domain, and is followed by time to recover.
  */
-final class FaultDice {
+final class FaultGenerator {
     private static final int FIRST_MS = 1_500;
     private static final int SHORTEST_MS = 1_000;
     private static final int MOST = 5;
@@ -23,7 +23,7 @@ final class FaultDice {
 
     private static final int LONGEST_OF_MINUTES_MS = 900_000;
 
-    private final Dice dice;
+    private final KeyedRandom dice;
     private final Topology topology;
     private final Budget budget;
     private final int lastMs;
@@ -33,7 +33,7 @@ final class FaultDice {
     /** True if something was drawn that may cost either full region its membership. */
     private boolean eitherEvicted;
 
-    FaultDice(Dice dice, FaultScope scope, Budget budget, int lastMs, Bias bias) {
+    FaultGenerator(KeyedRandom dice, FaultScope scope, Budget budget, int lastMs, Bias bias) {
         this.dice = dice;
         this.topology = scope.topology();
         this.budget = budget;
@@ -49,7 +49,7 @@ final class FaultDice {
         List<Map<String, Object>> faults = bias == Bias.LOSS
                 ? new ArrayList<>(List.of(loss()))
                 : budget == Budget.SURVIVABLE ? episodes() : anywhere();
-        faults.sort(Comparator.comparingInt(FaultDice::atMs));
+        faults.sort(Comparator.comparingInt(FaultGenerator::atMs));
         for (int i = 0; i < faults.size(); i++) {
             faults.get(i).put("id", "f" + (i + 1));
         }
@@ -64,7 +64,7 @@ final class FaultDice {
     }
 
     /** A loss in which the remaining nodes must fail over by themselves: an isolated place, or one role in one zone. */
-    private Map.Entry<String, Object> narrowLoss(Dice one) {
+    private Map.Entry<String, Object> narrowLoss(KeyedRandom one) {
         Geography places = topology.places();
         if (one.chance("isolated", 0.35)) {
             return Map.entry(
@@ -76,7 +76,7 @@ final class FaultDice {
     }
 
     /** Something goes for good while the system recovers from another fault: the rest has to finish that without it. */
-    private Map<String, Object> lastingLoss(Dice one, List<Map<String, Object>> faults) {
+    private Map<String, Object> lastingLoss(KeyedRandom one, List<Map<String, Object>> faults) {
         Map<String, Object> other = one.pick("after", faults);
         long healed = atMs(other) + (other.get("for") instanceof String lasts ? Draft.millis(lasts) : 0);
         long at = Math.min(lastMs, healed + one.spread("later", 5, 3_000));
@@ -93,7 +93,7 @@ final class FaultDice {
         List<Map<String, Object>> faults = new ArrayList<>();
         int count = dice.between("count", 0, bias.elects() || bias.follows() ? MOST / 2 : MOST);
         for (int i = 0; i < count; i++) {
-            Dice one = dice.of("fault", i);
+            KeyedRandom one = dice.of("fault", i);
             String unit = one.chance("placed", 0.7)
                     ? one.pick("unit", topology.places().failureDomains())
                     : null;
@@ -117,7 +117,7 @@ final class FaultDice {
         int count = Math.min(Math.max(1, fit), dice.between("episodes", 1, topology.multiRegion() ? 2 : 3));
         int span = (lastMs - FIRST_MS - (count - 1) * settle) / count;
         for (int i = 0; i < count; i++) {
-            Dice episode = dice.of("episode", i);
+            KeyedRandom episode = dice.of("episode", i);
             String unit = episode.pick("unit", topology.places().failureDomains());
             int from = FIRST_MS + i * (span + settle);
             int together = episode.between("faults", 0, 3);
@@ -131,7 +131,7 @@ final class FaultDice {
     }
 
     /** Late messages, slow disks and brief restarts all the while: they matter at the moments that other faults bring about. */
-    private void accompany(List<Map<String, Object>> faults, Dice one, String unit, int fromMs, int toMs) {
+    private void accompany(List<Map<String, Object>> faults, KeyedRandom one, String unit, int fromMs, int toMs) {
         if (topology.design().family() != Family.DSQL
                 || bias == Bias.MINUTES
                 || faults.isEmpty()
@@ -166,7 +166,7 @@ final class FaultDice {
     }
 
     /** The same again and again, which makes rare moments likely. */
-    private static void repeat(Map<String, Object> fault, Dice one, int at, int lasts, int toMs) {
+    private static void repeat(Map<String, Object> fault, KeyedRandom one, int at, int lasts, int toMs) {
         int brief = Math.min(lasts, 400);
         int every = brief + one.spread("every", 100, 1_500) / 10 * 10;
         int count = Math.min(12, (toMs - at - brief) / every + 1);
@@ -190,7 +190,7 @@ final class FaultDice {
         return may && diskLost;
     }
 
-    private void add(List<Map<String, Object>> faults, Dice one, String unit, int fromMs, int toMs) {
+    private void add(List<Map<String, Object>> faults, KeyedRandom one, String unit, int fromMs, int toMs) {
         int at = one.between("at", fromMs / 10, toMs / 10 - 2) * 10;
         boolean minutes = bias == Bias.MINUTES;
         int drawn = minutes ? one.spread("for", 30_000, LONGEST_OF_MINUTES_MS) : one.spread("for", 20, LONGEST_MS);

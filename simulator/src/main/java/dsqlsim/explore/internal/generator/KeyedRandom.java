@@ -4,22 +4,22 @@ import dsqlsim.kernel.Randomness;
 import java.util.List;
 import org.apache.commons.math3.util.FastMath;
 
-/** Draws by name: what one decision comes out as does not depend on which others were made. */
-public final class Dice {
+/** A source of random values that are keyed by name. The value of one decision does not depend on which other decisions were made. */
+public final class KeyedRandom {
     private final long key;
 
-    public Dice(long key) {
+    public KeyedRandom(long key) {
         this.key = key;
     }
 
-    /** The dice of a part. */
-    public Dice of(String part) {
-        return new Dice(Randomness.key(key, part));
+    /** Returns the source for a named part. */
+    public KeyedRandom of(String part) {
+        return new KeyedRandom(Randomness.key(key, part));
     }
 
-    /** The dice of the n-th of several parts. */
-    public Dice of(String part, int number) {
-        return new Dice(Randomness.key(Randomness.key(key, part), number));
+    /** Returns the source for the n-th of several parts. */
+    public KeyedRandom of(String part, int number) {
+        return new KeyedRandom(Randomness.key(Randomness.key(key, part), number));
     }
 
     public boolean chance(String what, double probability) {

@@ -10,7 +10,7 @@ import java.util.Map;
  * Adds tables and transactions with {@code steps} to a generated scenario. The tables are small, so that all verbs meet on the same
  * rows. Transactions without steps use one of these tables too.
  */
-final class StepsDice {
+final class StepsGenerator {
     /** Fraction of the generated scenarios that have steps. */
     static final double SHARE = 0.25;
 
@@ -30,17 +30,17 @@ final class StepsDice {
     private final int items;
     private final int parents;
 
-    private StepsDice(int items, int parents) {
+    private StepsGenerator(int items, int parents) {
         this.items = items;
         this.parents = parents;
     }
 
     /** Changes a scenario whose workloads and faults have been generated. */
-    static void addTo(Draft draft, Dice dice) {
+    static void addTo(Draft draft, KeyedRandom dice) {
         List<Map<String, Object>> workloads = draft.list("workload");
         Map<String, Object> keys =
                 new LinkedHashMap<>(Draft.map(workloads.get(0).get("keys")));
-        StepsDice generator = new StepsDice((Integer) keys.remove("space"), dice.spread("parents", 2, 16));
+        StepsGenerator generator = new StepsGenerator((Integer) keys.remove("space"), dice.spread("parents", 2, 16));
         keys.put("table", ITEM);
         draft.putBefore("workload", "tables", generator.tables());
         for (int i = 0; i < workloads.size(); i++) {
@@ -68,7 +68,7 @@ final class StepsDice {
     }
 
     /** Replaces a workload's transactions, except sometimes the first. */
-    private void mix(Map<String, Object> workload, Map<String, Object> keys, Dice dice) {
+    private void mix(Map<String, Object> workload, Map<String, Object> keys, KeyedRandom dice) {
         List<Map<String, Object>> mix = Draft.maps(workload.get("transactions"));
         boolean keepsFirst = dice.chance("keeps first", 0.5);
         mix.subList(keepsFirst ? 1 : 0, mix.size()).clear();
@@ -84,7 +84,7 @@ final class StepsDice {
     }
 
     /** The first transaction of a mix references a parent, and the second holds one exclusively. */
-    private Map<String, Object> transaction(Dice dice, int number) {
+    private Map<String, Object> transaction(KeyedRandom dice, int number) {
         Verb onParent = switch (number) {
             case 0 -> Verb.REFERENCES;
             case 1 -> dice.pick("exclusive", List.of(Verb.LOCK, Verb.DELETE, Verb.INSERT));
@@ -103,7 +103,7 @@ final class StepsDice {
         return Draft.entries("name", "s" + (number + 1), "let", Draft.entries("p", random(1, parents)), "steps", steps);
     }
 
-    private Map<String, Object> step(Dice dice) {
+    private Map<String, Object> step(KeyedRandom dice) {
         String verb = dice.pick("verb", List.of(Verb.values())).label();
         String onParent = dice.pick("on parent", PARENT_VERBS).label();
         Map<String, Object> step = switch (dice.between("form", 0, 7)) {

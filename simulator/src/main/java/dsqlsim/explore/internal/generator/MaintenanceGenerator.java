@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Adds upgrades and blue/green switchovers to a generated Aurora scenario, at any time relative to its faults. */
-final class MaintenanceDice {
+final class MaintenanceGenerator {
     /** The share of Aurora scenarios that have maintenance. */
     static final double SHARE = 0.4;
 
@@ -14,12 +14,12 @@ final class MaintenanceDice {
     /** Maintenance starts early enough to end, or to be rolled back, before the last fault heals. */
     private static final int LONGEST_MS = 1_000;
 
-    private MaintenanceDice() {}
+    private MaintenanceGenerator() {}
 
     static void addTo(
             List<Map<String, Object>> faults,
             Map<String, Object> settings,
-            Dice dice,
+            KeyedRandom dice,
             Topology topology,
             Budget budget,
             int lastMs) {
@@ -33,7 +33,7 @@ final class MaintenanceDice {
         settings.put("aurora-global.switchover-time", "300ms");
         int count = dice.between("count", 1, 3);
         for (int i = 1; i <= count; i++) {
-            Dice one = dice.of("maintenance", i);
+            KeyedRandom one = dice.of("maintenance", i);
             int atMs = one.between("at", FIRST_MS, Math.max(FIRST_MS, lastMs - LONGEST_MS));
             faults.add(maintenance(one, "m" + i, atMs));
             if (budget == Budget.ANY && one.chance("operator", 0.3)) {
@@ -42,7 +42,7 @@ final class MaintenanceDice {
         }
     }
 
-    private static Map<String, Object> maintenance(Dice dice, String id, int atMs) {
+    private static Map<String, Object> maintenance(KeyedRandom dice, String id, int atMs) {
         Map<String, Object> fault = Draft.entries("id", id, "at", atMs + "ms");
         if (dice.chance("timed", 0.5)) {
             fault.put("for", dice.spread("for", 20, LONGEST_MS) + "ms");
@@ -56,7 +56,7 @@ final class MaintenanceDice {
     }
 
     /** A failover or switchover just before or during the maintenance. */
-    private static Map<String, Object> operation(Dice dice, String id, int atMs, Topology topology) {
+    private static Map<String, Object> operation(KeyedRandom dice, String id, int atMs, Topology topology) {
         String kind = topology.multiRegion() ? dice.pick("kind", "failover", "switchover") : "failover";
         String to = dice.pick("to", topology.places().fullRegionNames());
         return Draft.entries("id", id, "at", atMs + "ms", kind, Draft.entries("to", to));

@@ -5,7 +5,7 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Architectures;
 import dsqlsim.architecture.Topology;
 import dsqlsim.explore.Request;
-import dsqlsim.explore.internal.generator.DesignDice.LwwDice;
+import dsqlsim.explore.internal.generator.OtherArchitectureGenerator.LwwGenerator;
 import dsqlsim.fault.Targets.FaultScope;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.ledger.PlantedBug;
@@ -17,28 +17,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Draws whole scenarios: topology, load, settings and faults, all from one seed and a number. */
-public final class ScenarioDice {
+/** Generates a whole scenario from a seed and a run number: its topology, load, settings and faults. */
+public final class ScenarioGenerator {
     private final Request request;
 
-    public ScenarioDice(Request request) {
+    public ScenarioGenerator(Request request) {
         this.request = request;
     }
 
     public Draft draw(int number) {
-        Dice dice = new Dice(Randomness.key(Randomness.key(request.seed(), "exploration"), number));
+        KeyedRandom dice = new KeyedRandom(Randomness.key(Randomness.key(request.seed(), "exploration"), number));
         Draft draft = request.base() != null
-                ? BaseDice.vary(request, dice)
+                ? VariationGenerator.vary(request, dice)
                 : request.bug() == PlantedBug.VECTOR_CLOCK_TOTAL_ORDER
-                        ? LwwDice.draw(dice, number)
+                        ? LwwGenerator.draw(dice, number)
                         : request.dsql() && request.design().canHave(request.bug())
                                 ? anything(dice, number)
-                                : new DesignDice(request, dice).draw(number);
-        if (request.base() == null && request.bug() == PlantedBug.NONE && dice.chance("clients", ClientDice.SHARE)) {
-            ClientDice.addTo(draft, dice.of("clients"));
+                                : new OtherArchitectureGenerator(request, dice).draw(number);
+        if (request.base() == null
+                && request.bug() == PlantedBug.NONE
+                && dice.chance("clients", ClientGenerator.SHARE)) {
+            ClientGenerator.addTo(draft, dice.of("clients"));
         }
-        if (request.base() == null && request.bug() == PlantedBug.NONE && dice.chance("restores", RestoreDice.SHARE)) {
-            RestoreDice.addTo(draft, dice.of("restores"));
+        if (request.base() == null
+                && request.bug() == PlantedBug.NONE
+                && dice.chance("restores", RestoreGenerator.SHARE)) {
+            RestoreGenerator.addTo(draft, dice.of("restores"));
         }
         if (request.base() == null && request.bug() == PlantedBug.NONE) {
             RecoveryGenerator.addTo(draft, dice.of("recoveries"), request.budget());
@@ -50,7 +54,7 @@ public final class ScenarioDice {
         return draft;
     }
 
-    private Draft anything(Dice dice, int number) {
+    private Draft anything(KeyedRandom dice, int number) {
         Bias drawn = Bias.drawn(dice, request.bug());
         Topology topology = topology(dice.of("topology"), drawn);
         Bias bias = drawn.fits(topology.multiRegion()) ? drawn : Bias.NONE;
@@ -68,14 +72,15 @@ public final class ScenarioDice {
         if (bias == Bias.CLOCKS) {
             draft.put("clocks", EdgeClocks.draw(dice.of("clocks"), topology));
         }
-        draft.put("workload", WorkloadDice.draw(dice.of("workload"), topology, bias));
-        FaultScope scope = new FaultScope(topology, List.of(WorkloadDice.FIRST));
-        draft.put("faults", new FaultDice(dice.of("faults"), scope, request.budget(), span.healedMs(), bias).draw());
-        draft.put("settings", SettingsDice.draw(dice.of("settings"), topology, bias));
+        draft.put("workload", WorkloadGenerator.draw(dice.of("workload"), topology, bias));
+        FaultScope scope = new FaultScope(topology, List.of(WorkloadGenerator.FIRST));
+        draft.put(
+                "faults", new FaultGenerator(dice.of("faults"), scope, request.budget(), span.healedMs(), bias).draw());
+        draft.put("settings", SettingsGenerator.draw(dice.of("settings"), topology, bias));
         if (request.bug() == PlantedBug.NONE) {
             honest(draft);
-            if (dice.chance("steps", StepsDice.SHARE)) {
-                StepsDice.addTo(draft, dice.of("steps"));
+            if (dice.chance("steps", StepsGenerator.SHARE)) {
+                StepsGenerator.addTo(draft, dice.of("steps"));
             }
             if (dice.chance("splits", SplitGenerator.SHARE)) {
                 new SplitGenerator(draft, topology, request.budget(), span.healedMs()).add(dice.of("splits"), bias);
@@ -94,7 +99,7 @@ public final class ScenarioDice {
         }
     }
 
-    private Topology topology(Dice dice, Bias bias) {
+    private Topology topology(KeyedRandom dice, Bias bias) {
         int shards = dice.between("shards", bias.spreads() ? 2 : 1, bias.elects() ? 2 : 4);
         boolean multi = request.architecture() == null
                 ? !bias.fits(false) || dice.chance("multi", bias.elects() ? 0.3 : 0.6)
@@ -139,7 +144,7 @@ public final class ScenarioDice {
         private EdgeClocks() {}
 
         /** Draws the clocks of a scenario: by place, and of one role differently. */
-        static List<Map<String, Object>> draw(Dice dice, Topology topology) {
+        static List<Map<String, Object>> draw(KeyedRandom dice, Topology topology) {
             int boundUs = dice.spread("bound", 1_000, 15_000);
             List<Map<String, Object>> clocks = new ArrayList<>();
             for (String place : topology.places().failureDomains()) {
@@ -152,7 +157,7 @@ public final class ScenarioDice {
             return clocks;
         }
 
-        private static Map<String, Object> clock(Dice dice, int boundUs, String what, String name) {
+        private static Map<String, Object> clock(KeyedRandom dice, int boundUs, String what, String name) {
             int offset = boundUs * PERCENT / 100;
             return Draft.entries(
                     what,
@@ -168,13 +173,13 @@ public final class ScenarioDice {
      * Varies a scenario that a user gave: its topology, load and settings stay, its own faults stay, others are added, and the seed
      * changes. Expectations go: what is explored is whether anything breaks that must never break.
      */
-    static final class BaseDice {
+    static final class VariationGenerator {
         /** A shorter scenario is lengthened, so that it has room for a fault and a recovery. */
         private static final long SHORTEST_NANOS = 5_000_000_000L;
 
-        private BaseDice() {}
+        private VariationGenerator() {}
 
-        static Draft vary(Request request, Dice dice) {
+        static Draft vary(Request request, KeyedRandom dice) {
             Scenario base = request.base();
             Draft draft = Draft.of(base.source().text());
             base.source().overrides().forEach(draft::set);
@@ -208,7 +213,7 @@ public final class ScenarioDice {
                 return draft;
             }
             List<Map<String, Object>> more =
-                    new FaultDice(dice.of("faults"), scope, request.budget(), lastMs, bias).draw();
+                    new FaultGenerator(dice.of("faults"), scope, request.budget(), lastMs, bias).draw();
             more.forEach(each -> each.put("id", "drawn-" + each.get("id")));
             draft.list("faults").addAll(more);
             return draft;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Gives the workloads of a generated scenario the behaviour of real clients: library presets, retry rules, pool policies and autocommit. */
-final class ClientDice {
+final class ClientGenerator {
     /** Fraction of the generated scenarios that have such clients. */
     static final double SHARE = 0.25;
 
@@ -21,14 +21,14 @@ final class ClientDice {
             "dsql-postgres-js",
             "dsql-sqlx");
 
-    private ClientDice() {}
+    private ClientGenerator() {}
 
     /** Changes a scenario whose workloads are complete. */
-    static void addTo(Draft draft, Dice dice) {
+    static void addTo(Draft draft, KeyedRandom dice) {
         List<Map<String, Object>> workloads = draft.list("workload");
         for (int i = 0; i < workloads.size(); i++) {
             Map<String, Object> workload = workloads.get(i);
-            Dice own = dice.of("workload", i);
+            KeyedRandom own = dice.of("workload", i);
             if (own.chance("preset", 0.4)) {
                 preset(workload, own.of("preset"));
             } else if (workload.get("retry") instanceof Map<?, ?> retry) {
@@ -45,7 +45,7 @@ final class ClientDice {
     }
 
     /** Makes write skew likely in a serializable scenario: slow transactions read and write a few shared rows. */
-    static void contend(Draft draft, Dice dice) {
+    static void contend(Draft draft, KeyedRandom dice) {
         int rows = dice.between("rows", 10, 20);
         String work = "exponential(" + dice.spread("work", 20, 100) + "ms)";
         for (Map<String, Object> workload : draft.list("workload")) {
@@ -55,7 +55,7 @@ final class ClientDice {
         }
     }
 
-    private static void preset(Map<String, Object> workload, Dice dice) {
+    private static void preset(Map<String, Object> workload, KeyedRandom dice) {
         String connector = dice.pick("connector", CONNECTORS);
         workload.put(
                 "client", dice.pick("libraries", List.of(connector, POOL_LIBRARY, List.of(connector, POOL_LIBRARY))));
@@ -65,7 +65,7 @@ final class ClientDice {
         }
     }
 
-    private static void retry(Map<String, Object> retry, Dice dice) {
+    private static void retry(Map<String, Object> retry, KeyedRandom dice) {
         perhaps(retry, dice, "errors", "conflicts");
         if (dice.chance("additive", 0.4)) {
             retry.put("jitter", "additive");
@@ -73,7 +73,7 @@ final class ClientDice {
         }
     }
 
-    private static void pool(Map<String, Object> connections, Dice dice) {
+    private static void pool(Map<String, Object> connections, KeyedRandom dice) {
         perhaps(connections, dice, "fill", "full");
         perhaps(connections, dice, "on-read-only", "keep");
         perhaps(connections, dice, "dead-after", "200ms", "2s", "20s", "tcp");
@@ -93,7 +93,7 @@ final class ClientDice {
         }
     }
 
-    private static void perhaps(Map<String, Object> block, Dice dice, String key, String... values) {
+    private static void perhaps(Map<String, Object> block, KeyedRandom dice, String key, String... values) {
         if (dice.chance("set " + key, 0.35)) {
             block.put(key, dice.pick(key, values));
         }

@@ -5,10 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Draws settings of the ledger. Evictions and returns are made fast enough to happen within a short run; of the rest each
- * is left alone more often than not.
+ * Generates values of model parameters. Eviction and readmission are made fast enough for a short run. Every other parameter usually
+ * keeps its default.
  */
-public final class SettingsDice {
+public final class SettingsGenerator {
     /** The entries that DSQL reads and that are never drawn, and why. */
     public static final Map<String, String> LEFT_OUT = Map.of(
             "connections.pool-utilization",
@@ -31,17 +31,17 @@ public final class SettingsDice {
     private static final String SLOW_DISK = "uniform(1ms, 15ms)";
     private static final String[] LIMITS = {"1s", "1500ms", "2s", "3s"};
 
-    private final Dice dice;
+    private final KeyedRandom dice;
     private final Topology topology;
     private final Map<String, Object> settings = new LinkedHashMap<>();
 
-    private SettingsDice(Dice dice, Topology topology) {
+    private SettingsGenerator(KeyedRandom dice, Topology topology) {
         this.dice = dice;
         this.topology = topology;
     }
 
-    static Map<String, Object> draw(Dice dice, Topology topology, Bias bias) {
-        return new SettingsDice(dice, topology).draw(bias);
+    static Map<String, Object> draw(KeyedRandom dice, Topology topology, Bias bias) {
+        return new SettingsGenerator(dice, topology).draw(bias);
     }
 
     private Map<String, Object> draw(Bias bias) {

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 
 /** Adds one or two mistakes, each with a restore, to a generated scenario. The restores are short enough to end within the run. */
-final class RestoreDice {
+final class RestoreGenerator {
     /** The share of scenarios that get them. It is small, because a mistake counts as a permanent fault and limits the liveness checks. */
     static final double SHARE = 0.05;
 
-    private RestoreDice() {}
+    private RestoreGenerator() {}
 
-    static void addTo(Draft draft, Dice dice) {
+    static void addTo(Draft draft, KeyedRandom dice) {
         int durationMs = 1_000 * Integer.parseInt(draft.word("duration").replace("s", ""));
         for (int number = dice.between("mistakes", 1, 2); number > 0; number--) {
             addMistake(draft, dice.of("mistake", number), number, durationMs);
@@ -28,7 +28,7 @@ final class RestoreDice {
         settings.putIfAbsent("aurora.instance-creation", "200ms");
     }
 
-    private static void addMistake(Draft draft, Dice dice, int number, int durationMs) {
+    private static void addMistake(Draft draft, KeyedRandom dice, int number, int durationMs) {
         int atMs = dice.between("at", 1_000, durationMs / 2);
         int noticedMs = atMs + dice.spread("noticed", 1, 1_500);
         Map<String, Object> table = draft.has("tables")
