@@ -21,7 +21,7 @@ import dsqlsim.measure.internal.counts.Phases;
 import dsqlsim.measure.internal.counts.PoolWaits;
 import dsqlsim.measure.internal.counts.RowConflicts;
 import dsqlsim.measure.internal.counts.Tally;
-import dsqlsim.measure.internal.downtime.AwayPeriods;
+import dsqlsim.measure.internal.downtime.DowntimePeriods;
 import dsqlsim.measure.internal.outage.MeasuredRun;
 import dsqlsim.measure.internal.outage.MeasuredSeries;
 import dsqlsim.measure.internal.outage.RequestRouter;
@@ -511,14 +511,14 @@ public final class Recorder implements Observer {
 
     /** True if every outage of the finished run ended, and every RTO is known. */
     public boolean measuredEveryRecovery() {
-        return AwayPeriods.of(recoveries.outages()).stream().allMatch(each -> Double.isFinite(each.to()))
+        return DowntimePeriods.of(recoveries.outages()).stream().allMatch(each -> Double.isFinite(each.to()))
                 && windows.injections().stream()
                         .allMatch(each -> recoveries.of(each.fault()).doubts().isEmpty());
     }
 
     /** True if an outage of the finished run began or ended in a period that samples stand for. */
     public boolean changedBetweenSamples() {
-        return AwayPeriods.of(recoveries.outages()).stream()
+        return DowntimePeriods.of(recoveries.outages()).stream()
                 .flatMap(each -> Stream.of(each.from(), each.to()))
                 .anyMatch(seconds -> weights.copies((long) (seconds * 1e9)) != 1);
     }

@@ -9,7 +9,7 @@ import dsqlsim.measure.internal.counts.Period;
 import dsqlsim.measure.internal.counts.Phases;
 import dsqlsim.measure.internal.counts.Tally;
 import dsqlsim.measure.internal.counts.Tally.Scope;
-import dsqlsim.measure.internal.downtime.AwayPeriods;
+import dsqlsim.measure.internal.downtime.DowntimePeriods;
 import dsqlsim.measure.internal.downtime.FaultRecovery;
 import dsqlsim.report.Contention;
 import dsqlsim.report.Extent;
@@ -177,7 +177,7 @@ public final class ResultBuilder {
 
     /** Every time for which users of any region were away since the first fault. */
     public List<UsersAway> away() {
-        return AwayPeriods.of(recorder.recoveries.outages());
+        return DowntimePeriods.of(recorder.recoveries.outages());
     }
 
     public List<FailoverGap> failoverGaps() {

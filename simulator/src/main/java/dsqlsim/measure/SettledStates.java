@@ -7,7 +7,7 @@ import dsqlsim.measure.internal.counts.Period;
 import dsqlsim.measure.internal.counts.StateCounts;
 import dsqlsim.measure.internal.counts.StateSlices;
 import dsqlsim.measure.internal.counts.StateSlices.TimeSlice;
-import dsqlsim.measure.internal.downtime.AwayPeriods;
+import dsqlsim.measure.internal.downtime.DowntimePeriods;
 import dsqlsim.report.SettledState;
 import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.SettledState.StateChange;
@@ -61,7 +61,7 @@ final class SettledStates {
     SettledStates(Recorder recorder) {
         this(
                 recorder,
-                AwayPeriods.of(recorder.recoveries.outages()),
+                DowntimePeriods.of(recorder.recoveries.outages()),
                 IntStream.range(0, recorder.plan.workloads().size()).toArray());
     }
 
@@ -110,7 +110,7 @@ final class SettledStates {
 
     /** Returns the states of a workload. If the system as a whole does not settle, the workload is judged alone. */
     List<WorkloadPeriod> periods(int workload) {
-        List<UsersAway> away = AwayPeriods.of(recorder.recoveries.outages(), each -> each.workload() == workload);
+        List<UsersAway> away = DowntimePeriods.of(recorder.recoveries.outages(), each -> each.workload() == workload);
         SettledStates alone = workloads.length == 1 ? this : new SettledStates(recorder, away, workload);
         List<WorkloadPeriod> all = new ArrayList<>();
         all.add(state(PeriodKind.BEFORE, null, new Selection(SettledStatus.SETTLED, before()), workload));

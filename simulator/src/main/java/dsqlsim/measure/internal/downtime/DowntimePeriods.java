@@ -14,14 +14,14 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Merges the outages of all clients into periods without overlap. A period without service and a degraded one stay separate. */
-public final class AwayPeriods {
+public final class DowntimePeriods {
     /** A part of an outage, with the unserved share of its workload's operation. */
     private record WeightedPart(Period period, double share, boolean down) {}
 
     private final RunOutages run;
     private final List<WeightedPart> parts = new ArrayList<>();
 
-    private AwayPeriods(RunOutages run) {
+    private DowntimePeriods(RunOutages run) {
         this.run = run;
     }
 
@@ -30,7 +30,7 @@ public final class AwayPeriods {
     }
 
     public static List<UsersAway> of(RunOutages run, Predicate<SeriesId> counted) {
-        AwayPeriods periods = new AwayPeriods(run);
+        DowntimePeriods periods = new DowntimePeriods(run);
         for (MeasuredSeries region : run.origins()) {
             if (counted.test(region.id())) {
                 periods.add(region, List.of());
