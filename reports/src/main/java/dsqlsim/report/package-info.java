@@ -1,16 +1,75 @@
 /**
- * The results of all commands, and their rendering. This package does not simulate, so it can also show stored results.
- * Despite its name, it also holds the result records and the rules that judge them.
+ * The results of all commands, and their rendering. This package does not simulate, so it can also show stored results. Despite its name,
+ * it also holds the result records and the rules that judge them. Most of its types are released, so it is not split.
  *
- * <ol>
- *   <li><b>Records.</b> {@code RunResult} with its {@code FaultResult}s, {@code Comparison}, {@code AssessmentResult}, {@code RiskResult}
- *       and {@code SweepResult} are the content of the JSON files. {@code ResultJson} reads and writes them.
- *   <li><b>Verdicts.</b> {@code Judge} applies objectives to measurements. An assessment can then qualify its verdict.
- *   <li><b>Words.</b> {@code WorstOutage} and {@code Story} describe an outage, and {@code Figures} formats numbers.
- *       {@code internal.RecoveryPhase} lists the phases of an outage with their parameters, and {@code internal.OutageCause} names its cause.
- *   <li><b>Composition.</b> {@code RunReport}, {@code ComparisonReport}, {@code AssessmentReport} and {@code RiskReport} each build one
- *       {@code ComposedReport} of sentences, tables and pictures.
- *   <li><b>Rendering.</b> {@code TerminalReport}, {@code MarkdownReport} and {@code ReportPage} print it. Pictures are drawn on {@code Svg}.
- * </ol>
+ * <p>A record is the content of a JSON file. A report turns it into one {@code ComposedReport} of sentences, tables and pictures, which a
+ * renderer prints. In each list below, the first file is the place to start.
+ *
+ * <h2>run</h2>
+ *
+ * <ul>
+ *   <li>Records: {@code RunResult}, {@code RunResultBuilder}, {@code RunInputs}, {@code RunEstimate}, {@code Replications},
+ *       {@code DerivedMetrics}, {@code WorkloadResult}, {@code WorkloadPeriod}, {@code PoolSize}, {@code Contention},
+ *       {@code ScalingResult}, {@code CostEstimate}, {@code SafetyResult}, {@code ExpectationResult}, {@code Requirement},
+ *       {@code StatedObjective}, {@code Timeline}, {@code Exemplar}, {@code OutageWithoutFault}.
+ *   <li>Records of one fault: {@code FaultResult}, {@code FaultResultBuilder}, {@code FaultDetail}, {@code Downtime}, {@code Degradation},
+ *       {@code OutageEvidence}, {@code OpenQuestions}, {@code RpoExposure}, {@code MistakeResult}, {@code SettledState}.
+ *   <li>Summary: {@code Summarizer}, {@code SummaryScreen}, {@code Gist}, {@code RunCaveats}, {@code VerdictDoubt},
+ *       {@code AssumedParameters}, {@code ServiceScope}. The values are in {@code Summary}, in {@code internal}.
+ *   <li>Report: {@code RunReport}, {@code FaultReport}, {@code WorkloadReport}, {@code ContentionReport}, {@code ScalingReport},
+ *       {@code StateReport}, {@code StateTable}, {@code StateCards}, {@code ErrorTable}, {@code RunFigures}, {@code ClockFigure},
+ *       {@code OutageParts}, {@code MistakeStory}, {@code ServiceRecovery}, {@code SuspectedPart}, {@code VerdictWords}.
+ *   <li>Page: {@code HtmlReport}, {@code PageChapters}, {@code ChartData}, {@code CoarseTimeline}, {@code Availability}, {@code TimeAway},
+ *       {@code StateLane}.
+ *   <li>Pictures: {@code FailoverPicture}, {@code FailoverSteps}, {@code TopologyPicture}, {@code TopologyMoment}, {@code TimelinePicture},
+ *       {@code ReplicationStrip}, {@code SpaceTimePicture}, {@code MermaidSequence}, {@code AnswerPicture}.
+ * </ul>
+ *
+ * <h2>assess</h2>
+ *
+ * <ul>
+ *   <li>Records: {@code AssessmentResult}, {@code AssessmentStage}, {@code AssessmentAdvice}, {@code BaselineChanges},
+ *       {@code EffectDetail}, {@code CellDrill}.
+ *   <li>Report: {@code AssessmentReport}, {@code AssessmentSections}, {@code FirstPage}, {@code MatrixSections}, {@code MatrixLines},
+ *       {@code FindingSections}, {@code OptionSections}, {@code DrillSections}, {@code CellChange}, {@code AssessmentWords}.
+ *   <li>Pictures: {@code AssessmentPictures}, {@code DowntimePicture}.
+ * </ul>
+ *
+ * <h2>compare and decide</h2>
+ *
+ * <ul>
+ *   <li>Records: {@code Comparison}, {@code ComparisonBuilder}, {@code WorstCase}, {@code WorstCaseBuilder}, {@code CaseFindings}.
+ *   <li>Report: {@code ComparisonReport}, {@code ComparisonSummary}, {@code ComparisonColumns}, {@code DowntimeByFault},
+ *       {@code MissCauses}.
+ *   <li>Pictures: {@code ComparisonPicture}, {@code RtoBars}, {@code SmallMultiples}.
+ * </ul>
+ *
+ * <h2>Other commands</h2>
+ *
+ * <ul>
+ *   <li>{@code diff}, and {@code run --without}: {@code Diff}, {@code DiffReport}, {@code MetricDifference}.
+ *   <li>{@code sweep}: {@code SweepResult}, {@code SweepReport}, {@code SweepPicture}, {@code StudyPlan}, {@code PeriodTable}.
+ *   <li>{@code assumptions --impact}: {@code Impact}, {@code ImpactReport}.
+ *   <li>{@code risk}: {@code RiskResult}, {@code RiskReport}, {@code RiskHeadline}, {@code RiskPage}, {@code RiskPicture}.
+ *   <li>{@code explore --objectives}: {@code SearchResult}.
+ *   <li>{@code drill}: {@code DrillFacts}.
+ *   <li>{@code validate}: {@code ValidationReport}.
+ * </ul>
+ *
+ * <h2>Shared by several commands</h2>
+ *
+ * <ul>
+ *   <li>Verdicts: {@code Judge}, {@code Verdict}, {@code Ruling}, {@code VerdictReasons}, {@code MeasuredRange}, {@code RunShare},
+ *       {@code RunStatus}, {@code PassStatus}.
+ *   <li>Figures: {@code WorstOutage}, {@code Extent}, {@code ServiceReturn}, {@code DataLoss}, {@code FigureOverRuns}, {@code RowSize}.
+ *   <li>Words: {@code Story}, {@code Figures}, {@code FailureTitles}, {@code DatabaseName}, {@code DegradationLabel}. In {@code internal},
+ *       {@code RecoveryPhase} lists the phases of an outage with their parameters, and {@code OutageCause} names its cause.
+ *   <li>Composition: {@code ComposedReport}, {@code ReportTable}, {@code Headline}.
+ *   <li>Renderers: {@code ReportFormat}, {@code TerminalReport}, {@code MarkdownReport}, {@code ReportPage}, {@code JUnitReport},
+ *       {@code ResultJson}.
+ *   <li>Terminal layout: {@code Screen}, {@code TextTable}, {@code SideBySide}, {@code Ink}.
+ *   <li>Drawing: {@code Svg}, {@code Plot}, {@code Scale}, {@code BarChart}, {@code AnswerCanvas}, {@code FontOutlines}.
+ *   <li>Utilities: {@code FileOutput}, {@code Resources}, {@code Frozen}.
+ * </ul>
  */
 package dsqlsim.report;

@@ -1,9 +1,15 @@
 /**
  * The measurements of a run. {@link dsqlsim.measure.Recorder} observes the run, and {@link dsqlsim.measure.ResultBuilder} and
- * {@link dsqlsim.measure.Measures} report on it.
+ * {@link dsqlsim.measure.Measures} report on it. {@link dsqlsim.measure.MetricCatalog} lists the metrics. Each layer below uses only the
+ * earlier ones.
  *
- * <p>One pipeline measures downtime. "One outage through the sources" in docs/contributors/ARCHITECTURE.md follows it. {@code OutageRules}
- * holds its thresholds, and docs/reference/results.md states them for users. {@code RequestsBeforeFaults} finds outages where no
- * baseline exists. {@link dsqlsim.measure.internal.RequestLog} feeds the pipeline with requests that no simulated client sent.
+ * <ol>
+ *   <li>{@link dsqlsim.measure.internal.counts counts} counts transactions, latencies and events by phase.
+ *   <li>{@link dsqlsim.measure.internal.outage outage} finds the periods in which requests were not served.
+ *   <li>{@link dsqlsim.measure.internal.downtime downtime} charges those outages to faults, and judges and explains them.
+ * </ol>
+ *
+ * <p>"One outage through the sources" in docs/contributors/ARCHITECTURE.md follows this pipeline.
+ * {@link dsqlsim.measure.internal.RequestLog} feeds it with requests that no simulated client sent.
  */
 package dsqlsim.measure;

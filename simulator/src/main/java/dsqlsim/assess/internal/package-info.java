@@ -1,20 +1,17 @@
 /**
- * The assessment of a system against its objectives. {@link dsqlsim.assess.internal.Assessor} is the entry point.
+ * The assessment of a system against its objectives. {@link dsqlsim.assess.internal.Assessor} is the entry point. Each layer below uses
+ * only the earlier ones.
  *
  * <ol>
- *   <li>{@code SystemFile} is the user's file, or a changed copy of it. {@code Refit} moves it to another architecture.
- *   <li>{@code StandardFailures} and {@code FileFault} list the rows of the matrix, each with its targets.
- *   <li>{@code CellScenario} writes the scenario of one target. {@code CellRun} gives it to the engine in
- *       {@code dsqlsim.failure.internal}, and returns a {@code CellMeasurement}. {@code Trials} asks the engine for a verdict or a
- *       screening, and never simulates one scenario twice. {@code RowTrial} adds the range, and tests each assumed {@code UserFact}.
- *   <li>Each {@code Remedy} of {@code Remedies} proposes changes for a {@code Symptom}. {@code CauseSearch} groups symptoms by the changes
- *       that remove them, and a {@code RealSetting} names their cause. {@code RemedySearch} tests each change for its {@code SideEffects}.
- *   <li>{@code OptionSearch} compares whole options. {@code ArchitectureMoves} proposes other architectures, and {@code RemedyCombination}
- *       adds remedies until no miss is left.
- *   <li>{@code TimerMargins} chooses unpublished timers, and {@code MarginSearch} raises them until an objective is missed.
+ *   <li>{@link dsqlsim.assess.internal.matrix matrix} runs each failure on a system, and finds the symptoms of its misses.
+ *   <li>{@link dsqlsim.assess.internal.remedy remedy} is the catalogue of changes that can remove a symptom.
+ *   <li>{@link dsqlsim.assess.internal.advice advice} tests those changes, and combines them into options.
  * </ol>
  *
- * <p>Every run is a function of its scenario text, and every decision is a function of runs. Threads, workers and resuming therefore
- * cannot change a result. Only {@code SharedRunner} and {@code AssessmentFolder} use threads, files or Jackson.
+ * <p>This package runs the stages and builds the result. {@code Advisor} asks for the advice, {@code AssessmentDraft} collects the records,
+ * and {@code AssessmentDrills} adds the drills.
+ *
+ * <p>Every run is a function of its scenario text, and every decision is a function of runs. Threads, workers and resuming therefore cannot
+ * change a result. Only {@code SharedRunner} and {@code AssessmentFolder} start threads, use files, or read and write JSON.
  */
 package dsqlsim.assess.internal;

@@ -1,2 +1,5 @@
-/** Reads the formats of a log as one stream of entries, and applies DSQL's SQL rules and its commit rule to them. It is not part of the API. */
+/**
+ * Reads migration files, and applies DSQL's SQL rules and its commit rule to logged transactions. Neither this package nor those below it
+ * are API.
+ */
 package dsqlsim.pgbench.internal;

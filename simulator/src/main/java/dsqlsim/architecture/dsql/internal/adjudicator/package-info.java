@@ -1,0 +1,36 @@
+/**
+ * Adjudicators decide commits by optimistic concurrency control, and assign commit timestamps. Each shard has one leader and several
+ * standbys. Start at {@code Adjudicator} for the node, {@code Certifier} for a commit, or {@code Election} for a failover.
+ *
+ * <ul>
+ *   <li><b>Election.</b> {@code Leadership} is the state machine. A standby's {@code Election} begins with a {@code PreVote}.
+ *       {@code Succession} orders the regions that may replace a failed one, and {@code LeaderReplacement} replaces a drained leader.
+ *   <li><b>One term.</b> {@code Leader} replicates its log through {@code Followers}, with one {@code FollowerProgress} for each replica.
+ *       {@code Lease}, {@code ClosedTimestamps} and {@code ClockLead} bound its timestamps. {@code Acknowledgements} implements commit
+ *       wait. {@code LeadershipTransfer} and {@code TransferTarget} move the shard to a standby.
+ *   <li><b>Conflicts.</b> {@code Certifier} answers each {@code CommitRequest} with a {@code CommitOutcome}. {@code ConflictCheck} compares
+ *       the request with the {@code CommittedClaims}, which are stored in {@code ConflictTable}s, and finds the winner in
+ *       {@code RecentClaims}. {@code ConflictRules} holds the invariants. {@code GivenVerdicts} answers resent requests.
+ *   <li><b>Commits across shards.</b> {@code Coordination} collects the votes. Each voter keeps a {@code Reservation} in its
+ *       {@code Reservations}, for the {@code ReservationTime}.
+ *   <li><b>Shard splits.</b> {@code ChildSplit} is the new shard's side, and {@code ParentSplit} the parent's. {@code Ownership} restricts
+ *       a leader to its own rows.
+ * </ul>
+ *
+ * <h2>Messages</h2>
+ *
+ * <ul>
+ *   <li>Query processors: receives {@code Certify}. Sends {@code CommitVerdict} and {@code ShardMapNews}.
+ *   <li>Journal replicas, for replication: sends {@code Append}, {@code KeepAlive}, {@code Promise} and {@code PeerConfirmation}. Receives
+ *       {@code Appended} and {@code KeepAliveDone}. A {@code Detour} tests an indirect path to a replica.
+ *   <li>Journal replicas, for an election: sends {@code PreVoteRequest}, {@code Candidacy} and {@code Adopt}. Receives
+ *       {@code PreVoteReply}, {@code Grant}, {@code Refusal}, {@code Adopted} and {@code Learned}.
+ *   <li>Other adjudicators: sends and receives {@code Vote}, {@code GoAhead}, {@code ReleaseReservation}, {@code LeaderHeard},
+ *       {@code HandOver} and {@code SplitRequest}.
+ *   <li>Crossbars: receives {@code Release}. After a gap, sends {@code Resync} and receives {@code Replay}.
+ *   <li>Control plane: receives {@code HandOver} and {@code DrainNews}. Sends a {@code Complaint} about a late replica.
+ * </ul>
+ *
+ * <p>This package declares {@code CommitMessages}, {@code ElectionMessages} and {@code SplitMessages}.
+ */
+package dsqlsim.architecture.dsql.internal.adjudicator;

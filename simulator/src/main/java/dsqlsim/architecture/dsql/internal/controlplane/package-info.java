@@ -1,0 +1,32 @@
+/**
+ * Each region's control plane evicts and readmits regions, drains degraded nodes and zones, and carries out storage splits. Start at
+ * {@code ControlPlane} for the loss of a region, or {@code HealthMonitor} for a gray failure.
+ *
+ * <ul>
+ *   <li><b>Eviction.</b> {@code ControlPlane} detects failures, and runs each {@code MembershipVote}. {@code Peers} is its view of the
+ *       other regions. {@code OpenProposal} keeps three peers from evicting two. {@code MembershipReports} informs observers.
+ *   <li><b>Return.</b> {@code Readmission} decides when a region is a member again, after its {@code Probation}. {@code LeaderFailback}
+ *       returns leadership to it.
+ *   <li><b>Diagnosis.</b> {@code HealthMonitor} wakes when a node complains. Its {@code Survey} collects {@code Observations}, and a
+ *       {@code HealthDiagnosis} names each suspected {@code ClusterPart}. {@code HealthRules} holds the parameters. {@code ServiceMeter}
+ *       counts unserved transactions, without which a bad network evicts no region.
+ *   <li><b>Draining.</b> A {@code Suspicion} adds up the evidence, and {@code TakeoverCheck} checks that the rest of the cluster can do the
+ *       work. {@code Drains} lists the drained parts for endpoints, hosts and journals.
+ *   <li><b>Storage splits.</b> {@code StorageCoordinator} has new replicas restored, publishes the map, and narrows the old owners.
+ * </ul>
+ *
+ * <h2>Messages</h2>
+ *
+ * <ul>
+ *   <li>Other control planes: sends and receives {@code Heartbeat}, {@code Proposal}, {@code PassedOver} and {@code Decision}.
+ *   <li>All nodes: sends {@code MembershipNews}, and receives {@code Complaint}. A {@code HealthProbe} travels through several nodes and
+ *       returns.
+ *   <li>The endpoint, query processors, journal replicas and standbys: sends {@code DrainNews}.
+ *   <li>Query processors: sends {@code ServeNews} and {@code MapNews}. Receives {@code MapLearned}.
+ *   <li>Adjudicators: sends {@code HandOver}.
+ *   <li>Storage: sends {@code RestoreRows} and {@code MapNews}. Receives {@code RestoreProgress} and {@code MapLearned}.
+ * </ul>
+ *
+ * <p>This package declares {@code MembershipMessages} and {@code HealthMessages}.
+ */
+package dsqlsim.architecture.dsql.internal.controlplane;

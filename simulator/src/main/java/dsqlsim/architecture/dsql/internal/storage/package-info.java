@@ -1,0 +1,25 @@
+/**
+ * Storage applies the merged stream, and serves snapshot reads. Start at {@code StorageReplica}.
+ *
+ * <ul>
+ *   <li>{@code StorageReplica} holds {@code ParkedReads} until it has all commits up to their start timestamp. In a scale model,
+ *       {@code SparseWatermark} supplies that time between heartbeats.
+ *   <li>{@code PartitionHistory} and {@code StoredRows} hold the row versions.
+ *   <li>{@code StorageReplacement} rebuilds a failed replica on a new host, from the {@code Archive}.
+ *   <li>{@code StorageCatalog} accepts each {@code StorageChange}, and holds the published {@code PartitionMap} of each region. A map gives
+ *       each partition its {@code RowRange} and its replicas. The control plane's {@code StorageCoordinator} carries out the change.
+ *   <li>{@code OwnedRows} is a replica's view of the map, and redirects reads of moved rows. {@code StorageRules} holds the invariants that
+ *       span nodes.
+ * </ul>
+ *
+ * <h2>Messages</h2>
+ *
+ * <ul>
+ *   <li>Query processors: receives {@code Read}. Sends {@code ReadDone}, or {@code RowMoved} after a split.
+ *   <li>Crossbars: receives {@code Release}. After a gap, sends {@code Resync} and receives {@code Replay}.
+ *   <li>Control plane: receives {@code RestoreRows} and {@code MapNews}. Sends {@code RestoreProgress} and {@code MapLearned}.
+ * </ul>
+ *
+ * <p>This package declares {@code PartitionMessages}.
+ */
+package dsqlsim.architecture.dsql.internal.storage;
