@@ -1,5 +1,8 @@
 package dsqlsim.cli;
 
+import static dsqlsim.cli.CompatibilityChecks.keepsKeys;
+import static dsqlsim.cli.CompatibilityChecks.printOk;
+import static dsqlsim.cli.CompatibilityChecks.words;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,7 +21,6 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,6 +62,9 @@ class CompatibilityTest {
     /** This sample holds only what its release added, so {@link #releases} omits it. */
     private static Release eighth;
 
+    /** This sample also holds only additions. {@link NinthReleaseTest} checks its results, folders and program. */
+    private static Release ninth;
+
     @BeforeAll
     static void unpack() throws IOException {
         session = new CommandSession();
@@ -73,6 +78,7 @@ class CompatibilityTest {
                 Release.SIXTH, folder, CommandSession.FOLDER.getFileName().toString());
         seventh = new Release(Release.SEVENTH, folder);
         eighth = new Release(Release.EIGHTH, folder);
+        ninth = new Release(Release.NINTH, folder);
         for (Release each : releases()) {
             assertThat(each.file("scenario.yaml")).hasSameBinaryContentAs(sixth.file("scenario.yaml"));
         }
@@ -124,9 +130,22 @@ class CompatibilityTest {
     @ParameterizedTest
     @MethodSource("releases")
     void commandsFlagsAndSettingsExist(Release release) throws IOException {
+        commandsAndFlagsExist(release.lines("commands.txt"));
+        assertThat(Ledger.ids()).containsAll(release.lines("settings.txt"));
+    }
+
+    @Test
+    void addedFlagsAndSettingsExist() throws IOException {
+        commandsAndFlagsExist(ninth.lines("flags.txt"));
+        assertThat(Ledger.ids()).containsAll(ninth.lines("settings.txt"));
+        keysAddedToResultsAreOptional(ninth);
+    }
+
+    /** Each line names a command and its flags. */
+    private static void commandsAndFlagsExist(List<String> lines) {
         PrintWriter ignored = new PrintWriter(Writer.nullWriter());
         CommandLine root = Main.commandLine(ignored, ignored);
-        for (String line : release.lines("commands.txt")) {
+        for (String line : lines) {
             if (line.startsWith("serve ")) {
                 continue; // ReleasedInterfaceTest checks these flags.
             }
@@ -140,7 +159,6 @@ class CompatibilityTest {
                 }
             }
         }
-        assertThat(Ledger.ids()).containsAll(release.lines("settings.txt"));
     }
 
     @Test
@@ -251,7 +269,10 @@ class CompatibilityTest {
             })
     void schemasKeepEveryListedValue(String format) throws IOException {
         String file = "schemas/" + format + ".schema.json";
-        Release latest = Files.exists(eighth.file(file)) ? eighth : seventh;
+        Release latest = Stream.of(ninth, eighth, seventh)
+                .filter(each -> Files.exists(each.file(file)))
+                .findFirst()
+                .orElseThrow();
         assertThat(schema(format).keySet()).containsAll(schema(latest, format).keySet());
         assertThat(JsonKeys.listedValues(JsonKeys.read(sixth.file(format + ".schema.json"))))
                 .containsAll(JsonKeys.listedValues(JsonKeys.read(latest.file(file))));
@@ -756,30 +777,6 @@ class CompatibilityTest {
                         && each.getReturnType().getName().equals("dsqlsim.kit.Outcome"));
     }
 
-    /** Runs programs in the folder of a release. Each must print "ok". */
-    private static void printOk(Release release, String... sources) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                SourcePrograms.class.getName()));
-        command.addAll(List.of(sources));
-        Path output = release.file("programs.out");
-        Process process = new ProcessBuilder(command)
-                .directory(release.file("").toFile())
-                .redirectOutput(output.toFile())
-                .redirectErrorStream(true)
-                .start();
-        try {
-            assertThat(process.waitFor()).as(Files.readString(output)).isZero();
-        } finally {
-            process.destroyForcibly();
-        }
-        assertThat(Files.readAllLines(output)).hasSize(sources.length).containsOnly("ok");
-    }
-
     private static double firstMean(Release release, String file) throws IOException {
         return JsonKeys.read(release.file(file))
                 .at("/points/0/scalars")
@@ -803,31 +800,11 @@ class CompatibilityTest {
         return JsonKeys.ofSchema(JsonKeys.read(release.file("schemas/" + format + ".schema.json")));
     }
 
-    /** A list that the released file fills must still have entries. The caller must show why each list in {@code emptied} has none. */
-    private static void keepsKeys(Release release, String released, String current, String... emptied)
-            throws IOException {
-        var missing = JsonKeys.ofDocument(release.file(released));
-        assertThat(missing).isNotEmpty();
-        missing.removeAll(List.of(emptied));
-        missing.removeAll(JsonKeys.ofDocument(sixth.file(current)));
-        assertThat(missing)
-                .as("keys of %s that are no longer written, and lists ([]) that are now empty", released)
-                .isEmpty();
-    }
-
-    /** Runs a command line whose arguments are separated by single spaces. */
     private static Outcome run(String line) throws IOException {
-        return session.run(List.of(line.split(" ", -1)));
+        return CompatibilityChecks.run(session, line);
     }
 
     private static String succeeds(String line) throws IOException {
-        Outcome outcome = run(line);
-        assertThat(outcome.status()).as("%s: %s", line, outcome.beside()).isZero();
-        return words(outcome);
-    }
-
-    /** Joins both output streams and undoes line wrapping. */
-    private static String words(Outcome outcome) {
-        return (outcome.printed() + " " + outcome.beside()).replaceAll("\\s+", " ");
+        return CompatibilityChecks.succeeds(session, line);
     }
 }

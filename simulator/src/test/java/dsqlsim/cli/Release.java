@@ -20,6 +20,7 @@ final class Release {
     static final String SIXTH = "279a7f92";
     static final String SEVENTH = "b5046f22";
     static final String EIGHTH = "84e18d67";
+    static final String NINTH = "b694b56c";
 
     private final String commit;
     private final Path folder;
