@@ -5,12 +5,15 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.TreeMultimap;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,6 +25,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +46,14 @@ class ArchitectureTest {
 
     /** By package: the others of ours that it may use, each with the types that it may use; none: all. */
     private static final Map<String, Map<String, Set<String>>> MAY_USE = table();
+
+    /** A package that is split into layers, and its layers: {@code | `measure.internal` | `counts` < `outage` |}. */
+    private static final Pattern LAYER_ROW =
+            Pattern.compile("^\\| `(\\w+\\.internal)` \\| ([^|]*) \\|$", Pattern.MULTILINE);
+
+    private static final Pattern LAYER = Pattern.compile("dsqlsim\\.(assess|measure|pgbench|explore)\\.internal\\..+");
+    private static final Pattern IMPORT =
+            Pattern.compile("^import (?:static )?(dsqlsim[a-z.]*)\\.[A-Z]", Pattern.MULTILINE);
 
     private static Map<String, Map<String, Set<String>>> table() {
         Map<String, Map<String, Set<String>>> table = new TreeMap<>();
@@ -106,6 +119,79 @@ class ArchitectureTest {
         Set<String> types = MAY_USE.getOrDefault(from, Map.of()).get(to);
         return types != null
                 && (types.isEmpty() || types.contains(outermost(target)) || types.contains(target.getSimpleName()));
+    }
+
+    /** Checks the bytecode and the imports, because the compiler inlines constants. */
+    @Test
+    void aLayerUsesOnlyLowerLayers() throws IOException {
+        Set<String> wrong = new TreeSet<>();
+        Set<String> layers = new TreeSet<>();
+        SetMultimap<String, String> lower = lowerLayers();
+        packageDependencies().forEach((from, to) -> {
+            if (LAYER.matcher(from).matches()) {
+                layers.add(from);
+                if (LAYER.matcher(to).matches()
+                        && !from.equals(to)
+                        && !lower.get(from).contains(to)) {
+                    wrong.add(from + " uses " + to);
+                }
+            }
+        });
+        assertThat(wrong).isEmpty();
+        assertThat(layers).isEqualTo(layerRows().stream().flatMap(List::stream).collect(Collectors.toSet()));
+    }
+
+    private static SetMultimap<String, String> lowerLayers() {
+        SetMultimap<String, String> lower = TreeMultimap.create();
+        for (List<String> row : layerRows()) {
+            for (int i = 0; i < row.size(); i++) {
+                lower.putAll(row.get(i), row.subList(0, i));
+            }
+        }
+        return lower;
+    }
+
+    /** Returns the packages in each row of the table of layers, with the lowest first. */
+    private static List<List<String>> layerRows() {
+        return LAYER_ROW
+                .matcher(text("../docs/contributors/ARCHITECTURE.md"))
+                .results()
+                .map(row -> Stream.of(row.group(2).replace("`", "").split(" < "))
+                        .map(layer -> "dsqlsim." + row.group(1) + "." + layer)
+                        .toList())
+                .toList();
+    }
+
+    /** Returns the packages that each package uses or imports. */
+    private static SetMultimap<String, String> packageDependencies() throws IOException {
+        SetMultimap<String, String> used = TreeMultimap.create();
+        for (JavaClass type : CODE) {
+            for (Dependency each : type.getDirectDependenciesFromSelf()) {
+                used.put(
+                        type.getPackageName(),
+                        each.getTargetClass().getBaseComponentType().getPackageName());
+            }
+        }
+        Path sources = Path.of("src/main/java");
+        try (Stream<Path> files = Files.walk(sources)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String from = sources.relativize(file.getParent()).toString().replace(File.separatorChar, '.');
+                IMPORT.matcher(Files.readString(file)).results().forEach(each -> used.put(from, each.group(1)));
+            }
+        }
+        return used;
+    }
+
+    /** The components' types are public only for each other. Other packages reach DSQL through {@code Architecture}. */
+    @Test
+    void onlyDsqlUsesItsComponents() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("dsqlsim.architecture.dsql..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("dsqlsim.architecture.dsql.internal..")
+                .check(CODE);
     }
 
     /** What is shared by all designs is beside them, so each can be judged, and deleted, alone. */
