@@ -5,6 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Multimaps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.TreeMultimap;
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -52,8 +53,13 @@ class ArchitectureTest {
             Pattern.compile("^\\| `(\\w+\\.internal)` \\| ([^|]*) \\|$", Pattern.MULTILINE);
 
     private static final Pattern LAYER = Pattern.compile("dsqlsim\\.(assess|measure|pgbench|explore)\\.internal\\..+");
-    private static final Pattern IMPORT =
-            Pattern.compile("^import (?:static )?(dsqlsim[a-z.]*)\\.[A-Z]", Pattern.MULTILINE);
+
+    /** Matches a comment, or a qualified name outside comments. Group 1 is the package of the name. */
+    private static final Pattern QUALIFIED_NAME =
+            Pattern.compile("(?m)^\\s*(?:/?\\*|//).*|\\b(dsqlsim[a-z.]*)\\.[A-Z]");
+
+    /** By package, the packages that it uses. The sources count too, because the compiler inlines constants. */
+    private static final SetMultimap<String, String> USES = packageDependencies();
 
     private static Map<String, Map<String, Set<String>>> table() {
         Map<String, Map<String, Set<String>>> table = new TreeMap<>();
@@ -121,13 +127,12 @@ class ArchitectureTest {
                 && (types.isEmpty() || types.contains(outermost(target)) || types.contains(target.getSimpleName()));
     }
 
-    /** Checks the bytecode and the imports, because the compiler inlines constants. */
     @Test
-    void aLayerUsesOnlyLowerLayers() throws IOException {
+    void aLayerUsesOnlyLowerLayers() {
         Set<String> wrong = new TreeSet<>();
         Set<String> layers = new TreeSet<>();
         SetMultimap<String, String> lower = lowerLayers();
-        packageDependencies().forEach((from, to) -> {
+        USES.forEach((from, to) -> {
             if (LAYER.matcher(from).matches()) {
                 layers.add(from);
                 if (LAYER.matcher(to).matches()
@@ -162,8 +167,7 @@ class ArchitectureTest {
                 .toList();
     }
 
-    /** Returns the packages that each package uses or imports. */
-    private static SetMultimap<String, String> packageDependencies() throws IOException {
+    private static SetMultimap<String, String> packageDependencies() {
         SetMultimap<String, String> used = TreeMultimap.create();
         for (JavaClass type : CODE) {
             for (Dependency each : type.getDirectDependenciesFromSelf()) {
@@ -176,8 +180,14 @@ class ArchitectureTest {
         try (Stream<Path> files = Files.walk(sources)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String from = sources.relativize(file.getParent()).toString().replace(File.separatorChar, '.');
-                IMPORT.matcher(Files.readString(file)).results().forEach(each -> used.put(from, each.group(1)));
+                QUALIFIED_NAME
+                        .matcher(Files.readString(file))
+                        .results()
+                        .filter(each -> each.group(1) != null)
+                        .forEach(each -> used.put(from, each.group(1)));
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return used;
     }
@@ -185,13 +195,15 @@ class ArchitectureTest {
     /** The components' types are public only for each other. Other packages reach DSQL through {@code Architecture}. */
     @Test
     void onlyDsqlUsesItsComponents() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackage("dsqlsim.architecture.dsql..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("dsqlsim.architecture.dsql.internal..")
-                .check(CODE);
+        assertThat(usersOf("dsqlsim.architecture.dsql.internal"))
+                .isNotEmpty()
+                .allMatch(each -> each.startsWith("dsqlsim.architecture.dsql"));
+    }
+
+    /** Returns the packages that use a package or its subpackages. */
+    private static Set<String> usersOf(String name) {
+        return Multimaps.filterValues(USES, each -> (each + ".").startsWith(name + "."))
+                .keySet();
     }
 
     /** What is shared by all designs is beside them, so each can be judged, and deleted, alone. */
@@ -206,13 +218,10 @@ class ArchitectureTest {
     /** Designs use what engines share; what all designs have in common does not. */
     @Test
     void whatAllDesignsShareKnowsNoEngine() {
-        noClasses()
-                .that()
-                .resideInAnyPackage("dsqlsim.architecture", "dsqlsim.architecture.dsql..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("dsqlsim.engine..")
-                .check(CODE);
+        assertThat(usersOf("dsqlsim.engine"))
+                .isNotEmpty()
+                .doesNotContain("dsqlsim.architecture")
+                .noneMatch(each -> each.startsWith("dsqlsim.architecture.dsql"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dsqlsim;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -8,10 +9,23 @@ import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import com.tngtech.archunit.core.domain.JavaParameterizedType;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dsqlsim.architecture.dsql.internal.cluster.DsqlNode;
+import dsqlsim.explore.Budget;
+import dsqlsim.explore.Exploration;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.testing.Campaign;
+import dsqlsim.trace.Tracer;
 import dsqlsim.world.Message;
+import dsqlsim.world.World;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,42 +36,99 @@ import org.junit.jupiter.api.Test;
 /** The lists in the package documentation are complete. {@link ReadingOrderTest} checks that every listed name exists. */
 class PackageMapTest {
     private static final String COMPONENTS = "dsqlsim.architecture.dsql.internal";
+    private static final String REGION_LOSS = """
+            dsqlsim: 1
+            duration: 8s
+            warmup: 0s
+            topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2, shards: 2}
+            workload: [{name: orders, region: us-east-1, arrivals: 10/s, transactions: {reads: 1, writes: 2}, keys: {space: 100}}]
+            faults: [{at: 1s, region-outage: us-east-2}]
+            """;
 
+    /** The messages that the documentation of a component must list in the section "Sends" or "Receives". */
+    private static final class MessageUses implements Tracer {
+        private record Use(String component, String section, String message) {}
+
+        private final Set<Use> uses = new LinkedHashSet<>();
+
+        void add(String component, String section, String message) {
+            if (component.startsWith(COMPONENTS)) {
+                uses.add(new Use(component, section, message));
+            }
+        }
+
+        List<Use> unlisted() throws IOException {
+            List<Use> unlisted = new ArrayList<>();
+            for (Use use : uses) {
+                String text =
+                        documentation(Path.of("src/main/java", use.component().replace('.', '/')));
+                if (Stream.of(text.split("<h2>", -1))
+                        .noneMatch(section -> section.startsWith(use.section()) && lists(section, use.message()))) {
+                    unlisted.add(use);
+                }
+            }
+            return unlisted;
+        }
+
+        @Override
+        public void delivered(Message<?> message) {
+            String name = message.getClass().getSimpleName();
+            add(message.sender().getClass().getPackageName(), "Sends", name);
+            add(message.receiver().getClass().getPackageName(), "Receives", name);
+        }
+
+        @Override
+        public void attach(World world, Labels labels) {}
+
+        @Override
+        public void sent(Message<?> message, long departAt) {}
+
+        @Override
+        public void held(Message<?> message) {}
+
+        @Override
+        public void lost(Message<?> message) {}
+    }
+
+    /** A message's superclass has the type of its receiver as its argument. */
     @Test
     @Tag("slow")
-    void eachComponentListsTheMessagesThatItSendsAndReceives() throws IOException {
+    void eachComponentListsTheMessagesThatItCreatesOrHandles() throws IOException {
         JavaClasses code = new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
                 .importPackages(COMPONENTS);
-        List<JavaClass> messages =
-                code.stream().filter(each -> each.isAssignableTo(Message.class)).toList();
-        assertThat(messages).hasSizeGreaterThan(40);
-        Set<String> missing = new TreeSet<>();
-        for (JavaClass message : messages) {
-            for (String component : sendersAndReceiver(message)) {
-                if (!lists(Path.of("src/main/java", component.replace('.', '/')), message.getSimpleName())) {
-                    missing.add(component + " omits " + message.getSimpleName());
+        MessageUses found = new MessageUses();
+        for (JavaClass message : code.that(assignableTo(Message.class))) {
+            for (JavaConstructorCall call : message.getConstructorCallsToSelf()) {
+                found.add(call.getOriginOwner().getPackageName(), "Sends", message.getSimpleName());
+            }
+            if (message.getSuperclass().orElseThrow() instanceof JavaParameterizedType parent) {
+                JavaClass receiver = parent.getActualTypeArguments().get(0).toErasure();
+                if (!receiver.isEquivalentTo(DsqlNode.class)) {
+                    found.add(receiver.getPackageName(), "Receives", message.getSimpleName());
                 }
             }
         }
-        assertThat(missing).isEmpty();
+        assertThat(found.uses).hasSizeGreaterThan(80);
+        assertThat(found.unlisted()).isEmpty();
     }
 
-    /** Returns the packages that create a message, and the package of its receiver, which is the type argument of its superclass. */
-    private static Set<String> sendersAndReceiver(JavaClass message) {
-        Set<String> packages = new TreeSet<>();
-        for (JavaConstructorCall call : message.getConstructorCallsToSelf()) {
-            packages.add(call.getOriginOwner().getPackageName());
+    /** Only a run shows which components receive a message for any {@link DsqlNode}, and which forward a message. */
+    @Test
+    @Tag("campaign")
+    void eachComponentListsTheMessagesOfTracedRuns() throws IOException, InvalidScenario {
+        List<String> scenarios = new ArrayList<>(List.of(REGION_LOSS));
+        for (int number = 0; number < Campaign.size(0, 40); number++) {
+            scenarios.add(Exploration.drawn(1, number, Budget.ANY));
         }
-        if (message.getSuperclass().orElseThrow() instanceof JavaParameterizedType parent) {
-            JavaClass receiver = parent.getActualTypeArguments().get(0).toErasure();
-            // The type DsqlNode does not say which components receive the message.
-            if (!receiver.getSimpleName().equals("DsqlNode")) {
-                packages.add(receiver.getPackageName());
-            }
+        MessageUses found = new MessageUses();
+        Options traced = Options.STANDARD.withoutControlRuns().tracing(List.of(found));
+        for (String text : scenarios) {
+            Scenario scenario = ScenarioReader.read("traced.yaml", text, List.of());
+            Experiment.run(scenario, scenario.topology().design(), scenario.seed(), traced);
         }
-        packages.removeIf(each -> !each.startsWith(COMPONENTS));
-        return packages;
+        assertThat(found.uses).extracting(MessageUses.Use::message).contains("MembershipNews", "HealthProbe");
+        assertThat(found.unlisted()).isEmpty();
     }
 
     @Test
@@ -67,7 +138,7 @@ class PackageMapTest {
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String type = file.getFileName().toString().replace(".java", "");
-                if (!lists(folder, type)) {
+                if (!lists(documentation(folder), type)) {
                     missing.add(type);
                 }
             }
@@ -75,7 +146,11 @@ class PackageMapTest {
         assertThat(missing).containsExactly("package-info");
     }
 
-    private static boolean lists(Path folder, String type) throws IOException {
-        return Files.readString(folder.resolve("package-info.java")).contains("{@code " + type + "}");
+    private static String documentation(Path folder) throws IOException {
+        return Files.readString(folder.resolve("package-info.java"));
+    }
+
+    private static boolean lists(String documentation, String type) {
+        return documentation.contains("{@code " + type + "}");
     }
 }

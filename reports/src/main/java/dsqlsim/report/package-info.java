@@ -11,7 +11,7 @@
  *   <li>Records: {@code RunResult}, {@code RunResultBuilder}, {@code RunInputs}, {@code RunEstimate}, {@code Replications},
  *       {@code DerivedMetrics}, {@code WorkloadResult}, {@code WorkloadPeriod}, {@code PoolSize}, {@code Contention},
  *       {@code ScalingResult}, {@code CostEstimate}, {@code SafetyResult}, {@code ExpectationResult}, {@code Requirement},
- *       {@code StatedObjective}, {@code Timeline}, {@code Exemplar}, {@code OutageWithoutFault}.
+ *       {@code Timeline}, {@code Exemplar}, {@code OutageWithoutFault}.
  *   <li>Records of one fault: {@code FaultResult}, {@code FaultResultBuilder}, {@code FaultDetail}, {@code Downtime}, {@code Degradation},
  *       {@code OutageEvidence}, {@code OpenQuestions}, {@code RpoExposure}, {@code MistakeResult}, {@code SettledState}.
  *   <li>Summary: {@code Summarizer}, {@code SummaryScreen}, {@code Gist}, {@code RunCaveats}, {@code VerdictDoubt},
@@ -47,7 +47,7 @@
  * <h2>Other commands</h2>
  *
  * <ul>
- *   <li>{@code diff}, and {@code run --without}: {@code Diff}, {@code DiffReport}, {@code MetricDifference}.
+ *   <li>{@code diff}, and {@code run --without}: {@code Diff}, {@code DiffReport}.
  *   <li>{@code sweep}: {@code SweepResult}, {@code SweepReport}, {@code SweepPicture}, {@code StudyPlan}, {@code PeriodTable}.
  *   <li>{@code assumptions --impact}: {@code Impact}, {@code ImpactReport}.
  *   <li>{@code risk}: {@code RiskResult}, {@code RiskReport}, {@code RiskHeadline}, {@code RiskPage}, {@code RiskPicture}.
@@ -59,9 +59,11 @@
  * <h2>Shared by several commands</h2>
  *
  * <ul>
- *   <li>Verdicts: {@code Judge}, {@code Verdict}, {@code Ruling}, {@code VerdictReasons}, {@code MeasuredRange}, {@code RunShare},
- *       {@code RunStatus}, {@code PassStatus}.
- *   <li>Figures: {@code WorstOutage}, {@code Extent}, {@code ServiceReturn}, {@code DataLoss}, {@code FigureOverRuns}, {@code RowSize}.
+ *   <li>Verdicts: {@code Judge}, {@code Verdict}, {@code StatedObjective}, {@code Ruling}, {@code VerdictReasons}, {@code MeasuredRange},
+ *       {@code RunShare}, {@code RunStatus}, {@code PassStatus}. After the judge, {@code QualifiedVerdicts} and {@code FaultDeadlines} can
+ *       lower the verdict of a run, and {@code TargetTrial} that of an assessment. All three are in the simulator.
+ *   <li>Figures: {@code WorstOutage}, {@code Extent}, {@code ServiceReturn}, {@code DataLoss}, {@code FigureOverRuns},
+ *       {@code MetricDifference}, {@code RowSize}.
  *   <li>Words: {@code Story}, {@code Figures}, {@code FailureTitles}, {@code DatabaseName}, {@code DegradationLabel}. In {@code internal},
  *       {@code RecoveryPhase} lists the phases of an outage with their parameters, and {@code OutageCause} names its cause.
  *   <li>Composition: {@code ComposedReport}, {@code ReportTable}, {@code Headline}.

@@ -1,6 +1,6 @@
 /**
  * Randomized testing of the protocol, and the search for failures that miss a user's objectives. {@code Exploration} runs a {@code Request}
- * of either kind. Each layer below uses only the earlier ones.
+ * of either kind. Each layer below uses only the earlier layers and this package's public types.
  *
  * <ol>
  *   <li>{@link dsqlsim.explore.internal.generator generator} writes random scenarios, within a {@code Budget} of faults.

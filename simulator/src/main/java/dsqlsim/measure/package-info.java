@@ -1,7 +1,7 @@
 /**
  * The measurements of a run. {@link dsqlsim.measure.Recorder} observes the run, and {@link dsqlsim.measure.ResultBuilder} and
  * {@link dsqlsim.measure.Measures} report on it. {@link dsqlsim.measure.MetricCatalog} lists the metrics. Each layer below uses only the
- * earlier ones.
+ * earlier layers and this package's public types.
  *
  * <ol>
  *   <li>{@link dsqlsim.measure.internal.counts counts} counts transactions, latencies and events by phase.

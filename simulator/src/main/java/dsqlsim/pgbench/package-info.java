@@ -3,8 +3,8 @@
  * point for scripts, and {@link dsqlsim.pgbench.LogImport} for logs. Despite its name, this package holds every import of SQL.
  * {@code dsqlsim.infrastructure} imports Terraform and CloudFormation.
  *
- * <p>Each layer below uses only the earlier ones. The last also uses {@link dsqlsim.pgbench.internal.logformat logformat}, which reads the
- * files of a log.
+ * <p>Each layer below uses only the earlier layers and this package's public types. The last also uses
+ * {@link dsqlsim.pgbench.internal.logformat logformat}, which reads the files of a log.
  *
  * <ol>
  *   <li>{@link dsqlsim.pgbench.internal.schema schema} parses SQL, and builds a catalog from DDL.

@@ -16,7 +16,8 @@
  *   <li>{@link dsqlsim.architecture.dsql.internal.journal journal}: {@code Journal.onAppend} persists the entry. The replica sends
  *       {@code Appended} to the leader, and {@code Report} to the crossbars.
  *   <li>{@link dsqlsim.architecture.dsql.internal.adjudicator adjudicator}: {@code Acknowledgements.settle} sends {@code CommitVerdict}
- *       once a quorum has the entry and the clock shows that its timestamp has passed.
+ *       once a quorum has the entry and the clock shows that its timestamp has passed. A leader that is close to the witness instead lets
+ *       the other peer's journal replica send the verdict, with {@code PeerConfirmation}.
  *   <li>{@link dsqlsim.architecture.dsql.internal.crossbar crossbar}: {@code Crossbar.merge} orders the entries of all journals by
  *       timestamp, and sends them in a {@code Release}.
  *   <li>{@link dsqlsim.architecture.dsql.internal.storage storage}: {@code StorageReplica.onRelease} makes the writes visible.

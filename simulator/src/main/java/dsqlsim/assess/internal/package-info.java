@@ -1,9 +1,9 @@
 /**
  * The assessment of a system against its objectives. {@link dsqlsim.assess.internal.Assessor} is the entry point. Each layer below uses
- * only the earlier ones.
+ * only the earlier layers and this package's public types.
  *
  * <ol>
- *   <li>{@link dsqlsim.assess.internal.matrix matrix} runs each failure on a system, and finds the symptoms of its misses.
+ *   <li>{@link dsqlsim.assess.internal.matrix matrix} runs each failure on a system, and records a symptom for each missed objective.
  *   <li>{@link dsqlsim.assess.internal.remedy remedy} is the catalogue of changes that can remove a symptom.
  *   <li>{@link dsqlsim.assess.internal.advice advice} tests those changes, and combines them into options.
  * </ol>
@@ -12,6 +12,6 @@
  * and {@code AssessmentDrills} adds the drills.
  *
  * <p>Every run is a function of its scenario text, and every decision is a function of runs. Threads, workers and resuming therefore cannot
- * change a result. Only {@code SharedRunner} and {@code AssessmentFolder} start threads, use files, or read and write JSON.
+ * change a result. Only {@code SharedRunner} and {@code AssessmentFolder} start threads or access the assessment's folder.
  */
 package dsqlsim.assess.internal;

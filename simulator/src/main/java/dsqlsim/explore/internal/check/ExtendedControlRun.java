@@ -21,14 +21,14 @@ final class ExtendedControlRun {
         return comesBack(Draft.of(text).put("duration", durationMs(scenario) + "ms"), budget, controls);
     }
 
-    /** How long a twin is. */
+    /** Returns the duration of the control run. */
     static long durationMs(Scenario scenario) {
         return TIMES * scenario.durationNanos() / 1_000_000;
     }
 
-    /** True if everybody is served at the end of a twin, and nothing else is wrong with it. */
-    static boolean comesBack(Draft twin, Budget budget, ControlRuns controls) throws InvalidScenario {
-        return controls.run(CheckedRun.read(twin.text()), budget, null)
+    /** Returns true if every client is served at the end of a control run, and that run has no other violation. */
+    static boolean comesBack(Draft control, Budget budget, ControlRuns controls) throws InvalidScenario {
+        return controls.run(CheckedRun.read(control.text()), budget, null)
                 .violations()
                 .isEmpty();
     }
@@ -54,9 +54,9 @@ final class ExtendedControlRun {
         static boolean comesBack(String text, Scenario scenario, Budget budget, ControlRuns controls)
                 throws InvalidScenario {
             long durationMs = ExtendedControlRun.durationMs(scenario);
-            Draft twin = Draft.of(text).put("duration", durationMs + "ms");
-            calm(twin, LivenessWatch.lastChange(scenario) / 1_000_000, durationMs);
-            return ExtendedControlRun.comesBack(twin, budget, controls);
+            Draft control = Draft.of(text).put("duration", durationMs + "ms");
+            calm(control, LivenessWatch.lastChange(scenario) / 1_000_000, durationMs);
+            return ExtendedControlRun.comesBack(control, budget, controls);
         }
 
         /** Reduces the load to a fifth for an interval. */

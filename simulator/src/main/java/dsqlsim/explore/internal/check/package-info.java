@@ -4,7 +4,7 @@
  * <ul>
  *   <li>{@code LivenessWatch} and {@code HangDetector} look for stalls. {@code ExtendedControlRun}, {@code PartialServiceCheck} and
  *       {@code PromptClients} confirm them with control runs.
- *   <li>{@code DeterminismCheck} repeats a run. {@code SettledRunEnd} ends it early.
+ *   <li>{@code DeterminismCheck} repeats a run. {@code SettledRunEnd} ends a run early once it has settled.
  *   <li>{@code Coverage} records which components and states the faults hit.
  * </ul>
  */

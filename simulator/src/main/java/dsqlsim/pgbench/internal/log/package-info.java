@@ -9,8 +9,9 @@
  *   <li>{@code AttemptShapes} counts and samples the attempts. {@code LoggedLoad}, {@code LoggedIsolation} and {@code LogGaps} watch them.
  *   <li>{@code ObservedType} assigns unfinished attempts. {@code TypeStatement} and {@code KeyVariables} find the rows and shared keys.
  *   <li>{@code LoggedTables} and {@code KeyRanks} replace key values by ranks, and {@code TypeSteps} writes the steps.
- *   <li>{@code RefusedSql} checks each statement against DSQL's rules, and {@code CommitReplay} applies DSQL's commit rule to the
- *       {@code LoggedClaims} of each attempt. {@code CollisionFit} fits the keys to that result, and {@code MigrationFindings} reports it.
+ *   <li>In the parent package, {@code RefusedSql} checks each statement against DSQL's rules, and {@code CommitReplay} applies DSQL's
+ *       commit rule to the {@code LoggedClaims} of each attempt. {@code CollisionFit} fits the keys to that result, and
+ *       {@code MigrationFindings} reports it.
  * </ol>
  */
 package dsqlsim.pgbench.internal.log;

@@ -17,18 +17,32 @@
  *       a leader to its own rows.
  * </ul>
  *
- * <h2>Messages</h2>
+ * <h2>Receives</h2>
  *
  * <ul>
- *   <li>Query processors: receives {@code Certify}. Sends {@code CommitVerdict} and {@code ShardMapNews}.
- *   <li>Journal replicas, for replication: sends {@code Append}, {@code KeepAlive}, {@code Promise} and {@code PeerConfirmation}. Receives
- *       {@code Appended} and {@code KeepAliveDone}. A {@code Detour} tests an indirect path to a replica.
- *   <li>Journal replicas, for an election: sends {@code PreVoteRequest}, {@code Candidacy} and {@code Adopt}. Receives
- *       {@code PreVoteReply}, {@code Grant}, {@code Refusal}, {@code Adopted} and {@code Learned}.
- *   <li>Other adjudicators: sends and receives {@code Vote}, {@code GoAhead}, {@code ReleaseReservation}, {@code LeaderHeard},
- *       {@code HandOver} and {@code SplitRequest}.
- *   <li>Crossbars: receives {@code Release}. After a gap, sends {@code Resync} and receives {@code Replay}.
- *   <li>Control plane: receives {@code HandOver} and {@code DrainNews}. Sends a {@code Complaint} about a late replica.
+ *   <li>From query processors: {@code Certify}.
+ *   <li>From journal replicas, during a term: {@code Appended}, {@code KeepAliveDone} and {@code Detour}. A {@code Refusal} fences a
+ *       superseded leader.
+ *   <li>From journal replicas, during an election: {@code PreVoteReply}, {@code Grant}, {@code Refusal}, {@code Adopted}, {@code Learned}
+ *       and {@code MembershipNews}.
+ *   <li>From other adjudicators: {@code Vote}, {@code GoAhead}, {@code ReleaseReservation}, {@code LeaderHeard}, {@code HandOver} and
+ *       {@code SplitRequest}.
+ *   <li>From crossbars: {@code Release}, and {@code Replay} after a gap.
+ *   <li>From the control plane: {@code MembershipNews}, {@code HandOver}, {@code DrainNews} and {@code HealthProbe}.
+ * </ul>
+ *
+ * <h2>Sends</h2>
+ *
+ * <ul>
+ *   <li>To query processors: {@code CommitVerdict} and {@code ShardMapNews}.
+ *   <li>To journal replicas, during a term: {@code Append}, {@code KeepAlive}, {@code Promise} and {@code PeerConfirmation}. A
+ *       {@code Detour} tests an indirect path to a replica.
+ *   <li>To journal replicas, during an election: {@code PreVoteRequest}, {@code Candidacy} and {@code Adopt}.
+ *   <li>To other adjudicators: {@code Vote}, {@code GoAhead}, {@code ReleaseReservation}, {@code LeaderHeard}, {@code HandOver} and
+ *       {@code SplitRequest}.
+ *   <li>To crossbars: {@code Resync} after a gap.
+ *   <li>To the control plane: a {@code Complaint} about a late replica.
+ *   <li>To the next node of its route: {@code HealthProbe}.
  * </ul>
  *
  * <p>This package declares {@code CommitMessages}, {@code ElectionMessages} and {@code SplitMessages}.

@@ -10,9 +10,8 @@
  *   <li>{@code Evidence} records what the nodes did, for invariants that need a global view. The protocol never decides by it.
  * </ul>
  *
- * <h2>Messages</h2>
+ * <h2>Sends</h2>
  *
- * <p>A {@code DsqlNode} of any component receives {@code MembershipNews}, forwards a {@code HealthProbe}, and can send a {@code Complaint}
- * to its control plane.
+ * <p>{@code DsqlNode} sends {@code Complaint} for the components that list it. It also has their default handling of membership and drains.
  */
 package dsqlsim.architecture.dsql.internal.cluster;

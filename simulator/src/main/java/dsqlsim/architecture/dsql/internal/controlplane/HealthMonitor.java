@@ -20,7 +20,7 @@ import java.util.List;
 /**
  * A control plane's detector for degraded parts. It sleeps until a node complains, and then runs one round per interval: a
  * {@link Survey} sends probes, a {@link HealthDiagnosis} names the suspects, and a {@link Suspicion} adds up the evidence against each. A lasting
- * suspect is drained, or proposed for eviction, if the {@link TakeoverCheck} can do its work.
+ * suspect is drained, or proposed for eviction, if a {@link TakeoverCheck} finds that the rest of the cluster can do its work.
  *
  * <p>No guarantee depends on this class. It only starts leadership transfers, elections and votes, which are safe at any time.
  */

@@ -11,20 +11,30 @@
  *       {@code HealthDiagnosis} names each suspected {@code ClusterPart}. {@code HealthRules} holds the parameters. {@code ServiceMeter}
  *       counts unserved transactions, without which a bad network evicts no region.
  *   <li><b>Draining.</b> A {@code Suspicion} adds up the evidence, and {@code TakeoverCheck} checks that the rest of the cluster can do the
- *       work. {@code Drains} lists the drained parts for endpoints, hosts and journals.
+ *       work. {@code Drains} lists the drained parts for endpoints, hosts and journals. {@code Probation} delays their return.
  *   <li><b>Storage splits.</b> {@code StorageCoordinator} has new replicas restored, publishes the map, and narrows the old owners.
  * </ul>
  *
- * <h2>Messages</h2>
+ * <h2>Receives</h2>
  *
  * <ul>
- *   <li>Other control planes: sends and receives {@code Heartbeat}, {@code Proposal}, {@code PassedOver} and {@code Decision}.
- *   <li>All nodes: sends {@code MembershipNews}, and receives {@code Complaint}. A {@code HealthProbe} travels through several nodes and
- *       returns.
- *   <li>The endpoint, query processors, journal replicas and standbys: sends {@code DrainNews}.
- *   <li>Query processors: sends {@code ServeNews} and {@code MapNews}. Receives {@code MapLearned}.
- *   <li>Adjudicators: sends {@code HandOver}.
- *   <li>Storage: sends {@code RestoreRows} and {@code MapNews}. Receives {@code RestoreProgress} and {@code MapLearned}.
+ *   <li>From other control planes: {@code Heartbeat}, {@code Proposal}, {@code PassedOver} and {@code Decision}.
+ *   <li>From query processors and leaders: {@code Complaint}.
+ *   <li>From query processors and storage: {@code MapLearned}.
+ *   <li>From storage: {@code RestoreProgress}.
+ *   <li>From the previous node of its route: {@code HealthProbe}.
+ * </ul>
+ *
+ * <h2>Sends</h2>
+ *
+ * <ul>
+ *   <li>To other control planes: {@code Heartbeat}, {@code Proposal}, {@code PassedOver} and {@code Decision}.
+ *   <li>To its region's journal replicas, adjudicators and storage replicas: {@code MembershipNews}.
+ *   <li>To the endpoint, query processors, journal replicas and standbys: {@code DrainNews}.
+ *   <li>To query processors: {@code ServeNews} and {@code MapNews}.
+ *   <li>To adjudicators: {@code HandOver}.
+ *   <li>To storage: {@code RestoreRows} and {@code MapNews}.
+ *   <li>Along a route of nodes that ends where it began: {@code HealthProbe}.
  * </ul>
  *
  * <p>This package declares {@code MembershipMessages} and {@code HealthMessages}.

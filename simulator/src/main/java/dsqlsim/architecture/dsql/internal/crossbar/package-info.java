@@ -7,13 +7,19 @@
  *   <li>{@code JournalFeeds} has one feed for each shard, and adds the feeds of new shards.
  * </ul>
  *
- * <h2>Messages</h2>
+ * <h2>Receives</h2>
  *
  * <ul>
- *   <li>Journal replicas: receives {@code Report} and {@code PromiseReport}. For missing entries, sends {@code Fetch} and receives
- *       {@code Fetched}.
- *   <li>Storage and adjudicators: sends {@code Release}. Answers {@code Resync} with {@code Replay}.
- *   <li>Query processors: sends {@code LeaderNews}.
+ *   <li>From journal replicas: {@code Report}, {@code PromiseReport} and {@code Fetched}.
+ *   <li>From storage and adjudicators: {@code Resync}.
+ * </ul>
+ *
+ * <h2>Sends</h2>
+ *
+ * <ul>
+ *   <li>To journal replicas: {@code Fetch}, for missing entries.
+ *   <li>To storage and adjudicators: {@code Release}, and {@code Replay} after a gap.
+ *   <li>To query processors: {@code LeaderNews}.
  * </ul>
  *
  * <p>This package declares {@code StreamMessages}.

@@ -9,18 +9,26 @@
  *   <li>{@code Entry}, {@code EntryPage} and {@code EntryQueue} store entries compactly.
  * </ul>
  *
- * <h2>Messages</h2>
+ * <h2>Receives</h2>
  *
  * <ul>
- *   <li>The leader: receives {@code Append}, {@code KeepAlive} and {@code Promise}. Sends {@code Appended} and {@code KeepAliveDone}, and
- *       forwards a {@code Detour}.
- *   <li>Candidates and new leaders: receives {@code PreVoteRequest}, {@code Candidacy} and {@code Adopt}. Sends {@code PreVoteReply},
- *       {@code Grant}, {@code Refusal}, {@code Adopted} and {@code Learned}. A candidate with an old membership is sent
- *       {@code MembershipNews}.
- *   <li>Other replicas: a journal with a head replica relays {@code Append} through it, and the acknowledgement as {@code AppendedAtHead}.
- *   <li>Query processors: on a leader's {@code PeerConfirmation}, sends {@code CommitVerdict} once the entry is on its disk.
- *   <li>Crossbars: sends {@code Report} and {@code PromiseReport}. Answers {@code Fetch} with {@code Fetched}.
- *   <li>Control plane: receives {@code DrainNews}.
+ *   <li>From the leader: {@code Append}, {@code KeepAlive}, {@code Promise}, {@code PeerConfirmation} and {@code Detour}.
+ *   <li>From candidates and new leaders: {@code PreVoteRequest}, {@code Candidacy} and {@code Adopt}.
+ *   <li>From other replicas, if the journal has a head replica: {@code Append} and {@code AppendedAtHead}.
+ *   <li>From crossbars: {@code Fetch}.
+ *   <li>From the control plane: {@code MembershipNews}, {@code DrainNews} and {@code HealthProbe}.
+ * </ul>
+ *
+ * <h2>Sends</h2>
+ *
+ * <ul>
+ *   <li>To the leader: {@code Appended} and {@code KeepAliveDone}. A {@code Refusal} fences a superseded leader.
+ *   <li>To candidates and new leaders: {@code PreVoteReply}, {@code Grant}, {@code Refusal}, {@code Adopted} and {@code Learned}. A
+ *       candidate with an old membership is sent {@code MembershipNews}.
+ *   <li>To other replicas, if the journal has a head replica: {@code Append} and {@code AppendedAtHead}.
+ *   <li>To query processors: the {@code CommitVerdict} of a {@code PeerConfirmation}, once the entry is on this disk.
+ *   <li>To crossbars: {@code Report}, {@code PromiseReport} and {@code Fetched}.
+ *   <li>To the next node of its route: {@code Detour} and {@code HealthProbe}.
  * </ul>
  *
  * <p>This package declares {@code JournalMessages}.

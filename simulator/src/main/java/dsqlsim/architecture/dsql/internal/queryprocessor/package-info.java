@@ -9,16 +9,24 @@
  *   <li>{@code Commit} resends a commit until it has a final outcome. {@code BulkCommits} and {@code BulkCosts} pace large transactions.
  * </ul>
  *
- * <h2>Messages</h2>
+ * <h2>Receives</h2>
  *
  * <ul>
- *   <li>Clients: receives {@code Connect} and {@code Ask}. Sends {@code Connected} and {@code Reply}.
- *   <li>Storage: sends {@code Read}. Receives {@code ReadDone}, or {@code RowMoved} after a split.
- *   <li>Adjudicators: sends {@code Certify}. Receives {@code CommitVerdict}, which a journal replica can also forward, or
- *       {@code ShardMapNews} after a split.
- *   <li>Crossbars: receives {@code LeaderNews}.
- *   <li>Control plane: receives {@code ServeNews}, {@code DrainNews} and {@code MapNews}. Sends {@code MapLearned}, and a {@code Complaint}
- *       about a late answer.
+ *   <li>From clients: {@code Connect} and {@code Ask}.
+ *   <li>From storage: {@code ReadDone}, or {@code RowMoved} after a split.
+ *   <li>From adjudicators: {@code CommitVerdict}, or {@code ShardMapNews} after a split. A journal replica can also forward the verdict.
+ *   <li>From crossbars: {@code LeaderNews}.
+ *   <li>From the control plane: {@code ServeNews}, {@code DrainNews}, {@code MapNews} and {@code HealthProbe}.
+ * </ul>
+ *
+ * <h2>Sends</h2>
+ *
+ * <ul>
+ *   <li>To clients: {@code Connected} and {@code Reply}.
+ *   <li>To storage: {@code Read}.
+ *   <li>To adjudicators: {@code Certify}.
+ *   <li>To the control plane: {@code MapLearned}, and a {@code Complaint} about a late answer.
+ *   <li>To the next node of its route: {@code HealthProbe}.
  * </ul>
  *
  * <p>This package declares {@code SessionMessages}.

@@ -12,12 +12,21 @@
  *       span nodes.
  * </ul>
  *
- * <h2>Messages</h2>
+ * <h2>Receives</h2>
  *
  * <ul>
- *   <li>Query processors: receives {@code Read}. Sends {@code ReadDone}, or {@code RowMoved} after a split.
- *   <li>Crossbars: receives {@code Release}. After a gap, sends {@code Resync} and receives {@code Replay}.
- *   <li>Control plane: receives {@code RestoreRows} and {@code MapNews}. Sends {@code RestoreProgress} and {@code MapLearned}.
+ *   <li>From query processors: {@code Read}.
+ *   <li>From crossbars: {@code Release}, and {@code Replay} after a gap.
+ *   <li>From the control plane: {@code MembershipNews}, {@code RestoreRows}, {@code MapNews} and {@code HealthProbe}.
+ * </ul>
+ *
+ * <h2>Sends</h2>
+ *
+ * <ul>
+ *   <li>To query processors: {@code ReadDone}, or {@code RowMoved} after a split.
+ *   <li>To crossbars: {@code Resync} after a gap.
+ *   <li>To the control plane: {@code RestoreProgress} and {@code MapLearned}.
+ *   <li>To the next node of its route: {@code HealthProbe}.
  * </ul>
  *
  * <p>This package declares {@code PartitionMessages}.
