@@ -3,8 +3,8 @@ package dsqlsim.explore.internal.generator;
 import dsqlsim.ledger.PlantedBug;
 
 /**
- * The situations that a drawn scenario may lean towards. Some interleavings need several rare things close together, which independent dice
- * hardly ever throw; so the dice of five scenarios in six are loaded.
+ * The situations towards which a generated scenario can be biased. Some interleavings need several rare events close together, which
+ * independent sampling seldom produces. Five scenarios in six therefore have a bias.
  */
 enum Bias {
     /** Towards nothing. */
@@ -43,17 +43,17 @@ enum Bias {
     }
 
     /** With a planted bug most scenarios lean towards what its entry says it needs; the others are drawn like all. */
-    static Bias drawn(KeyedRandom dice, PlantedBug bug) {
+    static Bias drawn(KeyedRandom random, PlantedBug bug) {
         Bias needed = needed(bug);
-        return needed != NONE && dice.chance("focused", 0.75) ? needed : drawn(dice);
+        return needed != NONE && random.chance("focused", 0.75) ? needed : drawn(random);
     }
 
-    private static Bias drawn(KeyedRandom dice) {
+    private static Bias drawn(KeyedRandom random) {
         int all = 0;
         for (Bias each : values()) {
             all += each.weight;
         }
-        int left = dice.between("lean", 0, all - 1);
+        int left = random.between("lean", 0, all - 1);
         for (Bias each : values()) {
             left -= each.weight;
             if (left < 0) {

@@ -24,11 +24,11 @@ final class ClientGenerator {
     private ClientGenerator() {}
 
     /** Changes a scenario whose workloads are complete. */
-    static void addTo(Draft draft, KeyedRandom dice) {
+    static void addTo(Draft draft, KeyedRandom random) {
         List<Map<String, Object>> workloads = draft.list("workload");
         for (int i = 0; i < workloads.size(); i++) {
             Map<String, Object> workload = workloads.get(i);
-            KeyedRandom own = dice.of("workload", i);
+            KeyedRandom own = random.of("workload", i);
             if (own.chance("preset", 0.4)) {
                 preset(workload, own.of("preset"));
             } else if (workload.get("retry") instanceof Map<?, ?> retry) {
@@ -45,9 +45,9 @@ final class ClientGenerator {
     }
 
     /** Makes write skew likely in a serializable scenario: slow transactions read and write a few shared rows. */
-    static void contend(Draft draft, KeyedRandom dice) {
-        int rows = dice.between("rows", 10, 20);
-        String work = "exponential(" + dice.spread("work", 20, 100) + "ms)";
+    static void contend(Draft draft, KeyedRandom random) {
+        int rows = random.between("rows", 10, 20);
+        String work = "exponential(" + random.spread("work", 20, 100) + "ms)";
         for (Map<String, Object> workload : draft.list("workload")) {
             workload.put("keys", Draft.entries("space", rows));
             Draft.maps(workload.get("transactions"))
@@ -55,32 +55,32 @@ final class ClientGenerator {
         }
     }
 
-    private static void preset(Map<String, Object> workload, KeyedRandom dice) {
-        String connector = dice.pick("connector", CONNECTORS);
+    private static void preset(Map<String, Object> workload, KeyedRandom random) {
+        String connector = random.pick("connector", CONNECTORS);
         workload.put(
-                "client", dice.pick("libraries", List.of(connector, POOL_LIBRARY, List.of(connector, POOL_LIBRARY))));
+                "client", random.pick("libraries", List.of(connector, POOL_LIBRARY, List.of(connector, POOL_LIBRARY))));
         workload.remove("retry");
-        if (dice.chance("own pool size", 0.5)) {
+        if (random.chance("own pool size", 0.5)) {
             Draft.map(workload.get("connections")).remove("pool");
         }
     }
 
-    private static void retry(Map<String, Object> retry, KeyedRandom dice) {
-        perhaps(retry, dice, "errors", "conflicts");
-        if (dice.chance("additive", 0.4)) {
+    private static void retry(Map<String, Object> retry, KeyedRandom random) {
+        perhaps(retry, random, "errors", "conflicts");
+        if (random.chance("additive", 0.4)) {
             retry.put("jitter", "additive");
-            perhaps(retry, dice, "jitter-share", "0%", "100%");
+            perhaps(retry, random, "jitter-share", "0%", "100%");
         }
     }
 
-    private static void pool(Map<String, Object> connections, KeyedRandom dice) {
-        perhaps(connections, dice, "fill", "full");
-        perhaps(connections, dice, "on-read-only", "keep");
-        perhaps(connections, dice, "dead-after", "200ms", "2s", "20s", "tcp");
-        perhaps(connections, dice, "validation-timeout", "5ms", "250ms", "5s");
-        perhaps(connections, dice, "max-age", "1s", "4s");
-        perhaps(connections, dice, "idle-timeout", "300ms", "2s");
-        perhaps(connections, dice, "reuse", "lifo");
+    private static void pool(Map<String, Object> connections, KeyedRandom random) {
+        perhaps(connections, random, "fill", "full");
+        perhaps(connections, random, "on-read-only", "keep");
+        perhaps(connections, random, "dead-after", "200ms", "2s", "20s", "tcp");
+        perhaps(connections, random, "validation-timeout", "5ms", "250ms", "5s");
+        perhaps(connections, random, "max-age", "1s", "4s");
+        perhaps(connections, random, "idle-timeout", "300ms", "2s");
+        perhaps(connections, random, "reuse", "lifo");
     }
 
     /** Autocommit applies only to a single statement without client work, so the first transaction becomes one. */
@@ -93,9 +93,9 @@ final class ClientGenerator {
         }
     }
 
-    private static void perhaps(Map<String, Object> block, KeyedRandom dice, String key, String... values) {
-        if (dice.chance("set " + key, 0.35)) {
-            block.put(key, dice.pick(key, values));
+    private static void perhaps(Map<String, Object> block, KeyedRandom random, String key, String... values) {
+        if (random.chance("set " + key, 0.35)) {
+            block.put(key, random.pick(key, values));
         }
     }
 }

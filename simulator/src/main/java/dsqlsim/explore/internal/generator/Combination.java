@@ -9,14 +9,14 @@ import java.util.Map;
 final class Combination {
     private static final int MOST = 12;
 
-    private final KeyedRandom dice;
+    private final KeyedRandom random;
     private final Topology topology;
     private final String unit;
     private final int fromMs;
     private final int toMs;
 
-    private Combination(KeyedRandom dice, Topology topology, String unit, int fromMs, int toMs) {
-        this.dice = dice;
+    private Combination(KeyedRandom random, Topology topology, String unit, int fromMs, int toMs) {
+        this.random = random;
         this.topology = topology;
         this.unit = unit;
         this.fromMs = fromMs;
@@ -25,27 +25,27 @@ final class Combination {
 
     /** Within a failure domain, or anywhere if that is null; healed in time. */
     static List<Map<String, Object>> draw(
-            Bias bias, KeyedRandom dice, Topology topology, String unit, int fromMs, int toMs) {
+            Bias bias, KeyedRandom random, Topology topology, String unit, int fromMs, int toMs) {
         if (bias.follows()) {
-            return FaultSequence.draw(bias, dice, topology.places(), unit, fromMs, toMs);
+            return FaultSequence.draw(bias, random, topology.places(), unit, fromMs, toMs);
         }
         boolean leaderless = unit != null && unit.equals(topology.places().witnessName());
-        boolean wanted = bias.elects() || bias == Bias.VOTES && dice.chance("combined", 0.6);
+        boolean wanted = bias.elects() || bias == Bias.VOTES && random.chance("combined", 0.6);
         return wanted && !leaderless && toMs - fromMs > 1_000
-                ? new Combination(dice, topology, unit, fromMs, toMs).draw(bias)
+                ? new Combination(random, topology, unit, fromMs, toMs).draw(bias)
                 : List.of();
     }
 
     private List<Map<String, Object>> draw(Bias bias) {
         int longest = topology.multiRegion() ? 900 : 450;
-        int pauseMs = dice.spread("pause", 80, longest);
-        int every = pauseMs + dice.spread("every", longest / 2 + 50, 1_200);
-        int at = dice.between("at", fromMs, Math.max(fromMs, toMs - 2 * every));
+        int pauseMs = random.spread("pause", 80, longest);
+        int every = pauseMs + random.spread("every", longest / 2 + 50, 1_200);
+        int at = random.between("at", fromMs, Math.max(fromMs, toMs - 2 * every));
         boolean coordinator = bias == Bias.OVERTAKING; // The lowest shard of a transaction.
         int lowest = bias == Bias.VOTES ? Math.min(1, topology.shards() - 1) : 0;
-        int shard = coordinator ? 0 : dice.between("shard", lowest, topology.shards() - 1);
+        int shard = coordinator ? 0 : random.between("shard", lowest, topology.shards() - 1);
         List<Map<String, Object>> faults = new ArrayList<>();
-        if (bias == Bias.VOTES && dice.chance("behind", 0.5)) {
+        if (bias == Bias.VOTES && random.chance("behind", 0.5)) {
             faults.add(repeated(Math.max(fromMs, at - 100), pauseMs + 100, every, "partition", behind(shard)));
             faults.add(repeated(at, pauseMs, every, "crash", nodes("adjudicator-leader", shard)));
             return faults;
@@ -54,27 +54,27 @@ final class Combination {
             faults.add(repeated(at, pauseMs, every, "partition", voting(shard)));
             return faults;
         }
-        if (coordinator && dice.chance("unaware", 0.6)) {
+        if (coordinator && random.chance("unaware", 0.6)) {
             faults.add(repeated(at, pauseMs + longest, every + longest, "partition", unaware(shard)));
             faults.add(overtaking());
             return faults;
         }
         if (bias == Bias.CLOCKS) {
-            int unsureMs = pauseMs + dice.spread("unsure", 10, longest / 2); // Longer than who is paused could act.
+            int unsureMs = pauseMs + random.spread("unsure", 10, longest / 2); // Longer than who is paused could act.
             faults.add(repeated(at, unsureMs, every, "clock", unsure(shard)));
             Map<String, Object> hosts = nodes("query-processor", -1);
             hosts.put("disrupt", "true");
             faults.add(repeated(fromMs, 30, 170, "clock", hosts)); // In the middle of statements.
         }
         faults.add(repeated(at, pauseMs, every, "pause", nodes("adjudicator-leader", shard)));
-        if (bias == Bias.ELECTIONS || dice.chance("restarts", 0.3)) {
-            int offset = pauseMs * dice.between("offset", 20, 120) / 100;
-            int down = dice.spread("down", 2, 40);
+        if (bias == Bias.ELECTIONS || random.chance("restarts", 0.3)) {
+            int offset = pauseMs * random.between("offset", 20, 120) / 100;
+            int down = random.spread("down", 2, 40);
             faults.add(repeated(at + offset, down, every, "crash", nodes("journal", shard)));
         }
         if (bias == Bias.OVERTAKING) {
             faults.add(overtaking());
-            if (dice.chance("deaf", 0.8)) {
+            if (random.chance("deaf", 0.8)) {
                 faults.add(repeated(
                         Math.max(fromMs, at - 20), pauseMs + 20 + longest / 2, every, "partition", deaf(shard)));
             }
@@ -84,7 +84,7 @@ final class Combination {
 
     /** Clocks whose bound means nothing for a while. */
     private Map<String, Object> unsure(int shard) {
-        boolean leader = dice.chance("leader's", 0.5);
+        boolean leader = random.chance("leader's", 0.5);
         Map<String, Object> clocks = nodes(leader ? "adjudicator-leader" : "query-processor", leader ? shard : -1);
         clocks.put("disrupt", "true");
         return clocks;
@@ -154,7 +154,7 @@ final class Combination {
                         "isolate",
                         List.of(nodes("query-processor", -1)),
                         "jitter",
-                        "exponential(" + dice.spread("jitter", 5, 200) + "ms)",
+                        "exponential(" + random.spread("jitter", 5, 200) + "ms)",
                         "duplicate",
                         "20%",
                         "datagrams",

@@ -27,7 +27,7 @@ final class DrawnFault extends Cursor {
     private static final List<String> VALUES =
             List.of("1", "2", "20ms", "200ms", "exponential(20ms)", "x2", "10%", "50%", "20ppm", "50/s", "true");
 
-    private final KeyedRandom dice;
+    private final KeyedRandom random;
     private final List<String> places;
     private final boolean present;
     private final Consumer<Object> written;
@@ -35,8 +35,8 @@ final class DrawnFault extends Cursor {
     private final Map<String, Object> fields = new LinkedHashMap<>();
 
     private DrawnFault(
-            KeyedRandom dice, List<String> places, boolean present, Consumer<Object> written, Runnable rejected) {
-        this.dice = dice;
+            KeyedRandom random, List<String> places, boolean present, Consumer<Object> written, Runnable rejected) {
+        this.random = random;
         this.places = places;
         this.present = present;
         this.written = written;
@@ -45,11 +45,11 @@ final class DrawnFault extends Cursor {
 
     /** What stands behind the name of a kind, of these places; nothing if its parser refused all that was tried, or it did not fit. */
     static Optional<Object> draw(
-            FaultKind kind, FaultScope scope, KeyedRandom dice, List<String> places, Predicate<Action> fits) {
+            FaultKind kind, FaultScope scope, KeyedRandom random, List<String> places, Predicate<Action> fits) {
         for (int i = 0; i < TRIES; i++) {
             List<Object> text = new ArrayList<>();
             List<Boolean> refusals = new ArrayList<>();
-            DrawnFault cursor = new DrawnFault(dice.of("try", i), places, true, text::add, () -> refusals.add(true));
+            DrawnFault cursor = new DrawnFault(random.of("try", i), places, true, text::add, () -> refusals.add(true));
             Action action = kind.parser().apply(cursor, scope);
             if (refusals.isEmpty() && !text.isEmpty() && fits.test(action)) {
                 return Optional.of(text.get(0));
@@ -65,11 +65,11 @@ final class DrawnFault extends Cursor {
 
     @Override
     public Cursor optional(String name, String meaning) {
-        return child(name, dice.chance(name, 0.4), value -> fields.put(name, value));
+        return child(name, random.chance(name, 0.4), value -> fields.put(name, value));
     }
 
     private DrawnFault child(String name, boolean there, Consumer<Object> puts) {
-        return new DrawnFault(dice.of(name), places, there, puts, rejected);
+        return new DrawnFault(random.of(name), places, there, puts, rejected);
     }
 
     @Override
@@ -87,7 +87,7 @@ final class DrawnFault extends Cursor {
             rejected.run();
             return shape.fallback();
         }
-        String text = dice.pick("value", possible);
+        String text = random.pick("value", possible);
         written.accept(text);
         return shape.read().apply(text).orElse(shape.fallback());
     }
@@ -111,7 +111,7 @@ final class DrawnFault extends Cursor {
         List<Object> elements = new ArrayList<>();
         written.accept(elements);
         List<T> read = new ArrayList<>();
-        int count = dice.chance("two", 0.3) ? 2 : 1;
+        int count = random.chance("two", 0.3) ? 2 : 1;
         for (int i = 0; i < count; i++) {
             read.add(parser.apply(child("element-" + i, true, elements::add)));
         }
@@ -126,7 +126,7 @@ final class DrawnFault extends Cursor {
 
     @Override
     public <T> T exactlyOne(String noun, Map<String, Alternative<T>> alternatives) {
-        String name = dice.pick(noun, List.copyOf(alternatives.keySet()));
+        String name = random.pick(noun, List.copyOf(alternatives.keySet()));
         return alternatives.get(name).parser().apply(field(name, ""));
     }
 
@@ -135,7 +135,7 @@ final class DrawnFault extends Cursor {
             String expected, Function<Cursor, T> scalar, Function<Cursor, T> list, Function<Cursor, T> mapping) {
         List<Function<Cursor, T>> forms = new ArrayList<>(Arrays.asList(scalar, list, mapping));
         forms.removeIf(each -> each == null);
-        return dice.pick("form", forms).apply(this);
+        return random.pick("form", forms).apply(this);
     }
 
     @Override

@@ -23,7 +23,7 @@ final class FaultGenerator {
 
     private static final int LONGEST_OF_MINUTES_MS = 900_000;
 
-    private final KeyedRandom dice;
+    private final KeyedRandom random;
     private final Topology topology;
     private final Budget budget;
     private final int lastMs;
@@ -33,13 +33,13 @@ final class FaultGenerator {
     /** True if something was drawn that may cost either full region its membership. */
     private boolean eitherEvicted;
 
-    FaultGenerator(KeyedRandom dice, FaultScope scope, Budget budget, int lastMs, Bias bias) {
-        this.dice = dice;
+    FaultGenerator(KeyedRandom random, FaultScope scope, Budget budget, int lastMs, Bias bias) {
+        this.random = random;
         this.topology = scope.topology();
         this.budget = budget;
         this.lastMs = lastMs;
         this.bias = bias;
-        this.kinds = FaultKinds.swarm(dice, scope, budget);
+        this.kinds = FaultKinds.swarm(random, scope, budget);
         // Learners come with their lost disk, and what follows each other may cost a region its membership.
         this.diskLost = bias == Bias.LEARNERS || !bias.fits(false) || budget == Budget.SURVIVABLE && bias.follows();
     }
@@ -58,7 +58,7 @@ final class FaultGenerator {
 
     private Map<String, Object> loss() {
         Map.Entry<String, Object> what =
-                dice.chance("narrow", 0.5) ? narrowLoss(dice.of("narrow loss")) : kinds.loss(dice.of("loss"));
+                random.chance("narrow", 0.5) ? narrowLoss(random.of("narrow loss")) : kinds.loss(random.of("loss"));
         String lasts = lastMs - FIRST_MS + "ms";
         return Draft.entries("id", "", "at", FIRST_MS + "ms", "for", lasts, what.getKey(), what.getValue());
     }
@@ -91,22 +91,22 @@ final class FaultGenerator {
 
     private List<Map<String, Object>> anywhere() {
         List<Map<String, Object>> faults = new ArrayList<>();
-        int count = dice.between("count", 0, bias.elects() || bias.follows() ? MOST / 2 : MOST);
+        int count = random.between("count", 0, bias.elects() || bias.follows() ? MOST / 2 : MOST);
         for (int i = 0; i < count; i++) {
-            KeyedRandom one = dice.of("fault", i);
+            KeyedRandom one = random.of("fault", i);
             String unit = one.chance("placed", 0.7)
                     ? one.pick("unit", topology.places().failureDomains())
                     : null;
             add(faults, one, unit, FIRST_MS, lastMs);
         }
-        faults.addAll(Combination.draw(bias, dice.of("combination"), topology, null, FIRST_MS, lastMs));
+        faults.addAll(Combination.draw(bias, random.of("combination"), topology, null, FIRST_MS, lastMs));
         if (budget == Budget.ANY
                 && topology.design().family() == Family.DSQL
                 && !faults.isEmpty()
-                && dice.chance("lasting loss", 0.15)) {
-            faults.add(lastingLoss(dice.of("lasting"), faults));
+                && random.chance("lasting loss", 0.15)) {
+            faults.add(lastingLoss(random.of("lasting"), faults));
         }
-        accompany(faults, dice, null, FIRST_MS, lastMs);
+        accompany(faults, random, null, FIRST_MS, lastMs);
         return faults;
     }
 
@@ -114,10 +114,10 @@ final class FaultGenerator {
         List<Map<String, Object>> faults = new ArrayList<>();
         int settle = RunLength.comeBackMs(topology.multiRegion(), bias == Bias.MINUTES);
         int fit = bias.follows() ? 1 : (lastMs - FIRST_MS + settle) / (settle + SHORTEST_MS);
-        int count = Math.min(Math.max(1, fit), dice.between("episodes", 1, topology.multiRegion() ? 2 : 3));
+        int count = Math.min(Math.max(1, fit), random.between("episodes", 1, topology.multiRegion() ? 2 : 3));
         int span = (lastMs - FIRST_MS - (count - 1) * settle) / count;
         for (int i = 0; i < count; i++) {
-            KeyedRandom episode = dice.of("episode", i);
+            KeyedRandom episode = random.of("episode", i);
             String unit = episode.pick("unit", topology.places().failureDomains());
             int from = FIRST_MS + i * (span + settle);
             int together = episode.between("faults", 0, 3);

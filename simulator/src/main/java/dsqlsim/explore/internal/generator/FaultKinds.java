@@ -107,10 +107,10 @@ public final class FaultKinds {
     }
 
     /** The kinds and roles of one scenario: about half of all. */
-    static FaultKinds swarm(KeyedRandom dice, FaultScope scope, Budget budget) {
+    static FaultKinds swarm(KeyedRandom random, FaultScope scope, Budget budget) {
         return new FaultKinds(
-                half(dice.of("kinds"), ALL),
-                half(dice.of("roles"), roles(scope.topology().design())),
+                half(random.of("kinds"), ALL),
+                half(random.of("roles"), roles(scope.topology().design())),
                 scope,
                 budget);
     }
@@ -127,10 +127,10 @@ public final class FaultKinds {
                 : List.of(design.roleWithDisk());
     }
 
-    private static List<String> half(KeyedRandom dice, List<String> all) {
+    private static List<String> half(KeyedRandom random, List<String> all) {
         List<String> some = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
-            if (dice.of("one", i).chance("in", 0.5)) {
+            if (random.of("one", i).chance("in", 0.5)) {
                 some.add(all.get(i));
             }
         }
@@ -154,75 +154,75 @@ public final class FaultKinds {
     }
 
     /** One whole failure domain, or a role in it, that is away. */
-    Map.Entry<String, Object> loss(KeyedRandom dice) {
-        String unit = dice.pick("unit", places.failureDomains());
-        return switch (dice.pick("gone", "outage", "crash", "pause", "leaders")) {
-            case "leaders" -> Map.entry("crash", nodes(dice, unit, List.of("adjudicator")));
-            case "crash" -> Map.entry("crash", nodes(dice, unit, roles));
-            case "pause" -> Map.entry("pause", nodes(dice, unit, roles));
-            default -> outage(dice, unit);
+    Map.Entry<String, Object> loss(KeyedRandom random) {
+        String unit = random.pick("unit", places.failureDomains());
+        return switch (random.pick("gone", "outage", "crash", "pause", "leaders")) {
+            case "leaders" -> Map.entry("crash", nodes(random, unit, List.of("adjudicator")));
+            case "crash" -> Map.entry("crash", nodes(random, unit, roles));
+            case "pause" -> Map.entry("pause", nodes(random, unit, roles));
+            default -> outage(random, unit);
         };
     }
 
     /** One fault within a failure domain; null is anywhere. */
-    Map.Entry<String, Object> draw(KeyedRandom dice, String unit) {
-        if (budget == Budget.LIES && dice.chance("lie", 0.5)) {
-            return Map.entry("clock", with(nodes(dice, unit, roles), "lie", lie(dice)));
+    Map.Entry<String, Object> draw(KeyedRandom random, String unit) {
+        if (budget == Budget.LIES && random.chance("lie", 0.5)) {
+            return Map.entry("clock", with(nodes(random, unit, roles), "lie", lie(random)));
         }
-        String place = unit == null ? dice.pick("place", places.failureDomains()) : unit;
-        return switch (dice.pick("kind", kinds)) {
-            case "pair" -> Map.entry(dice.pick("how", "crash", "pause"), pair(dice, unit));
-            case "pause" -> Map.entry("pause", nodes(dice, unit, roles));
+        String place = unit == null ? random.pick("place", places.failureDomains()) : unit;
+        return switch (random.pick("kind", kinds)) {
+            case "pair" -> Map.entry(random.pick("how", "crash", "pause"), pair(random, unit));
+            case "pause" -> Map.entry("pause", nodes(random, unit, roles));
             case "slow" ->
-                Map.entry("slow", with(nodes(dice, unit, roles), "factor", "x" + dice.spread("factor", 3, 100)));
-            case "outage" -> outage(dice, place);
+                Map.entry("slow", with(nodes(random, unit, roles), "factor", "x" + random.spread("factor", 3, 100)));
+            case "outage" -> outage(random, place);
             case "isolate" -> Map.entry("partition", Draft.entries("isolate", List.of(place)));
             case "one-way" ->
                 Map.entry(
                         "partition",
-                        with(sides(dice, place), "direction", dice.pick("direction", "outbound", "inbound")));
-            case "between" -> Map.entry("partition", between(dice, place));
-            case "cut-role" -> Map.entry("partition", Draft.entries("isolate", List.of(nodes(dice, unit, roles))));
+                        with(sides(random, place), "direction", random.pick("direction", "outbound", "inbound")));
+            case "between" -> Map.entry("partition", between(random, place));
+            case "cut-role" -> Map.entry("partition", Draft.entries("isolate", List.of(nodes(random, unit, roles))));
             case "cut-way" ->
                 Map.entry(
                         "partition",
-                        with(way(dice, unit), "direction", dice.pick("direction", "both", "outbound", "inbound")));
-            case "impair" -> Map.entry("impair", impair(dice, sides(dice, place)));
-            case "clock" -> Map.entry("clock", clock(dice, nodes(dice, unit, roles)));
-            case "disk" -> Map.entry("disk", disk(dice, unit));
-            case "front" -> front(dice);
-            case "other" -> other(dice, unit).orElseGet(() -> Map.entry("crash", nodes(dice, unit, roles)));
-            default -> Map.entry("crash", nodes(dice, unit, roles));
+                        with(way(random, unit), "direction", random.pick("direction", "both", "outbound", "inbound")));
+            case "impair" -> Map.entry("impair", impair(random, sides(random, place)));
+            case "clock" -> Map.entry("clock", clock(random, nodes(random, unit, roles)));
+            case "disk" -> Map.entry("disk", disk(random, unit));
+            case "front" -> front(random);
+            case "other" -> other(random, unit).orElseGet(() -> Map.entry("crash", nodes(random, unit, roles)));
+            default -> Map.entry("crash", nodes(random, unit, roles));
         };
     }
 
     /** Most messages come as ever, so that all goes on; a few never, twice, or when much has changed since they were sent. */
-    Map.Entry<String, Object> stragglers(KeyedRandom dice, String unit) {
-        Map<String, Object> links = unit == null && dice.chance("all", 0.4)
+    Map.Entry<String, Object> stragglers(KeyedRandom random, String unit) {
+        Map<String, Object> links = unit == null && random.chance("all", 0.4)
                 ? Draft.entries("between", List.of(places.regionNames(), places.regionNames()))
-                : way(dice, unit);
-        int late = dice.spread("late", 2, 30);
+                : way(random, unit);
+        int late = random.spread("late", 2, 30);
         links.put(
                 "jitter",
-                "mix(" + (100 - late) + "% 0ms, " + late + "% uniform(1ms, " + dice.spread("by", 50, 1_500) + "ms))");
-        links.put("duplicate", dice.pick("duplicate", "5%", "30%"));
-        links.put("loss", dice.pick("loss", "0%", "2%", "10%"));
+                "mix(" + (100 - late) + "% 0ms, " + late + "% uniform(1ms, " + random.spread("by", 50, 1_500) + "ms))");
+        links.put("duplicate", random.pick("duplicate", "5%", "30%"));
+        links.put("loss", random.pick("loss", "0%", "2%", "10%"));
         return Map.entry("impair", with(links, "datagrams", "true"));
     }
 
     /** Journals so slow that much happens between a write and its being on disk. */
-    Map.Entry<String, Object> slowDisks(KeyedRandom dice, String unit) {
+    Map.Entry<String, Object> slowDisks(KeyedRandom random, String unit) {
         return Map.entry(
-                "disk", with(Draft.nodes(places, "journal", unit, -1), "slow", "x" + dice.spread("factor", 10, 80)));
+                "disk", with(Draft.nodes(places, "journal", unit, -1), "slow", "x" + random.spread("factor", 10, 80)));
     }
 
     /** A crash of parts that others can do without for a moment. */
-    Map.Entry<String, Object> restart(KeyedRandom dice, String unit) {
-        String place = unit == null ? dice.pick("place", places.failureDomains()) : unit;
+    Map.Entry<String, Object> restart(KeyedRandom random, String unit) {
+        String place = unit == null ? random.pick("place", places.failureDomains()) : unit;
         return Map.entry(
                 "crash",
                 nodes(
-                        dice,
+                        random,
                         place,
                         List.of(
                                 "adjudicator-standby",
@@ -234,12 +234,12 @@ public final class FaultKinds {
     }
 
     /** The links between two roles, of which the first is within a failure domain or anywhere. */
-    private Map<String, Object> way(KeyedRandom dice, String unit) {
+    private Map<String, Object> way(KeyedRandom random, String unit) {
         if (topology.design().family() != Family.DSQL) {
-            return sides(dice, unit == null ? dice.pick("place", places.failureDomains()) : unit);
+            return sides(random, unit == null ? random.pick("place", places.failureDomains()) : unit);
         }
         boolean witness = unit != null && unit.equals(places.witnessName());
-        List<String> ends = dice.pick(
+        List<String> ends = random.pick(
                 "way",
                 WAYS.stream()
                         .filter(each -> witness
@@ -251,15 +251,15 @@ public final class FaultKinds {
     }
 
     /** Any other kind of the language that means something to the design. */
-    private Optional<Map.Entry<String, Object>> other(KeyedRandom dice, String unit) {
+    private Optional<Map.Entry<String, Object>> other(KeyedRandom random, String unit) {
         List<FaultKind> others = Faults.all().stream()
                 .filter(each -> !KNOWN.contains(each.name()) && !LEFT_OUT.contains(each.name()))
                 .filter(each -> each.meaningFor(topology.design()) != null)
                 .toList();
-        FaultKind kind = dice.pick("other", others);
+        FaultKind kind = random.pick("other", others);
         Predicate<Action> stays = action -> unit == null
                 || action.targets().stream().allMatch(each -> unit.equals(each.zone()) || unit.equals(each.region()));
-        return DrawnFault.draw(kind, scope, dice.of(kind.name()), within(unit), stays)
+        return DrawnFault.draw(kind, scope, random.of(kind.name()), within(unit), stays)
                 .map(text -> Map.entry(kind.name(), text));
     }
 
@@ -273,97 +273,97 @@ public final class FaultKinds {
         return Stream.concat(places.failureDomains().stream(), zones).toList();
     }
 
-    private static String lie(KeyedRandom dice) {
-        return (dice.chance("back", 0.5) ? "-" : "") + dice.spread("off", 1, 300) + "ms";
+    private static String lie(KeyedRandom random) {
+        return (random.chance("back", 0.5) ? "-" : "") + random.spread("off", 1, 300) + "ms";
     }
 
-    private Map.Entry<String, Object> outage(KeyedRandom dice, String place) {
+    private Map.Entry<String, Object> outage(KeyedRandom random, String place) {
         if (places.isZone(place)) {
             return Map.entry("zone-outage", place);
         }
-        boolean whole = place.equals(places.witnessName()) || dice.chance("whole", 0.6);
+        boolean whole = place.equals(places.witnessName()) || random.chance("whole", 0.6);
         return whole
                 ? Map.entry("region-outage", place)
-                : Map.entry("zone-outage", dice.pick("zone", places.zoneNames(place)));
+                : Map.entry("zone-outage", random.pick("zone", places.zoneNames(place)));
     }
 
     /** The selection of nodes of some role, within a failure domain or anywhere. */
-    private Map<String, Object> nodes(KeyedRandom dice, String unit, List<String> among) {
+    private Map<String, Object> nodes(KeyedRandom random, String unit, List<String> among) {
         boolean witness = unit != null && unit.equals(places.witnessName());
-        String role = witness ? "journal" : dice.pick("role", among);
+        String role = witness ? "journal" : random.pick("role", among);
         boolean sharded = role.startsWith("adjudicator") || role.equals("journal");
-        int shard = sharded && dice.chance("one shard", 0.7) ? dice.between("shard", 0, topology.shards() - 1) : -1;
+        int shard = sharded && random.chance("one shard", 0.7) ? random.between("shard", 0, topology.shards() - 1) : -1;
         Map<String, Object> nodes = Draft.nodes(places, role, unit, shard);
         boolean several = role.equals("storage") || role.equals("query-processor") || role.equals("crossbar");
-        if (several && dice.chance("some", 0.5)) {
+        if (several && random.chance("some", 0.5)) {
             nodes.put("share", "50%");
         }
         return nodes;
     }
 
     /** Two roles at once, such as a leader and the journals. */
-    private List<Map<String, Object>> pair(KeyedRandom dice, String unit) {
+    private List<Map<String, Object>> pair(KeyedRandom random, String unit) {
         List<String> any = roles(topology.design());
         boolean dsql = topology.design().family() == Family.DSQL;
         List<String> ones = dsql ? List.of("adjudicator-leader", "journal") : any;
         List<String> others = dsql ? List.of("adjudicator-standby", "journal", "crossbar", "storage") : any;
-        Map<String, Object> first = nodes(dice.of("first"), unit, ones);
-        Map<String, Object> second = nodes(dice.of("second"), unit, others);
+        Map<String, Object> first = nodes(random.of("first"), unit, ones);
+        Map<String, Object> second = nodes(random.of("second"), unit, others);
         return List.of(first, second);
     }
 
-    private Map<String, Object> between(KeyedRandom dice, String place) {
+    private Map<String, Object> between(KeyedRandom random, String place) {
         List<String> others = places.failureDomains().stream()
                 .filter(each -> !each.equals(place))
                 .toList();
-        return Draft.entries("between", List.of(place, dice.pick("other", others)));
+        return Draft.entries("between", List.of(place, random.pick("other", others)));
     }
 
-    private Map<String, Object> sides(KeyedRandom dice, String place) {
-        return dice.chance("one link", 0.5) ? between(dice, place) : Draft.entries("isolate", List.of(place));
+    private Map<String, Object> sides(KeyedRandom random, String place) {
+        return random.chance("one link", 0.5) ? between(random, place) : Draft.entries("isolate", List.of(place));
     }
 
-    private static Map<String, Object> impair(KeyedRandom dice, Map<String, Object> sides) {
-        boolean datagrams = dice.chance("datagrams", 0.4);
-        if (datagrams || dice.chance("lossy", 0.5)) {
-            sides.put("loss", dice.pick("loss", "1%", "5%", "20%", "50%"));
+    private static Map<String, Object> impair(KeyedRandom random, Map<String, Object> sides) {
+        boolean datagrams = random.chance("datagrams", 0.4);
+        if (datagrams || random.chance("lossy", 0.5)) {
+            sides.put("loss", random.pick("loss", "1%", "5%", "20%", "50%"));
         }
         if (datagrams) {
-            sides.put("duplicate", dice.pick("duplicate", "1%", "10%"));
-            sides.put("jitter", "exponential(" + dice.spread("jitter", 1, 50) + "ms)");
+            sides.put("duplicate", random.pick("duplicate", "1%", "10%"));
+            sides.put("jitter", "exponential(" + random.spread("jitter", 1, 50) + "ms)");
             sides.put("datagrams", "true");
         }
-        if (!sides.containsKey("loss") || dice.chance("slow", 0.3)) {
-            sides.put("delay", dice.spread("delay", 1, 400) + "ms");
+        if (!sides.containsKey("loss") || random.chance("slow", 0.3)) {
+            sides.put("delay", random.spread("delay", 1, 400) + "ms");
         }
-        if (dice.chance("some flows", 0.3)) {
+        if (random.chance("some flows", 0.3)) {
             sides.put("share", "50%");
         }
         return sides;
     }
 
-    private static Map<String, Object> clock(KeyedRandom dice, Map<String, Object> nodes) {
-        return switch (dice.between("wrong", 0, 3)) {
+    private static Map<String, Object> clock(KeyedRandom random, Map<String, Object> nodes) {
+        return switch (random.between("wrong", 0, 3)) {
             case 0 -> with(nodes, "lose-sync", "true");
-            case 1 -> with(nodes, "drift", dice.pick("drift", "-40ppm", "40ppm"));
-            case 2 -> with(nodes, "step", dice.pick("step", "-0.03ms", "0.03ms"));
+            case 1 -> with(nodes, "drift", random.pick("drift", "-40ppm", "40ppm"));
+            case 2 -> with(nodes, "step", random.pick("step", "-0.03ms", "0.03ms"));
             default -> with(nodes, "disrupt", "true");
         };
     }
 
-    private Map<String, Object> disk(KeyedRandom dice, String unit) {
-        Map<String, Object> nodes = nodes(dice, unit, disks(topology.design()));
-        return switch (dice.between("wrong", 0, 2)) {
+    private Map<String, Object> disk(KeyedRandom random, String unit) {
+        Map<String, Object> nodes = nodes(random, unit, disks(topology.design()));
+        return switch (random.between("wrong", 0, 2)) {
             case 0 -> with(nodes, "stall", "true");
-            case 1 -> with(nodes, "slow", "x" + dice.spread("factor", 3, 100));
-            default -> with(one(dice, unit, nodes), "lose", "true");
+            case 1 -> with(nodes, "slow", "x" + random.spread("factor", 3, 100));
+            default -> with(one(random, unit, nodes), "lose", "true");
         };
     }
 
     /** Draws a loss, which is within one failure domain. */
-    private Map<String, Object> one(KeyedRandom dice, String unit, Map<String, Object> nodes) {
+    private Map<String, Object> one(KeyedRandom random, String unit, Map<String, Object> nodes) {
         if (unit == null) {
-            String place = dice.pick("lost in", places.failureDomains());
+            String place = random.pick("lost in", places.failureDomains());
             nodes.put(places.isZone(place) ? "zone" : "region", place);
             if (place.equals(places.witnessName())) {
                 nodes.put("role", "journal");
@@ -372,12 +372,12 @@ public final class FaultKinds {
         return nodes;
     }
 
-    private Map.Entry<String, Object> front(KeyedRandom dice) {
-        String region = dice.pick("region", places.fullRegionNames());
-        if (dice.chance("schema", 0.5)) {
-            return Map.entry("schema-change", Draft.entries("share", dice.pick("sessions", "100%", "100%", "50%")));
+    private Map.Entry<String, Object> front(KeyedRandom random) {
+        String region = random.pick("region", places.fullRegionNames());
+        if (random.chance("schema", 0.5)) {
+            return Map.entry("schema-change", Draft.entries("share", random.pick("sessions", "100%", "100%", "50%")));
         }
-        return switch (dice.between("front", 0, 2)) {
+        return switch (random.between("front", 0, 2)) {
             case 0 -> Map.entry("connection-failure", Draft.entries("target", region, "share", "50%", "mode", "drop"));
             case 1 -> Map.entry("conflict", Draft.entries("share", "20%"));
             default ->

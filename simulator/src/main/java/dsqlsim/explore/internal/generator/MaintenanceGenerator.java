@@ -19,21 +19,21 @@ final class MaintenanceGenerator {
     static void addTo(
             List<Map<String, Object>> faults,
             Map<String, Object> settings,
-            KeyedRandom dice,
+            KeyedRandom random,
             Topology topology,
             Budget budget,
             int lastMs) {
-        settings.put("aurora.major-upgrade-time", dice.pick("major", "300ms", "uniform(500ms, 2s)"));
-        settings.put("aurora.minor-upgrade-time", dice.pick("minor", "0ms", "400ms"));
-        settings.put("aurora.green-apply-rate", dice.pick("rate", "20/s", "100/s", "500/s", "unlimited"));
-        settings.put("aurora.blue-green-time", dice.pick("switch", "0ms", "300ms"));
-        settings.put("aurora-global.blue-green-time", dice.pick("global switch", "0ms", "600ms"));
-        settings.put("aurora.blue-green-timeout", dice.pick("timeout", "500ms", "2s"));
-        settings.put("aurora-global.dns-update", dice.pick("dns", "100ms", "1s"));
+        settings.put("aurora.major-upgrade-time", random.pick("major", "300ms", "uniform(500ms, 2s)"));
+        settings.put("aurora.minor-upgrade-time", random.pick("minor", "0ms", "400ms"));
+        settings.put("aurora.green-apply-rate", random.pick("rate", "20/s", "100/s", "500/s", "unlimited"));
+        settings.put("aurora.blue-green-time", random.pick("switch", "0ms", "300ms"));
+        settings.put("aurora-global.blue-green-time", random.pick("global switch", "0ms", "600ms"));
+        settings.put("aurora.blue-green-timeout", random.pick("timeout", "500ms", "2s"));
+        settings.put("aurora-global.dns-update", random.pick("dns", "100ms", "1s"));
         settings.put("aurora-global.switchover-time", "300ms");
-        int count = dice.between("count", 1, 3);
+        int count = random.between("count", 1, 3);
         for (int i = 1; i <= count; i++) {
-            KeyedRandom one = dice.of("maintenance", i);
+            KeyedRandom one = random.of("maintenance", i);
             int atMs = one.between("at", FIRST_MS, Math.max(FIRST_MS, lastMs - LONGEST_MS));
             faults.add(maintenance(one, "m" + i, atMs));
             if (budget == Budget.ANY && one.chance("operator", 0.3)) {
@@ -42,23 +42,23 @@ final class MaintenanceGenerator {
         }
     }
 
-    private static Map<String, Object> maintenance(KeyedRandom dice, String id, int atMs) {
+    private static Map<String, Object> maintenance(KeyedRandom random, String id, int atMs) {
         Map<String, Object> fault = Draft.entries("id", id, "at", atMs + "ms");
-        if (dice.chance("timed", 0.5)) {
-            fault.put("for", dice.spread("for", 20, LONGEST_MS) + "ms");
+        if (random.chance("timed", 0.5)) {
+            fault.put("for", random.spread("for", 20, LONGEST_MS) + "ms");
         }
-        if (dice.chance("in place", 0.35)) {
-            fault.put("upgrade", Draft.entries("version", dice.pick("version", "major", "minor")));
+        if (random.chance("in place", 0.35)) {
+            fault.put("upgrade", Draft.entries("version", random.pick("version", "major", "minor")));
         } else {
-            fault.put("blue-green", Draft.entries("replicating-for", dice.pick("following", "0s", "500ms", "1m")));
+            fault.put("blue-green", Draft.entries("replicating-for", random.pick("following", "0s", "500ms", "1m")));
         }
         return fault;
     }
 
     /** A failover or switchover just before or during the maintenance. */
-    private static Map<String, Object> operation(KeyedRandom dice, String id, int atMs, Topology topology) {
-        String kind = topology.multiRegion() ? dice.pick("kind", "failover", "switchover") : "failover";
-        String to = dice.pick("to", topology.places().fullRegionNames());
+    private static Map<String, Object> operation(KeyedRandom random, String id, int atMs, Topology topology) {
+        String kind = topology.multiRegion() ? random.pick("kind", "failover", "switchover") : "failover";
+        String to = random.pick("to", topology.places().fullRegionNames());
         return Draft.entries("id", id, "at", atMs + "ms", kind, Draft.entries("to", to));
     }
 }

@@ -18,12 +18,12 @@ import java.util.Map;
  */
 public final class OtherArchitectureGenerator {
     private final Request request;
-    private final KeyedRandom dice;
+    private final KeyedRandom random;
     private final Map<String, Object> settings = new LinkedHashMap<>();
 
-    OtherArchitectureGenerator(Request request, KeyedRandom dice) {
+    OtherArchitectureGenerator(Request request, KeyedRandom random) {
         this.request = request;
-        this.dice = dice;
+        this.random = random;
     }
 
     Draft draw(int number) {
@@ -33,37 +33,37 @@ public final class OtherArchitectureGenerator {
         List<Family> engines = dependencyBug ? List.of(Family.AURORA) : List.of(Family.AURORA, Family.SELF_MANAGED);
         boolean maintenanceBug = request.bug() == PlantedBug.BLUE_GREEN_SKIPS_CATCH_UP;
         Architecture design = request.dsql()
-                ? Architectures.of(maintenanceBug ? Family.AURORA : dice.pick("family", engines), false)
+                ? Architectures.of(maintenanceBug ? Family.AURORA : random.pick("family", engines), false)
                 : request.design();
         boolean multi = design.span().several();
         Topology topology = ScenarioGenerator.usual(design, 1, 1);
-        RunLength span = RunLength.drawn(dice, multi, Bias.NONE);
+        RunLength span = RunLength.drawn(random, multi, Bias.NONE);
         Draft draft = new Draft()
                 .put("dsqlsim", "1")
                 .put("name", "explored-" + number)
                 .put("duration", span.seconds() + "s")
                 .put("warmup", "1s")
-                .put("seed", String.valueOf(dice.bits("seed") >>> 44))
+                .put("seed", String.valueOf(random.bits("seed") >>> 44))
                 .put("topology", ScenarioGenerator.written(topology));
-        boolean serializable = dependencyBug || dice.chance("serializable", 0.25);
+        boolean serializable = dependencyBug || random.chance("serializable", 0.25);
         if (serializable) {
             draft.put("isolation", "serializable");
         }
-        draft.put("workload", WorkloadGenerator.draw(dice.of("workload"), topology, Bias.NONE));
-        if (dependencyBug || serializable && dice.chance("contends", 0.6)) {
-            ClientGenerator.contend(draft, dice.of("contention"));
+        draft.put("workload", WorkloadGenerator.draw(random.of("workload"), topology, Bias.NONE));
+        if (dependencyBug || serializable && random.chance("contends", 0.6)) {
+            ClientGenerator.contend(draft, random.of("contention"));
         }
         FaultScope scope = new FaultScope(topology, List.of(WorkloadGenerator.FIRST));
         FaultGenerator faults =
-                new FaultGenerator(dice.of("faults"), scope, request.budget(), span.healedMs(), Bias.NONE);
+                new FaultGenerator(random.of("faults"), scope, request.budget(), span.healedMs(), Bias.NONE);
         List<Map<String, Object>> drawn = faults.draw();
         settings(design.family(), serializable);
         if (maintenanceBug
                 || (design.family() == Family.AURORA
                         && !engineBug
-                        && dice.chance("maintenance", MaintenanceGenerator.SHARE))) {
+                        && random.chance("maintenance", MaintenanceGenerator.SHARE))) {
             MaintenanceGenerator.addTo(
-                    drawn, settings, dice.of("maintenance"), topology, request.budget(), span.healedMs());
+                    drawn, settings, random.of("maintenance"), topology, request.budget(), span.healedMs());
         }
         draft.put("faults", drawn);
         if (engineBug) {
@@ -72,8 +72,8 @@ public final class OtherArchitectureGenerator {
         if (serializable && !engineBug && design.family() != Family.ACTIVE_ACTIVE) {
             perhaps("engine.serializable", "shared-locks");
         }
-        if (design.runsSteps() && !dependencyBug && (engineBug || dice.chance("steps", StepsGenerator.SHARE))) {
-            StepsGenerator.addTo(draft, dice.of("steps"));
+        if (design.runsSteps() && !dependencyBug && (engineBug || random.chance("steps", StepsGenerator.SHARE))) {
+            StepsGenerator.addTo(draft, random.of("steps"));
         }
         return draft.put("settings", settings);
     }
@@ -160,11 +160,11 @@ public final class OtherArchitectureGenerator {
     }
 
     private void set(String id, String... values) {
-        settings.put(id, dice.pick(id, values));
+        settings.put(id, random.pick(id, values));
     }
 
     private void perhaps(String id, String... values) {
-        if (dice.chance("set " + id, 0.3)) {
+        if (random.chance("set " + id, 0.3)) {
             set(id, values);
         }
     }
@@ -176,9 +176,9 @@ public final class OtherArchitectureGenerator {
 
         private LwwGenerator() {}
 
-        static Draft draw(KeyedRandom dice, int number) {
+        static Draft draw(KeyedRandom random, int number) {
             List<Map<String, Object>> loads = new ArrayList<>();
-            int rows = dice.spread("rows", 20, 500);
+            int rows = random.spread("rows", 20, 500);
             for (String region : REGIONS) {
                 loads.add(Draft.entries(
                         "name",
@@ -186,7 +186,7 @@ public final class OtherArchitectureGenerator {
                         "region",
                         region,
                         "arrivals",
-                        dice.of(region).between("rate", 5, 25) + "/s",
+                        random.of(region).between("rate", 5, 25) + "/s",
                         "transactions",
                         List.of(
                                 Draft.entries("name", "update", "writes", 1),
@@ -199,24 +199,24 @@ public final class OtherArchitectureGenerator {
                     .put("dsqlsim", "1")
                     .put("name", "explored-" + number)
                     .put("duration", "8s")
-                    .put("seed", String.valueOf(dice.bits("seed") >>> 44))
+                    .put("seed", String.valueOf(random.bits("seed") >>> 44))
                     .put("topology", Draft.entries("architecture", design, "regions", REGIONS))
                     .put("workload", loads);
-            draft.put("faults", dice.chance("cut", 0.7) ? List.of(cut(dice)) : List.of());
+            draft.put("faults", random.chance("cut", 0.7) ? List.of(cut(random)) : List.of());
             draft.block("settings").put(RESOLVER, "vector-clock");
             return draft;
         }
 
-        private static Map<String, Object> cut(KeyedRandom dice) {
+        private static Map<String, Object> cut(KeyedRandom random) {
             return Draft.entries(
                     "id",
                     "f1",
                     "at",
-                    dice.between("at", 1_000, 3_000) + "ms",
+                    random.between("at", 1_000, 3_000) + "ms",
                     "for",
-                    dice.spread("for", 50, 3_000) + "ms",
+                    random.spread("for", 50, 3_000) + "ms",
                     "partition",
-                    Draft.entries("isolate", List.of(dice.pick("where", REGIONS))));
+                    Draft.entries("isolate", List.of(random.pick("where", REGIONS))));
         }
     }
 }

@@ -29,92 +29,93 @@ final class RecoveryGenerator {
                 Math.max(1_200, 1_000 * Integer.parseInt(draft.word("duration").replace("s", "")) / 3);
     }
 
-    static void addTo(Draft draft, KeyedRandom dice, Budget budget) {
+    static void addTo(Draft draft, KeyedRandom random, Budget budget) {
         if (draft.block("topology").get("regions") instanceof List<?> regions) {
-            new RecoveryGenerator(draft, regions).add(dice, budget);
+            new RecoveryGenerator(draft, regions).add(random, budget);
         }
     }
 
-    private void add(KeyedRandom dice, Budget budget) {
+    private void add(KeyedRandom random, Budget budget) {
         boolean aurora = design.family() == Family.AURORA;
         // Most generated DSQL scenarios are meant for its protocol, so few of them get these additions.
         double share = design.family() == Family.DSQL ? 0.03 : 0.15;
-        if (aurora && dice.chance("proxy", 0.2)) {
+        if (aurora && random.chance("proxy", 0.2)) {
             settings.put("aurora.driver", "proxy");
-            settings.put("aurora.proxy-wait", dice.pick("proxy wait", "300ms", "5s"));
+            settings.put("aurora.proxy-wait", random.pick("proxy wait", "300ms", "5s"));
         }
-        if (regions.size() > 1 && dice.chance("weighted", share)) {
-            addWeightedDns(dice.of("weighted"));
+        if (regions.size() > 1 && random.chance("weighted", share)) {
+            addWeightedDns(random.of("weighted"));
         }
-        if (dice.chance("client fault", share)) {
-            addClientFault(dice.of("client fault"));
+        if (random.chance("client fault", share)) {
+            addClientFault(random.of("client fault"));
         }
-        if (budget == Budget.ANY && aurora && dice.chance("runbook", share)) {
-            addRunbook(dice.of("runbook"));
+        if (budget == Budget.ANY && aurora && random.chance("runbook", share)) {
+            addRunbook(random.of("runbook"));
         }
         boolean managed = aurora || design.family() == Family.DSQL;
-        if (budget == Budget.ANY && managed && regions.size() == 1 && dice.chance("copies", share)) {
-            addRegionalRestore(dice.of("copies"));
+        if (budget == Budget.ANY && managed && regions.size() == 1 && random.chance("copies", share)) {
+            addRegionalRestore(random.of("copies"));
         }
     }
 
-    private void addWeightedDns(KeyedRandom dice) {
+    private void addWeightedDns(KeyedRandom random) {
         Map<String, Object> weights = Draft.entries();
         for (String each : regions) {
             weights.put(
                     each,
                     weights.isEmpty()
-                            ? dice.pick("first", "1", "100")
-                            : dice.of(each).pick("weight", "0", "10", "255"));
+                            ? random.pick("first", "1", "100")
+                            : random.of(each).pick("weight", "0", "10", "255"));
         }
         draft.list("workload")
                 .get(0)
                 .put("routing", Draft.entries("by", "dns", "policy", "weighted", "weights", weights));
-        settings.put("routing.dns-ttl", dice.pick("ttl", "100ms", "500ms"));
+        settings.put("routing.dns-ttl", random.pick("ttl", "100ms", "500ms"));
         settings.put("route53.interval", "300ms");
         settings.put("route53.checkers", "3");
         settings.put("route53.connect-timeout", "500ms");
         settings.put("route53.response-timeout", "500ms");
     }
 
-    private void addClientFault(KeyedRandom dice) {
-        String region = dice.pick("region", regions);
+    private void addClientFault(KeyedRandom random) {
+        String region = random.pick("region", regions);
         Map<String, Object> fault =
-                Draft.entries("id", "clients", "at", time(dice), "for", dice.spread("for", 20, 800) + "ms");
-        if (dice.chance("drill", 0.5)) {
+                Draft.entries("id", "clients", "at", time(random), "for", random.spread("for", 20, 800) + "ms");
+        if (random.chance("drill", 0.5)) {
             fault.put(
-                    "connection-failure", Draft.entries("target", region, "share", dice.pick("share", "50%", "100%")));
-            settings.put("faults.connection-failure-onset", dice.pick("onset", "0ms", "uniform(0ms, 200ms)"));
+                    "connection-failure",
+                    Draft.entries("target", region, "share", random.pick("share", "50%", "100%")));
+            settings.put("faults.connection-failure-onset", random.pick("onset", "0ms", "uniform(0ms, 200ms)"));
         } else {
             fault.put("partition", Draft.entries("isolate", List.of(region), "clients", "only"));
         }
         draft.list("faults").add(fault);
     }
 
-    private void addRunbook(KeyedRandom dice) {
+    private void addRunbook(KeyedRandom random) {
         Map<String, Object> target = Draft.entries("to", regions.get(regions.size() - 1));
-        String promotion = regions.size() == 1 ? "promote-reader" : dice.pick("promotion", "failover", "switchover");
+        String promotion = regions.size() == 1 ? "promote-reader" : random.pick("promotion", "failover", "switchover");
         List<Map<String, Object>> steps = draft.list("operations");
-        steps.add(Draft.entries("id", "instance", "at", time(dice), "add-instance", target));
+        steps.add(Draft.entries("id", "instance", "at", time(random), "add-instance", target));
         steps.add(Draft.entries(
                 "id",
                 "promotion",
                 "after",
                 "instance",
                 "delay",
-                dice.pick("delay", "0ms", "200ms"),
+                random.pick("delay", "0ms", "200ms"),
                 promotion,
                 target));
         steps.add(Draft.entries("after", "promotion", "take-out", regions.get(0)));
-        settings.put("aurora.instance-creation", dice.pick("creation", "0ms", "300ms"));
+        settings.put("aurora.instance-creation", random.pick("creation", "0ms", "300ms"));
         settings.put("aurora-global.switchover-time", "300ms");
         settings.put("aurora-global.dns-update", "200ms");
     }
 
-    private void addRegionalRestore(KeyedRandom dice) {
-        int atMs = dice.between("at", 1_000, lastMs);
+    private void addRegionalRestore(KeyedRandom random) {
+        int atMs = random.between("at", 1_000, lastMs);
         draft.block("topology").put("regions", List.of(regions.get(0), COPY_REGION));
-        if (dice.chance("outage", 0.8)) {
+        if (random.chance("outage", 0.8)) {
             draft.list("faults")
                     .add(Draft.entries(
                             "id",
@@ -122,7 +123,7 @@ final class RecoveryGenerator {
                             "at",
                             atMs + "ms",
                             "for",
-                            dice.chance("heals", 0.4) ? dice.spread("for", 50, 2_000) + "ms" : null,
+                            random.chance("heals", 0.4) ? random.spread("for", 50, 2_000) + "ms" : null,
                             "region-outage",
                             regions.get(0)));
         }
@@ -131,20 +132,20 @@ final class RecoveryGenerator {
                         "id",
                         "restore-copy",
                         "at",
-                        atMs + dice.spread("noticed", 1, 800) + "ms",
+                        atMs + random.spread("noticed", 1, 800) + "ms",
                         "restore",
                         Draft.entries("to", COPY_REGION)));
         settings.put("backup.copy-to", COPY_REGION);
-        settings.put("backup.every", dice.pick("every", "300ms", "1s"));
+        settings.put("backup.every", random.pick("every", "300ms", "1s"));
         settings.put("backup.duration", "100ms");
-        settings.put("backup.copy-time", dice.pick("copy", "0ms", "400ms"));
+        settings.put("backup.copy-time", random.pick("copy", "0ms", "400ms"));
         settings.put("backup.data-size", "10MB");
         settings.put("backup.restore-time", "200ms");
-        settings.put("backup.repoint", dice.pick("repoint", "0ms", "300ms"));
+        settings.put("backup.repoint", random.pick("repoint", "0ms", "300ms"));
         settings.putIfAbsent("aurora.instance-creation", "200ms");
     }
 
-    private String time(KeyedRandom dice) {
-        return dice.between("at", 1_000, lastMs) + "ms";
+    private String time(KeyedRandom random) {
+        return random.between("at", 1_000, lastMs) + "ms";
     }
 }

@@ -21,9 +21,9 @@ public final class RegionChoice {
 
     private RegionChoice() {}
 
-    static Geography draw(KeyedRandom dice) {
-        List<String> names = dice.chance("far", INTERCONTINENTAL_SHARE) ? dice.pick("regions", FAR) : NEAR;
-        boolean threePeers = dice.chance("three peers", THREE_PEERS_SHARE);
+    static Geography draw(KeyedRandom random) {
+        List<String> names = random.chance("far", INTERCONTINENTAL_SHARE) ? random.pick("regions", FAR) : NEAR;
+        boolean threePeers = random.chance("three peers", THREE_PEERS_SHARE);
         List<Region> full = names.subList(0, threePeers ? 3 : 2).stream()
                 .map(name -> Region.of(name, 3))
                 .toList();

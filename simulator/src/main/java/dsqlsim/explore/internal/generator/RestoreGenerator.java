@@ -10,40 +10,41 @@ final class RestoreGenerator {
 
     private RestoreGenerator() {}
 
-    static void addTo(Draft draft, KeyedRandom dice) {
+    static void addTo(Draft draft, KeyedRandom random) {
         int durationMs = 1_000 * Integer.parseInt(draft.word("duration").replace("s", ""));
-        for (int number = dice.between("mistakes", 1, 2); number > 0; number--) {
-            addMistake(draft, dice.of("mistake", number), number, durationMs);
+        for (int number = random.between("mistakes", 1, 2); number > 0; number--) {
+            addMistake(draft, random.of("mistake", number), number, durationMs);
         }
         Map<String, Object> settings = draft.block("settings");
-        settings.put("backup.every", dice.pick("every", "500ms", "2s"));
+        settings.put("backup.every", random.pick("every", "500ms", "2s"));
         settings.put("backup.duration", "100ms");
         settings.put("backup.copy-time", "200ms");
-        settings.put("backup.point-in-time", dice.pick("point-in-time", "on", "on", "off"));
-        settings.put("backup.point-in-time-lag", dice.pick("lag", "0ms", "500ms"));
+        settings.put("backup.point-in-time", random.pick("point-in-time", "on", "on", "off"));
+        settings.put("backup.point-in-time-lag", random.pick("lag", "0ms", "500ms"));
         settings.put("backup.data-size", "10MB");
-        settings.put("backup.restore-time", dice.pick("restore-time", "100ms", "exponential(500ms)"));
-        settings.put("backup.repoint", dice.pick("repoint", "0ms", "300ms"));
+        settings.put("backup.restore-time", random.pick("restore-time", "100ms", "exponential(500ms)"));
+        settings.put("backup.repoint", random.pick("repoint", "0ms", "300ms"));
         settings.put("lifecycle.peer-time", "100ms");
         settings.putIfAbsent("aurora.instance-creation", "200ms");
     }
 
-    private static void addMistake(Draft draft, KeyedRandom dice, int number, int durationMs) {
-        int atMs = dice.between("at", 1_000, durationMs / 2);
-        int noticedMs = atMs + dice.spread("noticed", 1, 1_500);
+    private static void addMistake(Draft draft, KeyedRandom random, int number, int durationMs) {
+        int atMs = random.between("at", 1_000, durationMs / 2);
+        int noticedMs = atMs + random.spread("noticed", 1, 1_500);
         Map<String, Object> table = draft.has("tables")
                 ? Draft.entries(
                         "table",
-                        dice.pick("table", List.copyOf(draft.block("tables").keySet())))
+                        random.pick("table", List.copyOf(draft.block("tables").keySet())))
                 : Draft.entries();
-        Map<String, Object> restore = Draft.entries("decision-time", dice.pick("decision", "0ms", "200ms"));
-        if (dice.chance("backup", 0.3)) {
+        Map<String, Object> restore = Draft.entries("decision-time", random.pick("decision", "0ms", "200ms"));
+        if (random.chance("backup", 0.3)) {
             restore.put("from", "backup");
         }
-        if (dice.chance("chosen point", 0.3)) {
-            restore.put("point", dice.chance("latest", 0.3) ? "latest" : dice.between("point", 0, noticedMs) + "ms");
+        if (random.chance("chosen point", 0.3)) {
+            restore.put(
+                    "point", random.chance("latest", 0.3) ? "latest" : random.between("point", 0, noticedMs) + "ms");
         }
-        String kind = dice.pick("kind", "bad-write", "drop-table");
+        String kind = random.pick("kind", "bad-write", "drop-table");
         draft.list("faults").add(Draft.entries("id", "mistake-" + number, "at", atMs + "ms", kind, table));
         draft.list("faults").add(Draft.entries("id", "restore-" + number, "at", noticedMs + "ms", "restore", restore));
     }

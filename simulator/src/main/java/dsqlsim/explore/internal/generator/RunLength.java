@@ -25,12 +25,12 @@ public record RunLength(int seconds, int healedMs) {
         return afterMinutes ? 30_000 : multi ? 2_500 : 1_500;
     }
 
-    static RunLength drawn(KeyedRandom dice, boolean multi, Bias bias) {
+    static RunLength drawn(KeyedRandom random, boolean multi, Bias bias) {
         boolean minutes = bias == Bias.MINUTES;
         List<Integer> choices =
                 minutes ? List.of(900, 1_200, 1_800) : multi ? List.of(12, 14, 16, 20) : List.of(6, 8, 12);
         boolean longest = bias.elects() || bias == Bias.LOSS || bias.follows() && bias != Bias.LEARNERS;
-        int seconds = longest ? choices.get(choices.size() - 1) : dice.pick("duration", choices);
+        int seconds = longest ? choices.get(choices.size() - 1) : random.pick("duration", choices);
         return new RunLength(seconds, seconds * 1_000 - comeBackMs(multi, minutes) - servedMs(multi, minutes));
     }
 }

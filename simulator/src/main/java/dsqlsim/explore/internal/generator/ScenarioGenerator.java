@@ -26,27 +26,27 @@ public final class ScenarioGenerator {
     }
 
     public Draft draw(int number) {
-        KeyedRandom dice = new KeyedRandom(Randomness.key(Randomness.key(request.seed(), "exploration"), number));
+        KeyedRandom random = new KeyedRandom(Randomness.key(Randomness.key(request.seed(), "exploration"), number));
         Draft draft = request.base() != null
-                ? VariationGenerator.vary(request, dice)
+                ? VariationGenerator.vary(request, random)
                 : request.bug() == PlantedBug.VECTOR_CLOCK_TOTAL_ORDER
-                        ? LwwGenerator.draw(dice, number)
+                        ? LwwGenerator.draw(random, number)
                         : request.dsql() && request.design().canHave(request.bug())
-                                ? anything(dice, number)
-                                : new OtherArchitectureGenerator(request, dice).draw(number);
+                                ? anything(random, number)
+                                : new OtherArchitectureGenerator(request, random).draw(number);
         if (request.base() == null
                 && request.bug() == PlantedBug.NONE
-                && dice.chance("clients", ClientGenerator.SHARE)) {
-            ClientGenerator.addTo(draft, dice.of("clients"));
+                && random.chance("clients", ClientGenerator.SHARE)) {
+            ClientGenerator.addTo(draft, random.of("clients"));
         }
         if (request.base() == null
                 && request.bug() == PlantedBug.NONE
-                && dice.chance("restores", RestoreGenerator.SHARE)) {
-            RestoreGenerator.addTo(draft, dice.of("restores"));
+                && random.chance("restores", RestoreGenerator.SHARE)) {
+            RestoreGenerator.addTo(draft, random.of("restores"));
         }
         if (request.base() == null && request.bug() == PlantedBug.NONE) {
-            RecoveryGenerator.addTo(draft, dice.of("recoveries"), request.budget());
-            ServiceGenerator.addTo(draft, dice.of("service"));
+            RecoveryGenerator.addTo(draft, random.of("recoveries"), request.budget());
+            ServiceGenerator.addTo(draft, random.of("service"));
         }
         if (request.bug() != PlantedBug.NONE) {
             draft.block("settings").put("faults.planted-bug", request.bug().label());
@@ -54,36 +54,37 @@ public final class ScenarioGenerator {
         return draft;
     }
 
-    private Draft anything(KeyedRandom dice, int number) {
-        Bias drawn = Bias.drawn(dice, request.bug());
-        Topology topology = topology(dice.of("topology"), drawn);
+    private Draft anything(KeyedRandom random, int number) {
+        Bias drawn = Bias.drawn(random, request.bug());
+        Topology topology = topology(random.of("topology"), drawn);
         Bias bias = drawn.fits(topology.multiRegion()) ? drawn : Bias.NONE;
-        RunLength span = RunLength.drawn(dice, topology.multiRegion(), bias);
+        RunLength span = RunLength.drawn(random, topology.multiRegion(), bias);
         Draft draft = new Draft()
                 .put("dsqlsim", "1")
                 .put("name", "explored-" + number)
                 .put("duration", span.seconds() + "s")
                 .put("warmup", "1s")
-                .put("seed", String.valueOf(dice.bits("seed") >>> 44))
+                .put("seed", String.valueOf(random.bits("seed") >>> 44))
                 .put("topology", written(topology));
-        if (dice.chance("serializable", 0.15)) {
+        if (random.chance("serializable", 0.15)) {
             draft.put("isolation", "serializable");
         }
         if (bias == Bias.CLOCKS) {
-            draft.put("clocks", EdgeClocks.draw(dice.of("clocks"), topology));
+            draft.put("clocks", EdgeClocks.draw(random.of("clocks"), topology));
         }
-        draft.put("workload", WorkloadGenerator.draw(dice.of("workload"), topology, bias));
+        draft.put("workload", WorkloadGenerator.draw(random.of("workload"), topology, bias));
         FaultScope scope = new FaultScope(topology, List.of(WorkloadGenerator.FIRST));
         draft.put(
-                "faults", new FaultGenerator(dice.of("faults"), scope, request.budget(), span.healedMs(), bias).draw());
-        draft.put("settings", SettingsGenerator.draw(dice.of("settings"), topology, bias));
+                "faults",
+                new FaultGenerator(random.of("faults"), scope, request.budget(), span.healedMs(), bias).draw());
+        draft.put("settings", SettingsGenerator.draw(random.of("settings"), topology, bias));
         if (request.bug() == PlantedBug.NONE) {
             honest(draft);
-            if (dice.chance("steps", StepsGenerator.SHARE)) {
-                StepsGenerator.addTo(draft, dice.of("steps"));
+            if (random.chance("steps", StepsGenerator.SHARE)) {
+                StepsGenerator.addTo(draft, random.of("steps"));
             }
-            if (dice.chance("splits", SplitGenerator.SHARE)) {
-                new SplitGenerator(draft, topology, request.budget(), span.healedMs()).add(dice.of("splits"), bias);
+            if (random.chance("splits", SplitGenerator.SHARE)) {
+                new SplitGenerator(draft, topology, request.budget(), span.healedMs()).add(random.of("splits"), bias);
             }
         }
         return draft;
@@ -99,16 +100,16 @@ public final class ScenarioGenerator {
         }
     }
 
-    private Topology topology(KeyedRandom dice, Bias bias) {
-        int shards = dice.between("shards", bias.spreads() ? 2 : 1, bias.elects() ? 2 : 4);
+    private Topology topology(KeyedRandom random, Bias bias) {
+        int shards = random.between("shards", bias.spreads() ? 2 : 1, bias.elects() ? 2 : 4);
         boolean multi = request.architecture() == null
-                ? !bias.fits(false) || dice.chance("multi", bias.elects() ? 0.3 : 0.6)
+                ? !bias.fits(false) || random.chance("multi", bias.elects() ? 0.3 : 0.6)
                 : request.design().span().several();
-        Topology usual = usual(Architectures.of(Family.DSQL, multi), shards, dice.between("partitions", 1, 2));
+        Topology usual = usual(Architectures.of(Family.DSQL, multi), shards, random.between("partitions", 1, 2));
         if (multi && request.bug() == PlantedBug.NONE) {
-            return new Topology(usual.design(), RegionChoice.draw(dice.of("regions")), shards, usual.partitions());
+            return new Topology(usual.design(), RegionChoice.draw(random.of("regions")), shards, usual.partitions());
         }
-        if (multi || !dice.chance("five zones", bias == Bias.LEARNERS ? 0.4 : 0.08)) {
+        if (multi || !random.chance("five zones", bias == Bias.LEARNERS ? 0.4 : 0.08)) {
             return usual;
         }
         Geography five = Geography.of(List.of(Region.of(usual.places().regionName(0), 5)), null);
@@ -144,26 +145,27 @@ public final class ScenarioGenerator {
         private EdgeClocks() {}
 
         /** Draws the clocks of a scenario: by place, and of one role differently. */
-        static List<Map<String, Object>> draw(KeyedRandom dice, Topology topology) {
-            int boundUs = dice.spread("bound", 1_000, 15_000);
+        static List<Map<String, Object>> draw(KeyedRandom random, Topology topology) {
+            int boundUs = random.spread("bound", 1_000, 15_000);
             List<Map<String, Object>> clocks = new ArrayList<>();
             for (String place : topology.places().failureDomains()) {
-                clocks.add(clock(dice.of(place), boundUs, topology.places().isZone(place) ? "zone" : "region", place));
+                clocks.add(
+                        clock(random.of(place), boundUs, topology.places().isZone(place) ? "zone" : "region", place));
             }
-            if (dice.chance("role", 0.7)) {
-                String role = dice.pick("which", "adjudicator", "query-processor", "storage", "crossbar");
-                clocks.add(clock(dice.of(role), boundUs, "role", role));
+            if (random.chance("role", 0.7)) {
+                String role = random.pick("which", "adjudicator", "query-processor", "storage", "crossbar");
+                clocks.add(clock(random.of(role), boundUs, "role", role));
             }
             return clocks;
         }
 
-        private static Map<String, Object> clock(KeyedRandom dice, int boundUs, String what, String name) {
+        private static Map<String, Object> clock(KeyedRandom random, int boundUs, String what, String name) {
             int offset = boundUs * PERCENT / 100;
             return Draft.entries(
                     what,
                     name,
                     "offset",
-                    (dice.chance("behind", 0.5) ? -offset : offset) + "us",
+                    (random.chance("behind", 0.5) ? -offset : offset) + "us",
                     "bound",
                     boundUs + "us");
         }
@@ -179,14 +181,14 @@ public final class ScenarioGenerator {
 
         private VariationGenerator() {}
 
-        static Draft vary(Request request, KeyedRandom dice) {
+        static Draft vary(Request request, KeyedRandom random) {
             Scenario base = request.base();
             Draft draft = Draft.of(base.source().text());
             base.source().overrides().forEach(draft::set);
             for (String key : new String[] {"expect", "objectives", "sweep", "repeat", "precision"}) {
                 draft.remove(key);
             }
-            draft.put("seed", String.valueOf(dice.bits("seed") >>> 44));
+            draft.put("seed", String.valueOf(random.bits("seed") >>> 44));
             if (base.durationNanos() < SHORTEST_NANOS || (base.stopAttempts() == 0 && !draft.has("duration"))) {
                 draft.put("duration", Math.max(SHORTEST_NANOS, base.durationNanos()) / 1_000_000 + "ms");
             }
@@ -202,18 +204,18 @@ public final class ScenarioGenerator {
             }
             FaultScope scope = new FaultScope(
                     topology, base.workloads().stream().map(WorkloadSpec::name).toList());
-            Bias drawn = dsql ? Bias.drawn(dice, request.bug()) : Bias.NONE;
+            Bias drawn = dsql ? Bias.drawn(random, request.bug()) : Bias.NONE;
             Bias bias = drawn.fits(topology.multiRegion()) && drawn != Bias.MINUTES ? drawn : Bias.NONE;
             int durationMs = (int) (base.durationNanos() / 1_000_000);
             boolean aimed = dsql
-                    && dice.chance("aimed at splits", 0.5)
+                    && random.chance("aimed at splits", 0.5)
                     && new SplitGenerator(draft, topology, request.budget(), durationMs)
-                            .aimAtOrdersOf(base, dice.of("splits"));
+                            .aimAtOrdersOf(base, random.of("splits"));
             if (aimed) {
                 return draft;
             }
             List<Map<String, Object>> more =
-                    new FaultGenerator(dice.of("faults"), scope, request.budget(), lastMs, bias).draw();
+                    new FaultGenerator(random.of("faults"), scope, request.budget(), lastMs, bias).draw();
             more.forEach(each -> each.put("id", "drawn-" + each.get("id")));
             draft.list("faults").addAll(more);
             return draft;

@@ -10,7 +10,7 @@ import java.util.Map;
 final class ServiceGenerator {
     private ServiceGenerator() {}
 
-    static void addTo(Draft draft, KeyedRandom dice) {
+    static void addTo(Draft draft, KeyedRandom random) {
         Map<String, Object> topology = draft.block("topology");
         Architecture design =
                 Architectures.find((String) topology.get("architecture")).orElseThrow();
@@ -20,21 +20,22 @@ final class ServiceGenerator {
         // A permanent fault of the application is a correct outage, which the liveness check would report.
         boolean heals =
                 draft.list("faults").stream().allMatch(each -> each.containsKey("for") || each.containsKey("restore"));
-        if (heals && dice.chance("application", design.family() == Family.DSQL ? 0.05 : 0.3)) {
-            addApplications(draft, regions.stream().map(String::valueOf).toList(), dice.of("application"));
+        if (heals && random.chance("application", design.family() == Family.DSQL ? 0.05 : 0.3)) {
+            addApplications(draft, regions.stream().map(String::valueOf).toList(), random.of("application"));
         }
-        if ((design.family() == Family.AURORA || design.family() == Family.SELF_MANAGED) && dice.chance("lock", 0.2)) {
-            addTableLock(draft, "migration", dice.of("lock"));
-            if (dice.chance("second lock", 0.3)) {
-                addTableLock(draft, "second-migration", dice.of("second lock"));
+        if ((design.family() == Family.AURORA || design.family() == Family.SELF_MANAGED)
+                && random.chance("lock", 0.2)) {
+            addTableLock(draft, "migration", random.of("lock"));
+            if (random.chance("second lock", 0.3)) {
+                addTableLock(draft, "second-migration", random.of("second lock"));
             }
         }
     }
 
-    private static void addApplications(Draft draft, List<String> regions, KeyedRandom dice) {
+    private static void addApplications(Draft draft, List<String> regions, KeyedRandom random) {
         List<Map<String, Object>> workloads = draft.list("workload");
         for (int i = 0; i < workloads.size(); i++) {
-            KeyedRandom own = dice.of("workload", i);
+            KeyedRandom own = random.of("workload", i);
             Object home = workloads.get(i).getOrDefault("region", regions.get(0));
             List<String> others =
                     regions.stream().filter(each -> !each.equals(home)).toList();
@@ -46,67 +47,67 @@ final class ServiceGenerator {
                                     ? Draft.entries("standby", "none")
                                     : standby(own.pick("standby", others), own));
         }
-        if (dice.chance("fault", 0.4)) {
-            String kind = dice.pick("kind", "crash", "pause", "partition");
-            Map<String, Object> nodes = Draft.entries("role", "application", "region", dice.pick("region", regions));
+        if (random.chance("fault", 0.4)) {
+            String kind = random.pick("kind", "crash", "pause", "partition");
+            Map<String, Object> nodes = Draft.entries("role", "application", "region", random.pick("region", regions));
             draft.list("faults")
                     .add(Draft.entries(
                             "id",
                             "app-outage",
                             "at",
-                            dice.between("at", 1_000, 1_500) + "ms",
+                            random.between("at", 1_000, 1_500) + "ms",
                             "for",
-                            dice.spread("for", 100, 1_500) + "ms",
+                            random.spread("for", 100, 1_500) + "ms",
                             kind,
                             kind.equals("partition") ? Draft.entries("isolate", List.of(nodes)) : nodes));
         }
         Map<String, Object> settings = draft.block("settings");
-        settings.put("application.health-check", dice.pick("zone check", "0ms", "uniform(100ms, 600ms)"));
-        settings.put("application.zonal-shift", dice.pick("zonal-shift", "never", "500ms"));
-        settings.put("application.keep-alive", dice.pick("keep-alive", "0ms", "500ms"));
-        settings.putIfAbsent("routing.dns-ttl", dice.pick("ttl", "100ms", "500ms"));
+        settings.put("application.health-check", random.pick("zone check", "0ms", "uniform(100ms, 600ms)"));
+        settings.put("application.zonal-shift", random.pick("zonal-shift", "never", "500ms"));
+        settings.put("application.keep-alive", random.pick("keep-alive", "0ms", "500ms"));
+        settings.putIfAbsent("routing.dns-ttl", random.pick("ttl", "100ms", "500ms"));
         settings.putIfAbsent("route53.interval", "300ms");
         settings.put("application.accelerator-delay", "900ms");
         settings.putIfAbsent("route53.checkers", "3");
-        settings.putIfAbsent("route53.failure-threshold", dice.pick("threshold", "1", "2"));
+        settings.putIfAbsent("route53.failure-threshold", random.pick("threshold", "1", "2"));
         settings.putIfAbsent("route53.response-timeout", "500ms");
     }
 
-    private static Map<String, Object> standby(String region, KeyedRandom dice) {
-        String kind = dice.pick("switch", "dns", "accelerator", "operator");
+    private static Map<String, Object> standby(String region, KeyedRandom random) {
+        String kind = random.pick("switch", "dns", "accelerator", "operator");
         return Draft.entries(
                 "standby",
                 region,
                 "capacity",
-                dice.pick("capacity", "0%", "25%", "100%"),
+                random.pick("capacity", "0%", "25%", "100%"),
                 "scale-up",
-                dice.pick("scale-up", "0ms", "400ms"),
+                random.pick("scale-up", "0ms", "400ms"),
                 "scale-first",
-                dice.pick("scale-first", "false", "false", "true"),
+                random.pick("scale-first", "false", "false", "true"),
                 "switch",
                 kind,
                 "probe",
-                dice.pick("probe", "deep", "shallow"),
+                random.pick("probe", "deep", "shallow"),
                 "decision-time",
                 kind.equals("operator") ? "200ms" : null);
     }
 
-    private static void addTableLock(Draft draft, String id, KeyedRandom dice) {
+    private static void addTableLock(Draft draft, String id, KeyedRandom random) {
         draft.list("faults")
                 .add(Draft.entries(
                         "id",
                         id,
                         "at",
-                        dice.between("at", 1_000, 2_000) + "ms",
+                        random.between("at", 1_000, 2_000) + "ms",
                         "for",
-                        dice.spread("for", 20, 800) + "ms",
+                        random.spread("for", 20, 800) + "ms",
                         "schema-change",
                         Draft.entries(
                                 "holds",
-                                dice.pick("holds", "0ms", "10ms", "200ms"),
+                                random.pick("holds", "0ms", "10ms", "200ms"),
                                 "lock-timeout",
-                                dice.pick("timeout", "never", "never", "100ms"),
+                                random.pick("timeout", "never", "never", "100ms"),
                                 "retry-after",
-                                dice.pick("retry", "200ms", "never"))));
+                                random.pick("retry", "200ms", "never"))));
     }
 }

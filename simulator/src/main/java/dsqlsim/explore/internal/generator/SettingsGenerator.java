@@ -31,17 +31,17 @@ public final class SettingsGenerator {
     private static final String SLOW_DISK = "uniform(1ms, 15ms)";
     private static final String[] LIMITS = {"1s", "1500ms", "2s", "3s"};
 
-    private final KeyedRandom dice;
+    private final KeyedRandom random;
     private final Topology topology;
     private final Map<String, Object> settings = new LinkedHashMap<>();
 
-    private SettingsGenerator(KeyedRandom dice, Topology topology) {
-        this.dice = dice;
+    private SettingsGenerator(KeyedRandom random, Topology topology) {
+        this.random = random;
         this.topology = topology;
     }
 
-    static Map<String, Object> draw(KeyedRandom dice, Topology topology, Bias bias) {
-        return new SettingsGenerator(dice, topology).draw(bias);
+    static Map<String, Object> draw(KeyedRandom random, Topology topology, Bias bias) {
+        return new SettingsGenerator(random, topology).draw(bias);
     }
 
     private Map<String, Object> draw(Bias bias) {
@@ -59,7 +59,7 @@ public final class SettingsGenerator {
         connecting();
         if (bias == Bias.RETENTION
                 || bias == Bias.RESENDS
-                || bias != Bias.MINUTES && dice.chance("short limits", 0.15)) {
+                || bias != Bias.MINUTES && random.chance("short limits", 0.15)) {
             limits();
         }
         bias(bias);
@@ -76,14 +76,14 @@ public final class SettingsGenerator {
         if (bias == Bias.MINUTES) {
             return; // Its other timers are long already.
         }
-        if (dice.chance("default timers", 0.5)) {
+        if (random.chance("default timers", 0.5)) {
             settings.remove("adjudicator.lease");
             settings.remove("adjudicator.election-timeout");
         } else {
-            settings.put("adjudicator.lease", dice.pick("far lease", "1500ms", "2s"));
-            settings.put("adjudicator.election-timeout", dice.pick("far election", "300ms..600ms", "400ms..900ms"));
+            settings.put("adjudicator.lease", random.pick("far lease", "1500ms", "2s"));
+            settings.put("adjudicator.election-timeout", random.pick("far election", "300ms..600ms", "400ms..900ms"));
         }
-        settings.put("membership.detect", dice.pick("far detect", "1s", "1500ms"));
+        settings.put("membership.detect", random.pick("far detect", "1s", "1500ms"));
     }
 
     /** Idle traffic costs time to simulate, and hides nothing. */
@@ -91,8 +91,8 @@ public final class SettingsGenerator {
         settings.put(
                 "adjudicator.promise-interval",
                 topology.multiRegion()
-                        ? dice.pick("promise-interval", "10ms", "20ms", "50ms", "50ms")
-                        : dice.pick("promise-interval", "5ms", "10ms", "20ms"));
+                        ? random.pick("promise-interval", "10ms", "20ms", "50ms", "50ms")
+                        : random.pick("promise-interval", "5ms", "10ms", "20ms"));
         settings.put("adjudicator.keepalive-interval", topology.multiRegion() ? "50ms" : "10ms");
         seldom("adjudicator.promise-interval", "0ms");
     }
@@ -107,7 +107,7 @@ public final class SettingsGenerator {
                     topology.places().fullRegionNames().toArray(String[]::new));
             perhaps("adjudicator.takeover-timeout", "1s", "2s", "never");
         } else {
-            settings.put("adjudicator.lease-renewal", dice.pick("renewal", "10ms", "20ms"));
+            settings.put("adjudicator.lease-renewal", random.pick("renewal", "10ms", "20ms"));
             perhaps("adjudicator.election-timeout", "20ms..30ms", "50ms..90ms", "100ms..200ms");
             perhaps("adjudicator.lease", "80ms", "150ms", "500ms");
         }
@@ -160,13 +160,13 @@ public final class SettingsGenerator {
         seldom("storage.capacity", "1", "4");
         perhaps("storage.replace-after", "50ms", "500ms");
         seldom("storage.snapshot-age", "0ms", "1s");
-        settings.put("storage.replacement-time", dice.pick("replacement", "100ms", "500ms", "2s"));
+        settings.put("storage.replacement-time", random.pick("replacement", "100ms", "500ms", "2s"));
     }
 
     /** Generated transactions are small, so a low threshold stands in for large ones. */
     private void bulk() {
-        if (dice.chance("bulk", 0.15)) {
-            settings.put("bulk.threshold", dice.pick("bulk.threshold", "1", "2"));
+        if (random.chance("bulk", 0.15)) {
+            settings.put("bulk.threshold", random.pick("bulk.threshold", "1", "2"));
             perhaps("query-processor.row-time", "500us");
             perhaps("query-processor.commit-row-time", "0ms", "2ms");
             perhaps("storage.write-rate", "5000/s", "unlimited");
@@ -174,20 +174,20 @@ public final class SettingsGenerator {
     }
 
     private void membership() {
-        settings.put("membership.heartbeat", dice.pick("heartbeat", "50ms", "100ms", "200ms"));
-        settings.put("membership.detect", dice.pick("detect", "500ms", "700ms", "1s"));
-        settings.put("membership.vote-time", dice.pick("vote-time", "10ms", "50ms", "200ms"));
-        settings.put("membership.stable-time", dice.pick("stable", "500ms", "1s", "2s"));
+        settings.put("membership.heartbeat", random.pick("heartbeat", "50ms", "100ms", "200ms"));
+        settings.put("membership.detect", random.pick("detect", "500ms", "700ms", "1s"));
+        settings.put("membership.vote-time", random.pick("vote-time", "10ms", "50ms", "200ms"));
+        settings.put("membership.stable-time", random.pick("stable", "500ms", "1s", "2s"));
         perhaps("control-plane.refuse-after", "1s", "2s");
     }
 
     /** With the default timers, most runs would end before a part is drained. Safety must not depend on the pre-vote or the budget. */
     private void health() {
-        if (dice.chance("quick detector", 0.4)) {
-            settings.put("health.interval", dice.pick("health.interval", "50ms", "100ms"));
+        if (random.chance("quick detector", 0.4)) {
+            settings.put("health.interval", random.pick("health.interval", "50ms", "100ms"));
             settings.put("health.window", "800ms");
-            settings.put("health.sustain", dice.pick("health.sustain", "200ms", "1s"));
-            settings.put("health.harm-share", dice.pick("health.harm-share", "0%", "0%", "0.5%"));
+            settings.put("health.sustain", random.pick("health.sustain", "200ms", "1s"));
+            settings.put("health.harm-share", random.pick("health.harm-share", "0%", "0%", "0.5%"));
         }
         seldom("health.harm-latency", "100ms", "5s");
         seldom("health.detector", "off");
@@ -236,50 +236,50 @@ public final class SettingsGenerator {
         for (String each : new String[] {
             "journal.retention", "storage.retention", "adjudicator.conflict-window", "limits.transaction-age"
         }) {
-            if (dice.chance("short " + each, 0.8)) {
-                settings.put(each, dice.pick(each, LIMITS));
+            if (random.chance("short " + each, 0.8)) {
+                settings.put(each, random.pick(each, LIMITS));
             }
         }
-        settings.put("query-processor.commit-retry-for", dice.pick("retry for", "500ms", "900ms", "5s"));
+        settings.put("query-processor.commit-retry-for", random.pick("retry for", "500ms", "900ms", "5s"));
     }
 
     private void bias(Bias bias) {
         if (bias.elects()) {
             settings.put("adjudicator.election-timeout", topology.multiRegion() ? "150ms..900ms" : "30ms..400ms");
-            settings.put("adjudicator.election-time", dice.pick("takes", "1ms", "50ms", "150ms"));
+            settings.put("adjudicator.election-time", random.pick("takes", "1ms", "50ms", "150ms"));
         }
         if (bias == Bias.OVERTAKING) {
             settings.put(
                     "query-processor.commit-timeout",
-                    dice.pick("again", topology.multiRegion() ? "150ms" : "20ms", "1s"));
+                    random.pick("again", topology.multiRegion() ? "150ms" : "20ms", "1s"));
         }
         if (bias == Bias.VOTES) {
-            settings.put("adjudicator.vote-time", dice.pick("votes", "1ms", "exponential(5ms)", "exponential(20ms)"));
+            settings.put("adjudicator.vote-time", random.pick("votes", "1ms", "exponential(5ms)", "exponential(20ms)"));
             settings.put("adjudicator.election-timeout", topology.multiRegion() ? "150ms..900ms" : "30ms..400ms");
-            if (dice.chance("short lease", 0.7)) {
+            if (random.chance("short lease", 0.7)) {
                 settings.put("adjudicator.lease", topology.multiRegion() ? "500ms" : "100ms");
             }
         }
         if (bias == Bias.TURNS
                 || bias == Bias.LEARNERS) { // Leaders without a quorum go on for long beside their successors.
             settings.put("adjudicator.election-timeout", topology.multiRegion() ? "150ms..900ms" : "30ms..400ms");
-            if (dice.chance("long lease", 0.4)) {
+            if (random.chance("long lease", 0.4)) {
                 settings.put("adjudicator.lease", topology.multiRegion() ? "2s" : "600ms");
             }
         }
-        if (bias == Bias.CLOCKS && dice.chance("no lead", 0.4)) {
+        if (bias == Bias.CLOCKS && random.chance("no lead", 0.4)) {
             settings.put("adjudicator.lead", "0ms");
         }
         if (bias == Bias.RESENDS) {
             settings.put("query-processor.commit-retry-for", "5s");
-            settings.put("query-processor.binding", dice.pick("bound to", "connection", "transaction"));
-            settings.put("network.clients", dice.pick("clients", "0ms", "10ms"));
+            settings.put("query-processor.binding", random.pick("bound to", "connection", "transaction"));
+            settings.put("network.clients", random.pick("clients", "0ms", "10ms"));
             settings.put("network.connection-timeout", "1s");
         }
         if (bias == Bias.LOSS && topology.multiRegion()) {
             settings.put("adjudicator.takeover-timeout", "1s");
         }
-        if (bias == Bias.LEARNERS && dice.chance("learns at once", 0.5)) {
+        if (bias == Bias.LEARNERS && random.chance("learns at once", 0.5)) {
             settings.put("journal.catch-up-rate", "unlimited");
         }
         if (bias == Bias.RETURNS || bias == Bias.EVICTIONS) {
@@ -294,18 +294,18 @@ public final class SettingsGenerator {
 
     /** Timers that tick seldom: what lasts for minutes must not cost them. */
     private void minutes() {
-        settings.put("adjudicator.promise-interval", dice.pick("slow promises", "0ms", "200ms"));
+        settings.put("adjudicator.promise-interval", random.pick("slow promises", "0ms", "200ms"));
         settings.put("adjudicator.keepalive-interval", "250ms");
         settings.put("adjudicator.lease-renewal", "250ms");
         settings.put("adjudicator.election-timeout", "1s..2s");
-        settings.put("adjudicator.lease", dice.pick("long lease", "2s", "5s"));
-        settings.put("journal.catch-up-rate", dice.pick("catches up", "x5", "x20"));
+        settings.put("adjudicator.lease", random.pick("long lease", "2s", "5s"));
+        settings.put("journal.catch-up-rate", random.pick("catches up", "x5", "x20"));
         settings.remove("query-processor.read-timeout");
         settings.remove("adjudicator.election-trigger");
         if (topology.multiRegion()) {
             settings.put("membership.heartbeat", "500ms");
             settings.put("membership.detect", "3s");
-            settings.put("membership.stable-time", dice.pick("long stable", "5s", "60s"));
+            settings.put("membership.stable-time", random.pick("long stable", "5s", "60s"));
         }
     }
 
@@ -327,15 +327,15 @@ public final class SettingsGenerator {
     }
 
     private void perhaps(String id, String... values) {
-        if (dice.chance("set " + id, 0.3)) {
-            settings.put(id, dice.pick(id, values));
+        if (random.chance("set " + id, 0.3)) {
+            settings.put(id, random.pick(id, values));
         }
     }
 
     private boolean seldom(String id, String... values) {
-        boolean set = dice.chance("seldom " + id, 0.06);
+        boolean set = random.chance("seldom " + id, 0.06);
         if (set) {
-            settings.put(id, dice.pick(id, values));
+            settings.put(id, random.pick(id, values));
         }
         return set;
     }

@@ -23,20 +23,20 @@ final class SplitFaults {
 
     private int count;
 
-    SplitFaults(KeyedRandom dice, Draft draft, Topology topology, Budget budget, int lastMs) {
+    SplitFaults(KeyedRandom random, Draft draft, Topology topology, Budget budget, int lastMs) {
         this.draft = draft;
         this.topology = topology;
         this.places = topology.places();
         this.budget = budget;
         this.lastMs = lastMs;
-        this.domain = dice.pick("domain", places.failureDomains());
+        this.domain = random.pick("domain", places.failureDomains());
         this.mayLoseJournal = !topology.multiRegion() && draft.list("faults").isEmpty();
     }
 
     /** Adds faults that begin at a moment of a split, end at it, or last throughout it. */
-    void aim(KeyedRandom dice, Growth growth, int momentMs) {
-        for (int i = dice.between("faults", 1, 2); i > 0; i--) {
-            KeyedRandom one = dice.of("fault", i);
+    void aim(KeyedRandom random, Growth growth, int momentMs) {
+        for (int i = random.between("faults", 1, 2); i > 0; i--) {
+            KeyedRandom one = random.of("fault", i);
             Map.Entry<String, Object> what = draw(one, growth, unit(one));
             int lasts = one.spread("for", 3, topology.multiRegion() ? 3_000 : 1_500);
             boolean ofLinks = what.getKey().equals("partition") || what.getKey().equals("impair");
@@ -48,20 +48,23 @@ final class SplitFaults {
     }
 
     /** Keeps a new partition map from some query processors, so that they read from the old owners. */
-    void delayMaps(KeyedRandom dice, int publishedAtMs) {
-        String unit = unit(dice);
+    void delayMaps(KeyedRandom random, int publishedAtMs) {
+        String unit = unit(random);
         if (unit == null || !unit.equals(places.witnessName())) {
             Map<String, Object> hosts = Draft.nodes(places, "query-processor", unit, -1);
-            add(link(dice, hosts, "control-plane"), publishedAtMs - 10, publishedAtMs + dice.spread("for", 200, 2_000));
+            add(
+                    link(random, hosts, "control-plane"),
+                    publishedAtMs - 10,
+                    publishedAtMs + random.spread("for", 200, 2_000));
         }
     }
 
     /** The failure domain of a fault, or null for all of them. */
-    private @Nullable String unit(KeyedRandom dice) {
+    private @Nullable String unit(KeyedRandom random) {
         if (budget == Budget.SURVIVABLE) {
             return domain;
         }
-        return dice.chance("placed", 0.6) ? dice.pick("unit", places.failureDomains()) : null;
+        return random.chance("placed", 0.6) ? random.pick("unit", places.failureDomains()) : null;
     }
 
     private void add(Map.Entry<String, Object> what, int fromMs, int toMs) {
@@ -73,19 +76,19 @@ final class SplitFaults {
                         "id", "drawn-s" + count, "at", at + "ms", "for", lasts + "ms", what.getKey(), what.getValue()));
     }
 
-    private Map.Entry<String, Object> draw(KeyedRandom dice, Growth growth, @Nullable String unit) {
-        if (dice.chance("whole place", 0.25) || (unit != null && unit.equals(places.witnessName()))) {
-            String place = unit != null ? unit : dice.pick("place", places.failureDomains());
-            return dice.chance("isolated", 0.4)
+    private Map.Entry<String, Object> draw(KeyedRandom random, Growth growth, @Nullable String unit) {
+        if (random.chance("whole place", 0.25) || (unit != null && unit.equals(places.witnessName()))) {
+            String place = unit != null ? unit : random.pick("place", places.failureDomains());
+            return random.chance("isolated", 0.4)
                     ? Map.entry("partition", Draft.entries("isolate", List.of(place)))
                     : Map.entry(places.isZone(place) ? "zone-outage" : "region-outage", place);
         }
-        return growth.kind() == GrowthKind.SHARD ? ofShard(dice, growth, unit) : ofStorage(dice, growth, unit);
+        return growth.kind() == GrowthKind.SHARD ? ofShard(random, growth, unit) : ofStorage(random, growth, unit);
     }
 
-    private Map.Entry<String, Object> ofShard(KeyedRandom dice, Growth growth, @Nullable String unit) {
-        int shard = dice.chance("new", 0.45) ? growth.created() : growth.source();
-        String how = dice.pick("how", "crash", "crash", "pause", "cut", "link", "disk");
+    private Map.Entry<String, Object> ofShard(KeyedRandom random, Growth growth, @Nullable String unit) {
+        int shard = random.chance("new", 0.45) ? growth.created() : growth.source();
+        String how = random.pick("how", "crash", "crash", "pause", "cut", "link", "disk");
         if (how.equals("disk") && mayLoseJournal && unit != null) {
             mayLoseJournal = false;
             Map<String, Object> journal = Draft.nodes(places, "journal", unit, shard);
@@ -93,19 +96,19 @@ final class SplitFaults {
             return Map.entry("disk", journal);
         }
         if (how.equals("link")) {
-            String other = dice.pick("other", "adjudicator", "journal", "crossbar", "query-processor");
-            return link(dice, Draft.nodes(places, "adjudicator", unit, shard), other);
+            String other = random.pick("other", "adjudicator", "journal", "crossbar", "query-processor");
+            return link(random, Draft.nodes(places, "adjudicator", unit, shard), other);
         }
         String role =
-                dice.pick("role", "adjudicator-leader", "adjudicator-leader", "adjudicator", "journal", "crossbar");
+                random.pick("role", "adjudicator-leader", "adjudicator-leader", "adjudicator", "journal", "crossbar");
         return halt(how, Draft.nodes(places, role, unit, role.equals("crossbar") ? -1 : shard));
     }
 
-    private Map.Entry<String, Object> ofStorage(KeyedRandom dice, Growth growth, @Nullable String unit) {
+    private Map.Entry<String, Object> ofStorage(KeyedRandom random, Growth growth, @Nullable String unit) {
         Map<String, Object> storage = Draft.nodes(places, "storage", unit, -1);
-        storage.put("partition", dice.chance("new", 0.6) ? growth.created() : growth.source());
-        String how = dice.pick("how", "crash", "crash", "pause", "cut");
-        return switch (dice.pick(
+        storage.put("partition", random.chance("new", 0.6) ? growth.created() : growth.source());
+        String how = random.pick("how", "crash", "crash", "pause", "cut");
+        return switch (random.pick(
                 "what", "storage", "storage", "disk", "control plane", "crossbar", "map", "map", "orders", "orders")) {
             case "storage" -> halt(how, storage);
             case "disk" -> {
@@ -116,8 +119,8 @@ final class SplitFaults {
             case "control plane" ->
                 halt(how, Draft.nodes(places, "control-plane", topology.multiRegion() ? unit : null, -1));
             case "crossbar" -> halt(how, Draft.nodes(places, "crossbar", unit, -1));
-            case "map" -> link(dice, Draft.nodes(places, "query-processor", unit, -1), "control-plane");
-            default -> link(dice, storage, "control-plane");
+            case "map" -> link(random, Draft.nodes(places, "query-processor", unit, -1), "control-plane");
+            default -> link(random, storage, "control-plane");
         };
     }
 
@@ -130,14 +133,14 @@ final class SplitFaults {
     }
 
     /** Cuts the links between some nodes and a role, or delays, duplicates and loses their messages. */
-    private static Map.Entry<String, Object> link(KeyedRandom dice, Map<String, Object> nodes, String otherRole) {
+    private static Map.Entry<String, Object> link(KeyedRandom random, Map<String, Object> nodes, String otherRole) {
         Map<String, Object> links = Draft.entries("between", List.of(nodes, Draft.entries("role", otherRole)));
-        if (dice.chance("cut", 0.5)) {
+        if (random.chance("cut", 0.5)) {
             return Map.entry("partition", links);
         }
-        links.put("jitter", "mix(50% 0ms, 50% uniform(1ms, " + dice.spread("late", 50, 1_500) + "ms))");
+        links.put("jitter", "mix(50% 0ms, 50% uniform(1ms, " + random.spread("late", 50, 1_500) + "ms))");
         links.put("duplicate", "30%");
-        links.put("loss", dice.pick("loss", "0%", "20%", "90%"));
+        links.put("loss", random.pick("loss", "0%", "20%", "90%"));
         links.put("datagrams", "true");
         return Map.entry("impair", links);
     }

@@ -54,22 +54,22 @@ public final class SplitGenerator {
         this.lastMs = lastMs;
     }
 
-    void add(KeyedRandom dice, Bias bias) {
-        timings(dice.of("timings"));
-        boolean eager = dice.chance("eager", EAGER_SHARE);
+    void add(KeyedRandom random, Bias bias) {
+        timings(random.of("timings"));
+        boolean eager = random.chance("eager", EAGER_SHARE);
         if (eager) {
-            eagerController(dice.of("controller"));
-            if (dice.chance("no orders", 0.6)) {
+            eagerController(random.of("controller"));
+            if (random.chance("no orders", 0.6)) {
                 return;
             }
         }
-        List<Growth> growths = growths(dice.of("growths"), eager ? 1 : topology.partitions());
+        List<Growth> growths = growths(random.of("growths"), eager ? 1 : topology.partitions());
         // These two biases are about one long fault, or about faults of minutes.
-        boolean aimed = bias != Bias.MINUTES && bias != Bias.LOSS && dice.chance("aimed", 0.5);
+        boolean aimed = bias != Bias.MINUTES && bias != Bias.LOSS && random.chance("aimed", 0.5);
         if (aimed && budget == Budget.SURVIVABLE) {
             draft.list("faults").clear(); // Together with the aimed faults they would exceed the budget.
         }
-        List<Long> timesUs = aimed ? withOwnFaults(dice, growths) : atExistingFaults(dice, growths);
+        List<Long> timesUs = aimed ? withOwnFaults(random, growths) : atExistingFaults(random, growths);
         long previousUs = 0;
         for (int i = 0; i < growths.size(); i++) {
             previousUs = Math.max(previousUs, timesUs.get(i)); // An operation may name what an earlier one creates.
@@ -78,11 +78,11 @@ public final class SplitGenerator {
     }
 
     /** Aims faults at the splits and new replicas that a user's scenario orders at fixed times. Returns false if it has none. */
-    boolean aimAtOrdersOf(Scenario base, KeyedRandom dice) {
+    boolean aimAtOrdersOf(Scenario base, KeyedRandom random) {
         Settings settings = base.settings();
         restoreMs = (int) (settings.distribution("storage.split-restore-time").median() / 1_000_000);
         long snapshotAgeMs = settings.nanos("storage.split-snapshot-age") / 1_000_000;
-        SplitFaults faults = new SplitFaults(dice.of("faults"), draft, topology, budget, lastMs);
+        SplitFaults faults = new SplitFaults(random.of("faults"), draft, topology, budget, lastMs);
         int shards = topology.shards();
         int partitions = topology.partitions();
         int aimed = 0;
@@ -100,7 +100,7 @@ public final class SplitGenerator {
             long atMs = each.atNanos() / 1_000_000;
             if (each.after() == null && atMs < lastMs && aimed < OPERATIONS_MAX) {
                 catchUpMs = (int) (Math.min(snapshotAgeMs, atMs) / settings.number("journal.catch-up-rate"));
-                KeyedRandom one = dice.of("order", aimed++);
+                KeyedRandom one = random.of("order", aimed++);
                 faults.aim(one, growth, (int) (atMs + stepUs(one, growth) / 1_000));
             }
         }
@@ -113,10 +113,10 @@ public final class SplitGenerator {
     }
 
     /** Makes a storage split short enough to end within the run. */
-    private void timings(KeyedRandom dice) {
+    private void timings(KeyedRandom random) {
         Map<String, Object> settings = draft.block("settings");
-        restoreMs = dice.pick("restore", List.of(0, 50, 250, 600));
-        int snapshotAgeMs = dice.pick("snapshot", List.of(0, 200, 1_000));
+        restoreMs = random.pick("restore", List.of(0, 50, 250, 600));
+        int snapshotAgeMs = random.pick("snapshot", List.of(0, 200, 1_000));
         settings.put("storage.split-restore-time", restoreMs + "ms");
         settings.put("storage.split-snapshot-age", snapshotAgeMs + "ms");
         String rate = (String) settings.getOrDefault("journal.catch-up-rate", "x5");
@@ -127,7 +127,7 @@ public final class SplitGenerator {
      * Makes the cluster a new one that grows to a few partitions under the generated load. Its shards grow too if it has only one,
      * because the workloads and faults of other scenarios name further shards.
      */
-    private void eagerController(KeyedRandom dice) {
+    private void eagerController(KeyedRandom random) {
         Map<String, Object> settings = draft.block("settings");
         draft.block("topology").put("cluster", "new");
         draft.block("topology").put("partitions", "auto");
@@ -138,14 +138,14 @@ public final class SplitGenerator {
             settings.put("adjudicator.capacity", "1");
             settings.put("adjudicator.check-time", "1ms");
         }
-        settings.put("scaling.threshold", dice.pick("threshold", "0.7%", "1.1%"));
-        settings.put("scaling.interval", dice.pick("interval", "200ms", "400ms"));
-        settings.put("scaling.sustain", dice.pick("sustain", "400ms", "800ms", "1500ms"));
-        settings.put("scaling.hot-share", dice.pick("hot share", "30%", "80%"));
+        settings.put("scaling.threshold", random.pick("threshold", "0.7%", "1.1%"));
+        settings.put("scaling.interval", random.pick("interval", "200ms", "400ms"));
+        settings.put("scaling.sustain", random.pick("sustain", "400ms", "800ms", "1500ms"));
+        settings.put("scaling.hot-share", random.pick("hot share", "30%", "80%"));
     }
 
-    private List<Growth> growths(KeyedRandom dice, int initialPartitions) {
-        List<GrowthKind> kinds = dice.pick(
+    private List<Growth> growths(KeyedRandom random, int initialPartitions) {
+        List<GrowthKind> kinds = random.pick(
                 "kinds",
                 List.of(
                         List.of(GrowthKind.SHARD),
@@ -155,8 +155,8 @@ public final class SplitGenerator {
         int shards = topology.shards();
         int partitions = initialPartitions;
         List<Growth> growths = new ArrayList<>();
-        for (int i = dice.spread("count", 1, OPERATIONS_MAX); i > 0; i--) {
-            KeyedRandom one = dice.of("growth", i);
+        for (int i = random.spread("count", 1, OPERATIONS_MAX); i > 0; i--) {
+            KeyedRandom one = random.of("growth", i);
             GrowthKind kind = one.pick("kind", kinds);
             int source = one.between("source", 0, (kind == GrowthKind.SHARD ? shards : partitions) - 1);
             int created = switch (kind) {
@@ -171,16 +171,16 @@ public final class SplitGenerator {
     }
 
     /** Returns the time of each order, in microseconds, and adds faults that begin or end at one of its steps. */
-    private List<Long> withOwnFaults(KeyedRandom dice, List<Growth> growths) {
-        SplitFaults faults = new SplitFaults(dice.of("faults"), draft, topology, budget, lastMs);
+    private List<Long> withOwnFaults(KeyedRandom random, List<Growth> growths) {
+        SplitFaults faults = new SplitFaults(random.of("faults"), draft, topology, budget, lastMs);
         List<Integer> moments = new ArrayList<>();
         for (int i = 0; i < growths.size(); i++) {
-            moments.add(dice.of("moment", i).between("at", FIRST_MS + 200, Math.max(FIRST_MS + 200, lastMs - 300)));
+            moments.add(random.of("moment", i).between("at", FIRST_MS + 200, Math.max(FIRST_MS + 200, lastMs - 300)));
         }
         moments.sort(Comparator.naturalOrder());
         List<Long> timesUs = new ArrayList<>();
         for (int i = 0; i < growths.size(); i++) {
-            KeyedRandom one = dice.of("order", i);
+            KeyedRandom one = random.of("order", i);
             long orderUs = moments.get(i) * 1_000L - stepUs(one, growths.get(i));
             timesUs.add(orderUs);
             if (growths.get(i).kind == GrowthKind.PARTITION && one.chance("stale maps", 0.5)) {
@@ -192,7 +192,7 @@ public final class SplitGenerator {
     }
 
     /** Returns the time of each order, in microseconds. A step meets a fault's start or end, or the election or eviction after it. */
-    private List<Long> atExistingFaults(KeyedRandom dice, List<Growth> growths) {
+    private List<Long> atExistingFaults(KeyedRandom random, List<Growth> growths) {
         List<Long> changes = new ArrayList<>();
         for (Map<String, Object> fault : draft.list("faults")) {
             long at = Draft.millis((String) fault.get("at"));
@@ -203,7 +203,7 @@ public final class SplitGenerator {
         }
         List<Long> moments = new ArrayList<>();
         for (int i = 0; i < growths.size(); i++) {
-            KeyedRandom one = dice.of("moment", i);
+            KeyedRandom one = random.of("moment", i);
             long moment = changes.isEmpty() ? one.between("at", FIRST_MS, lastMs) : one.pick("change", changes);
             if (one.chance("aftermath", 0.4)) {
                 moment += one.spread("later", 10, topology.multiRegion() ? 2_500 : 400);
@@ -213,23 +213,23 @@ public final class SplitGenerator {
         moments.sort(Comparator.naturalOrder());
         List<Long> timesUs = new ArrayList<>();
         for (int i = 0; i < growths.size(); i++) {
-            timesUs.add(moments.get(i) * 1_000 - stepUs(dice.of("order", i), growths.get(i)));
+            timesUs.add(moments.get(i) * 1_000 - stepUs(random.of("order", i), growths.get(i)));
         }
         return timesUs;
     }
 
     /** The time from an order to a random one of its steps, in microseconds. */
-    private long stepUs(KeyedRandom dice, Growth growth) {
+    private long stepUs(KeyedRandom random, Growth growth) {
         if (growth.kind == GrowthKind.SHARD) {
             int wholeUs = topology.multiRegion() ? 400_000 : 40_000;
-            return dice.chance("early", 0.3) ? dice.spread("step", 1, wholeUs) : dice.between("step", 0, wholeUs);
+            return random.chance("early", 0.3) ? random.spread("step", 1, wholeUs) : random.between("step", 0, wholeUs);
         }
         int publishMs = publishMs();
-        return switch (dice.pick("step", "order", "restore", "catch-up", "publish", "publish")) {
-            case "order" -> dice.spread("within", 1, 1_000);
-            case "restore" -> 1_000L * dice.between("within", 0, restoreMs);
-            case "catch-up" -> 1_000L * dice.between("within", restoreMs, publishMs);
-            default -> 1_000L * publishMs + dice.spread("within", 50, 3_000);
+        return switch (random.pick("step", "order", "restore", "catch-up", "publish", "publish")) {
+            case "order" -> random.spread("within", 1, 1_000);
+            case "restore" -> 1_000L * random.between("within", 0, restoreMs);
+            case "catch-up" -> 1_000L * random.between("within", restoreMs, publishMs);
+            default -> 1_000L * publishMs + random.spread("within", 50, 3_000);
         };
     }
 

@@ -36,15 +36,15 @@ final class StepsGenerator {
     }
 
     /** Changes a scenario whose workloads and faults have been generated. */
-    static void addTo(Draft draft, KeyedRandom dice) {
+    static void addTo(Draft draft, KeyedRandom random) {
         List<Map<String, Object>> workloads = draft.list("workload");
         Map<String, Object> keys =
                 new LinkedHashMap<>(Draft.map(workloads.get(0).get("keys")));
-        StepsGenerator generator = new StepsGenerator((Integer) keys.remove("space"), dice.spread("parents", 2, 16));
+        StepsGenerator generator = new StepsGenerator((Integer) keys.remove("space"), random.spread("parents", 2, 16));
         keys.put("table", ITEM);
         draft.putBefore("workload", "tables", generator.tables());
         for (int i = 0; i < workloads.size(); i++) {
-            generator.mix(workloads.get(i), keys, dice.of("workload", i));
+            generator.mix(workloads.get(i), keys, random.of("workload", i));
         }
         for (Map<String, Object> fault : draft.list("faults")) {
             if (fault.containsKey("hot-keys")) {
@@ -68,65 +68,66 @@ final class StepsGenerator {
     }
 
     /** Replaces a workload's transactions, except sometimes the first. */
-    private void mix(Map<String, Object> workload, Map<String, Object> keys, KeyedRandom dice) {
+    private void mix(Map<String, Object> workload, Map<String, Object> keys, KeyedRandom random) {
         List<Map<String, Object>> mix = Draft.maps(workload.get("transactions"));
-        boolean keepsFirst = dice.chance("keeps first", 0.5);
+        boolean keepsFirst = random.chance("keeps first", 0.5);
         mix.subList(keepsFirst ? 1 : 0, mix.size()).clear();
         if (keepsFirst) {
             workload.put("keys", keys);
         } else {
             workload.remove("keys");
         }
-        int kinds = dice.between("kinds", 2, 3);
+        int kinds = random.between("kinds", 2, 3);
         for (int i = 0; i < kinds; i++) {
-            mix.add(transaction(dice.of("transaction", i), i));
+            mix.add(transaction(random.of("transaction", i), i));
         }
     }
 
     /** The first transaction of a mix references a parent, and the second holds one exclusively. */
-    private Map<String, Object> transaction(KeyedRandom dice, int number) {
+    private Map<String, Object> transaction(KeyedRandom random, int number) {
         Verb onParent = switch (number) {
             case 0 -> Verb.REFERENCES;
-            case 1 -> dice.pick("exclusive", List.of(Verb.LOCK, Verb.DELETE, Verb.INSERT));
+            case 1 -> random.pick("exclusive", List.of(Verb.LOCK, Verb.DELETE, Verb.INSERT));
             default -> Verb.UPDATE;
         };
         List<Map<String, Object>> steps = new ArrayList<>();
-        int others = dice.between("steps", 0, 3);
+        int others = random.between("steps", 0, 3);
         for (int i = 0; i < others; i++) {
-            steps.add(step(dice.of("step", i)));
+            steps.add(step(random.of("step", i)));
         }
-        steps.add(dice.between("place", 0, others), Draft.entries(onParent.label(), PARENT + "(p)"));
-        if (dice.chance("works", 0.5)) {
-            String work = "exponential(" + dice.spread("work", 1, 50) + "ms)";
-            steps.add(dice.between("works at", 0, steps.size()), Draft.entries("work", work));
+        steps.add(random.between("place", 0, others), Draft.entries(onParent.label(), PARENT + "(p)"));
+        if (random.chance("works", 0.5)) {
+            String work = "exponential(" + random.spread("work", 1, 50) + "ms)";
+            steps.add(random.between("works at", 0, steps.size()), Draft.entries("work", work));
         }
         return Draft.entries("name", "s" + (number + 1), "let", Draft.entries("p", random(1, parents)), "steps", steps);
     }
 
-    private Map<String, Object> step(KeyedRandom dice) {
-        String verb = dice.pick("verb", List.of(Verb.values())).label();
-        String onParent = dice.pick("on parent", PARENT_VERBS).label();
-        Map<String, Object> step = switch (dice.between("form", 0, 7)) {
+    private Map<String, Object> step(KeyedRandom random) {
+        String verb = random.pick("verb", List.of(Verb.values())).label();
+        String onParent = random.pick("on parent", PARENT_VERBS).label();
+        Map<String, Object> step = switch (random.between("form", 0, 7)) {
             case 0 -> Draft.entries("read", "none");
             case 1 -> Draft.entries(onParent, PARENT + "(p)");
             case 2 -> Draft.entries(onParent, PARENT + "(" + random(1, parents) + ")");
             case 3 ->
-                Draft.entries(verb, dice.chance("range", 0.4) ? "line(p, 1..2)" : "line(p, " + random(1, LINES) + ")");
+                Draft.entries(
+                        verb, random.chance("range", 0.4) ? "line(p, 1..2)" : "line(p, " + random(1, LINES) + ")");
             case 4, 5 ->
                 Draft.entries(
                         "insert",
                         "log, code(" + random(1, CODES) + ")",
                         "references",
-                        dice.chance("child", 0.5) ? PARENT + "(p)" : null);
+                        random.chance("child", 0.5) ? PARENT + "(p)" : null);
             default -> Draft.entries(verb, ITEM + "(" + random(0, items - 1) + ")");
         };
-        if (dice.chance("repeats", 0.15)) {
+        if (random.chance("repeats", 0.15)) {
             step.put("times", random(0, 2));
         }
-        if (dice.chance("batch", 0.1)) {
+        if (random.chance("batch", 0.1)) {
             step.put("batch", random(0, 3));
         }
-        if (dice.chance("conditional", 0.15)) {
+        if (random.chance("conditional", 0.15)) {
             step.put("when", "p % 2 = 0");
         }
         return step;

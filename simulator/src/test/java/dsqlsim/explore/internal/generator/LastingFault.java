@@ -25,16 +25,16 @@ public final class LastingFault {
 
     public final String text;
 
-    private final KeyedRandom dice;
+    private final KeyedRandom random;
     private final List<String> regions;
     private final int peers;
     private final int shards;
 
     public LastingFault(long seed) {
-        dice = new KeyedRandom(seed).of("lasting fault");
-        regions = dice.pick("regions", REGIONS);
+        random = new KeyedRandom(seed).of("lasting fault");
+        regions = random.pick("regions", REGIONS);
         peers = 1 + (int) (seed % 3);
-        shards = dice.between("shards", 1, 4);
+        shards = random.between("shards", 1, 4);
         text = """
                 dsqlsim: 1
                 seed: %d
@@ -50,7 +50,7 @@ public final class LastingFault {
                         regions.subList(0, peers),
                         peers == 2 ? ", witness: " + regions.get(2) : "",
                         shards,
-                        dice.between("partitions", 1, 2),
+                        random.between("partitions", 1, 2),
                         workloads(),
                         FAULT_SECONDS,
                         repetition(),
@@ -59,7 +59,7 @@ public final class LastingFault {
 
     /** Returns the same cluster with mild faults instead: short drops, a little loss, added delay, or several crashes. */
     public String withMildFaults() {
-        KeyedRandom mild = dice.of("mild");
+        KeyedRandom mild = random.of("mild");
         List<String> actions = switch (mild.pick("kind", "drops", "loss", "delay", "crashes")) {
             case "drops" -> List.of(drops(mild));
             case "loss" -> List.of("impair: {%s, loss: %d%%}".formatted(mildLinks(mild), mild.between("loss", 1, 5)));
@@ -123,87 +123,89 @@ public final class LastingFault {
 
     /** A fault that repeats after more than one stable time would be a new fault. */
     private String repetition() {
-        if (!dice.chance("repeats", 0.3)) {
+        if (!random.chance("repeats", 0.3)) {
             return "";
         }
-        int everyMillis = dice.spread("every", 1_000, 60_000);
-        int forMillis = everyMillis * dice.between("duty", 5, 90) / 100;
+        int everyMillis = random.spread("every", 1_000, 60_000);
+        int forMillis = everyMillis * random.between("duty", 5, 90) / 100;
         return "for: %dms, every: %dms, count: %d, "
                 .formatted(forMillis, everyMillis, 1 + (JUDGED_TO_SECONDS - FAULT_SECONDS) * 1_000 / everyMillis);
     }
 
     private String action() {
-        String kind = dice.pick("kind", "stop", "cut", "cut", "loss", "loss", "delay", "delay", "slow", "clock");
+        String kind = random.pick("kind", "stop", "cut", "cut", "loss", "loss", "delay", "delay", "slow", "clock");
         return switch (kind) {
             case "stop" -> stop();
             case "cut" ->
-                "partition: {%s, direction: %s}".formatted(links(), dice.pick("way", "both", "inbound", "outbound"));
-            case "loss" -> "impair: {%s, loss: %d%%%s}".formatted(links(), dice.spread("loss", 1, 90), flows());
-            case "delay" -> "impair: {%s, delay: %dms%s}".formatted(links(), dice.spread("delay", 2, 3_000), flows());
+                "partition: {%s, direction: %s}".formatted(links(), random.pick("way", "both", "inbound", "outbound"));
+            case "loss" -> "impair: {%s, loss: %d%%%s}".formatted(links(), random.spread("loss", 1, 90), flows());
+            case "delay" -> "impair: {%s, delay: %dms%s}".formatted(links(), random.spread("delay", 2, 3_000), flows());
             case "slow" ->
-                dice.chance("disk", 0.2)
+                random.chance("disk", 0.2)
                         ? "disk: {%s, %s}"
-                                .formatted(node(dice, "journal"), dice.pick("how", "stall: true", "slow: x500"))
-                        : "slow: {%s, factor: x%d}".formatted(nodes(), dice.spread("factor", 2, 100_000));
+                                .formatted(node(random, "journal"), random.pick("how", "stall: true", "slow: x500"))
+                        : "slow: {%s, factor: x%d}".formatted(nodes(), random.spread("factor", 2, 100_000));
             default -> "clock: {%s, %s}".formatted(nodes(), clock());
         };
     }
 
     private String stop() {
         return switch (scope("node", "node", "zone", "region")) {
-            case "node" -> "%s: {%s}".formatted(dice.pick("stop", "crash", "pause"), node(dice));
+            case "node" -> "%s: {%s}".formatted(random.pick("stop", "crash", "pause"), node(random));
             case "zone" ->
-                dice.pick("stop", "zone-outage: %s", "pause: {zone: %s}", "crash: {zone: %s}")
-                        .formatted(zone(dice));
+                random.pick("stop", "zone-outage: %s", "pause: {zone: %s}", "crash: {zone: %s}")
+                        .formatted(zone(random));
             default ->
-                dice.pick(
+                random.pick(
                                 "stop",
                                 "region-outage: %s",
                                 "pause: {region: %s}",
                                 "crash: {region: %s}",
                                 "crash: {role: adjudicator, region: %s}")
-                        .formatted(faultyRegion(dice));
+                        .formatted(faultyRegion(random));
         };
     }
 
     private String flows() {
-        return dice.chance("some flows", 0.15) ? ", share: " + dice.between("flows", 20, 90) + "%" : "";
+        return random.chance("some flows", 0.15) ? ", share: " + random.between("flows", 20, 90) + "%" : "";
     }
 
     private String clock() {
-        String sign = dice.pick("sign", "-", "");
-        return dice.chance("honest", 0.25)
-                ? dice.pick("state", "lose-sync: true", "disrupt: true")
-                : "lie: " + sign + dice.spread("lie", 5, 600_000) + "ms";
+        String sign = random.pick("sign", "-", "");
+        return random.chance("honest", 0.25)
+                ? random.pick("state", "lose-sync: true", "disrupt: true")
+                : "lie: " + sign + random.spread("lie", 5, 600_000) + "ms";
     }
 
     private String links() {
-        KeyedRandom other = dice.of("other end");
+        KeyedRandom other = random.of("other end");
         return switch (scope("node", "zone", "zones", "nodes", "region", "regions", "zone and region")) {
-            case "node" -> "isolate: [{%s}]".formatted(node(dice));
-            case "zone" -> "isolate: [%s]".formatted(zone(dice));
-            case "zones" -> "between: [[%s], [%s]]".formatted(zone(dice), zone(dice, 1 + other.between("step", 0, 1)));
+            case "node" -> "isolate: [{%s}]".formatted(node(random));
+            case "zone" -> "isolate: [%s]".formatted(zone(random));
+            case "zones" ->
+                "between: [[%s], [%s]]".formatted(zone(random), zone(random, 1 + other.between("step", 0, 1)));
             case "nodes" ->
                 "between: [[{%s}], [{%s}]]"
                         .formatted(
-                                node(dice, "adjudicator"),
+                                node(random, "adjudicator"),
                                 node(other, other.pick("role", "query-processor", "journal")));
-            case "region" -> "isolate: [%s]".formatted(faultyRegion(dice));
-            case "regions" -> "between: [[%s], [%s]]".formatted(faultyRegion(dice), otherRegion(faultyRegion(dice)));
-            default -> "between: [[%s], [%s]]".formatted(zone(dice), otherRegion(peer(dice)));
+            case "region" -> "isolate: [%s]".formatted(faultyRegion(random));
+            case "regions" ->
+                "between: [[%s], [%s]]".formatted(faultyRegion(random), otherRegion(faultyRegion(random)));
+            default -> "between: [[%s], [%s]]".formatted(zone(random), otherRegion(peer(random)));
         };
     }
 
     private String nodes() {
         return switch (scope("node", "node", "zone", "region")) {
-            case "node" -> node(dice);
-            case "zone" -> "zone: " + zone(dice);
-            default -> dice.pick("role", "", "role: adjudicator, ") + "region: " + faultyRegion(dice);
+            case "node" -> node(random);
+            case "zone" -> "zone: " + zone(random);
+            default -> random.pick("role", "", "role: adjudicator, ") + "region: " + faultyRegion(random);
         };
     }
 
     private String scope(String... scopes) {
-        return dice.pick(
+        return random.pick(
                 "scope",
                 List.of(scopes).stream()
                         .filter(each -> peers > 1 || !each.contains("region"))
@@ -246,7 +248,7 @@ public final class LastingFault {
     }
 
     private String otherRegion(String region) {
-        String other = regions.get((regions.indexOf(region) + dice.between("other region", 1, 2)) % regions.size());
+        String other = regions.get((regions.indexOf(region) + random.between("other region", 1, 2)) % regions.size());
         if (!excusable.isEmpty()) {
             excusable.add(other);
         }

@@ -41,23 +41,23 @@ public final class ShardSplitTrial {
 
     private static final List<String> REGIONS = List.of("us-east-1", "us-east-2", "us-west-2");
 
-    private final KeyedRandom dice;
+    private final KeyedRandom random;
     private final int peers;
     private final int shards;
     /** The parent of each split. The second one is a new shard, and the third is split for the second time. */
     private final int[] parents;
 
     public ShardSplitTrial(long seed, int peers) {
-        this.dice = new KeyedRandom(seed);
+        this.random = new KeyedRandom(seed);
         this.peers = peers;
-        this.shards = dice.between("shards", 1, 3);
-        int first = dice.between("parent", 0, shards - 1);
+        this.shards = random.between("shards", 1, 3);
+        int first = random.between("parent", 0, shards - 1);
         this.parents = new int[] {first, shards, first};
     }
 
     /** The scenario without faults, which ends after the given time. */
     public String cluster(long millis) {
-        int keys = dice.spread("keys", 24, 400);
+        int keys = random.spread("keys", 24, 400);
         String workloads = REGIONS.subList(0, peers).stream()
                 .map(region -> WORKLOAD.formatted(region, peers == 1 ? 200 : 60 / peers, keys))
                 .collect(joining("\n"));
@@ -65,7 +65,7 @@ public final class ShardSplitTrial {
         for (int i = 0; i < SPLITS; i++) {
             operations.add("  - {at: %dms, split: {shard: %d}}".formatted(scaled(300 + 100 * i), parents[i]));
         }
-        String isolation = dice.chance("serializable", 0.25) ? "serializable" : "snapshot";
+        String isolation = random.chance("serializable", 0.25) ? "serializable" : "snapshot";
         return CLUSTER.formatted(
                 millis, isolation, places(), shards, keys, workloads, settings(), String.join("\n", operations));
     }
@@ -103,18 +103,18 @@ public final class ShardSplitTrial {
                         "membership.vote-time: 100ms",
                         "membership.stable-time: 500ms");
         Stream<String> choices = Stream.of(
-                "query-processor.commit-timeout: " + dice.pick("resend", "20ms", "150ms"),
-                "adjudicator.vote-time: " + dice.pick("vote", "0ms", "exponential(5ms)"),
-                "adjudicator.lead: " + dice.pick("lead", "auto", "auto", "0ms"),
+                "query-processor.commit-timeout: " + random.pick("resend", "20ms", "150ms"),
+                "adjudicator.vote-time: " + random.pick("vote", "0ms", "exponential(5ms)"),
+                "adjudicator.lead: " + random.pick("lead", "auto", "auto", "0ms"),
                 "storage.replacement-time: 300ms",
-                "journal.retention: " + dice.pick("retention", "5m", "5m", "500ms"),
+                "journal.retention: " + random.pick("retention", "5m", "5m", "500ms"),
                 "adjudicator.conflict-window: 500ms");
         return Stream.concat(timers, choices).map(each -> "  " + each).collect(joining("\n"));
     }
 
     /** One or two faults. The first starts near a step of a split, which has the given index and began at the given time. */
     public String faults(int variant, int split, long stepNanos) {
-        KeyedRandom of = dice.of("faults", variant);
+        KeyedRandom of = random.of("faults", variant);
         long at = stepNanos / 1000 + scaled(of.spread("after", 1, 10_000));
         if (of.chance("before", 0.25)) {
             at = Math.max(0, stepNanos / 1000 - scaled(of.spread("before by", 1, 300_000)));

@@ -38,10 +38,10 @@ class ClientExplorationTest {
     @ParameterizedTest
     @ValueSource(strings = {"dsql-multi-region", "aurora-multi-az"})
     void generatedScenariosAreValidAndUseEveryKey(String architecture) throws InvalidScenario {
-        ScenarioGenerator dice = new ScenarioGenerator(
+        ScenarioGenerator random = new ScenarioGenerator(
                 new Request(5, 1, 0, Budget.ANY, PlantedBug.NONE, null, architecture, false, false, 1));
         List<String> texts = IntStream.range(0, 150)
-                .mapToObj(number -> dice.draw(number).text())
+                .mapToObj(number -> random.draw(number).text())
                 .toList();
         for (String text : texts) {
             assertThat(Draft.of(text).text()).isEqualTo(text);

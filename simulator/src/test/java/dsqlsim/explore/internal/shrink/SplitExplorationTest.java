@@ -43,11 +43,11 @@ class SplitExplorationTest {
     @EnumSource(Budget.class)
     @Tag("campaign")
     void generatedSplitsAreSafeAndEnd(Budget budget) throws Exception {
-        ScenarioGenerator dice = new ScenarioGenerator(request(budget, null));
+        ScenarioGenerator random = new ScenarioGenerator(request(budget, null));
         Map<String, Long> events = new TreeMap<>();
         for (int number = 0, left = Campaign.size(5, 15, 30); left > 0; number++) {
             Campaign.running("scenario " + number);
-            Draft draft = dice.draw(number);
+            Draft draft = random.draw(number);
             if (draft.block("settings").containsKey("storage.split-restore-time")) {
                 left--;
                 CheckedRun.Result result = CheckedRun.runUntilSettled(draft.text(), budget);
@@ -61,10 +61,10 @@ class SplitExplorationTest {
 
     @Test
     void faultsAreAimedAtTheSplitsOfAGivenScenario() throws Exception {
-        ScenarioGenerator dice = new ScenarioGenerator(request(Budget.ANY, CheckedRun.read(SPLITS)));
+        ScenarioGenerator random = new ScenarioGenerator(request(Budget.ANY, CheckedRun.read(SPLITS)));
         StringBuilder faults = new StringBuilder();
         for (int number = 0; number < 30; number++) {
-            Draft draft = dice.draw(number);
+            Draft draft = random.draw(number);
             assertThat(CheckedRun.read(draft.text()).around().operations()).hasSize(3);
             faults.append(draft.list("faults"));
         }
