@@ -54,7 +54,7 @@ public record Request(
         return design().family() == Family.DSQL;
     }
 
-    /** Returns the architecture under test. Default: multi-region DSQL. */
+    /** Returns the named architecture, or multi-region DSQL if the request names none. */
     public Architecture design() {
         return architecture == null
                 ? Architectures.of(Family.DSQL, true)
