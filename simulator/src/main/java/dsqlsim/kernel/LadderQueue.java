@@ -63,7 +63,7 @@ final class LadderQueue extends WaitingEvents {
     @Override
     long idleUntil() {
         long until = Simulation.LAST_NANOS;
-        for (int slot = 1; slot < slots.used; slot++) {
+        for (int slot = slots.takenAfter(0); slot != 0; slot = slots.takenAfter(slot)) {
             Event each = slots.event[slot];
             if (holds(slot) && each.time < until && !each.routine()) {
                 until = Math.min(
@@ -297,6 +297,9 @@ final class LadderQueue extends WaitingEvents {
         long[] sequence = new long[64];
         int[] next = new int[64];
 
+        /** One bit for each slot that is taken. After a large backlog, most slots are free. */
+        private long[] taken = new long[1];
+
         private int free;
         private int used = 1;
 
@@ -316,10 +319,22 @@ final class LadderQueue extends WaitingEvents {
             time[slot] = what.time;
             sequence[slot] = what.rank;
             what.slot = slot;
+            taken[slot >>> 6] |= 1L << slot;
             return slot;
         }
 
+        /** Returns the next slot that is taken; 0 if there is none. */
+        int takenAfter(int slot) {
+            int word = slot >>> 6;
+            long bits = taken[word] & (-2L << slot);
+            while (bits == 0 && word + 1 < taken.length) {
+                bits = taken[++word];
+            }
+            return bits == 0 ? 0 : (word << 6) + Long.numberOfTrailingZeros(bits);
+        }
+
         void release(int slot) {
+            taken[slot >>> 6] &= ~(1L << slot);
             next[slot] = free;
             free = slot;
         }
@@ -331,6 +346,7 @@ final class LadderQueue extends WaitingEvents {
                 time = Arrays.copyOf(time, length);
                 sequence = Arrays.copyOf(sequence, length);
                 next = Arrays.copyOf(next, length);
+                taken = Arrays.copyOf(taken, length >>> 6);
             }
             return used++;
         }
