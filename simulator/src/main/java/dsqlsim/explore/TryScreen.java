@@ -11,7 +11,6 @@ import dsqlsim.fault.Fault;
 import dsqlsim.fault.Impair;
 import dsqlsim.fault.Partition;
 import dsqlsim.fault.Pause;
-import dsqlsim.report.FaultResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.internal.LatencyMargin;
@@ -35,9 +34,6 @@ final class TryScreen {
 
     /** A clear pass uses at most this part of each limit, which is the margin of an estimate. Data at risk counts as lost. */
     private static final double CLEAR_PART = 2.0 / 3;
-
-    /** Outages that are at most this far apart can be measured as one. */
-    private static final double PAUSE_SECONDS = 10;
 
     private final boolean enabled;
 
@@ -75,8 +71,7 @@ final class TryScreen {
             RunSample sample = outcome.sample();
             boolean roomy = sample.verdict() == Verdict.MET
                     && outcome.judged().verdict() == RunVerdict.MET
-                    && sample.used() <= CLEAR_PART
-                    && passesAsOneOutage(outcome.result().faults());
+                    && sample.used() <= CLEAR_PART;
             if (roomy
                     && !sample.needsFullSize()
                     && !CloseCalls.doubtsPass(
@@ -88,22 +83,6 @@ final class TryScreen {
             }
         }
         return Optional.empty();
-    }
-
-    /** At the real load, a few more failures can join outages that the copy counts separately. */
-    private static boolean passesAsOneOutage(List<FaultResult> faults) {
-        double joined = -PAUSE_SECONDS;
-        double limit = Double.POSITIVE_INFINITY;
-        for (FaultResult fault : faults) {
-            joined += fault.rto().stream()
-                    .map(FaultResult.RecoveryTime::downtime)
-                    .mapToDouble(each -> each == null ? 0 : each.total() + each.count() * PAUSE_SECONDS)
-                    .reduce(0, Math::max);
-            if (fault.objective() != null && fault.objective().rto() != null) {
-                limit = Math.min(limit, fault.objective().rto());
-            }
-        }
-        return joined <= limit;
     }
 
     /** An outage of new connections ends only when a pool happens to open one, and the pools of a copy do so at other times. */

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares screened and exact tries of generated systems. Every second system has a weakness. */
@@ -60,6 +61,7 @@ class ScreenAgreementTest {
     }
 
     @Test
+    @Tag("long")
     void outagesThatTheRealLoadJoinsAreNotScreened() throws InvalidScenario {
         String text = """
                 dsqlsim: 1

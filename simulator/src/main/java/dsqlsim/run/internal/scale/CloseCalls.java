@@ -192,6 +192,9 @@ public final class CloseCalls {
             return FULL_POOL;
         }
 
+        if (limits.joinedSeconds(fault) > limit) {
+            return "the real load can join several outages";
+        }
         double lasted = Objects.requireNonNullElse(fault.healed(), sample.run().simulated()) - fault.at();
         if (sparesOpenConnections(fault) && downtime(lasted, lasted).most() > limit) {
             return BY_CHANCE;

@@ -2,6 +2,9 @@ package dsqlsim.run.internal.scale;
 
 import dsqlsim.kernel.internal.QuotaUse;
 import dsqlsim.ledger.Settings;
+import dsqlsim.measure.UsersAway;
+import dsqlsim.measure.internal.counts.OutageRules;
+import dsqlsim.report.FaultResult;
 import dsqlsim.report.PoolSize;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
@@ -22,23 +25,55 @@ import java.util.function.Predicate;
  *
  * @param copy the scenario of the run
  */
-public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas) {
+public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<UsersAway> outages) {
     private static final double FACTOR = 2;
 
     /** A pool is almost full from this utilization on. */
     private static final double ALMOST_FULL = 0.87;
+
+    /** Stray failures cannot join outages that are further apart. */
+    private static final double APART_SECONDS = 60;
 
     private static final List<String> NUMBERS = List.of("router.max-connections", "engine.max-connections");
     private static final String BURST = "router.connect-burst";
     private static final String RATE = "router.connect-rate";
 
     public CopyLimits(Scenario copy, Trial trial) {
-        this(copy, trial.result(), trial.quotas());
+        this(copy, trial.result(), trial.quotas(), trial.away());
     }
 
     /** Returns true if the run's pass counts. {@code passes} runs a scenario with the same seed, and is called at most once. */
     public boolean passHolds(Predicate<Scenario> passes) {
-        return isReal() || (!hasAlmostFullPool() && tighter().map(passes::test).orElse(true));
+        boolean joined = result.faults().stream()
+                .anyMatch(each -> each.objective() != null
+                        && each.objective().rto() != null
+                        && joinedSeconds(each) > each.objective().rto());
+        return !joined
+                && (isReal()
+                        || (!hasAlmostFullPool() && tighter().map(passes::test).orElse(true)));
+    }
+
+    /**
+     * Returns the longest downtime after a fault's start if neighbouring outages were measured as one; 0 if there are none, or if the run
+     * had the real load. At the real load, a few more failures can join outages that a copy counts separately.
+     */
+    double joinedSeconds(FaultResult fault) {
+        double longest = 0;
+        double chain = 0;
+        double end = Double.NEGATIVE_INFINITY;
+        boolean several = false;
+        for (UsersAway each : outages) {
+            double gap = each.from() - end;
+            boolean joins = gap <= APART_SECONDS;
+
+            several = joins && (several || gap > 0);
+            chain = each.to()
+                    - each.from()
+                    + (joins ? chain + Math.min(gap, OutageRules.RULES.lastingNanos() / 1e9) : 0);
+            end = each.to();
+            longest = several && end > fault.at() ? Math.max(longest, chain) : longest;
+        }
+        return isReal() ? 0 : longest;
     }
 
     /** Returns true if the run's miss counts. {@code misses} is called at most once. */
