@@ -2,6 +2,8 @@ package dsqlsim.run;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.measure.internal.SampleWeights;
+import dsqlsim.report.Figures;
+import dsqlsim.report.RunResult;
 import dsqlsim.run.internal.LatencyMargin;
 import dsqlsim.run.internal.scale.CloseCalls;
 import dsqlsim.run.internal.scale.CopyLimits;
@@ -11,6 +13,7 @@ import dsqlsim.run.internal.scale.RunFidelity;
 import dsqlsim.run.internal.scale.ScaleModel;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.WorkloadSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +38,9 @@ final class Estimator {
     private static final long PILOT_NANOS = 4_000_000_000L;
     private static final long PILOT_EVENTS = 50_000;
 
+    /** Failures that last this long without a pending recovery are expected to continue. */
+    private static final long UNSTEADY_NANOS = 90_000_000_000L;
+
     /** The fewest events of a transaction. An open request counts as several, which limits the memory of a backlog. */
     private static final double TRANSACTION_EVENTS = 10;
 
@@ -51,6 +57,9 @@ final class Estimator {
 
     /** The events per second of the real load. */
     private final double loadEvents;
+
+    /** The main run and its control runs. */
+    private final int runs;
 
     private WorkForecast forecast;
     private ScaleModel model = ScaleModel.NONE;
@@ -78,9 +87,16 @@ final class Estimator {
         small = ScaleModel.forEstimate(calm, architecture, Math.floor(LoadEstimate.rate(calm) / PILOT_RATE));
         loadEvents = pilot();
         spent += spentByEarlierTries;
-        exact = scenario.stopAttempts() > 0 || events() <= Math.max(LEAST * budget, budget - spent);
+        // The recovery time of the database behind an application takes a further run, with its own control runs.
+        boolean hosted =
+                !scenario.faults().isEmpty() && scenario.workloads().stream().anyMatch(WorkloadSpec::hosted);
+        runs = (1 + forecast.controlRuns()) * (hosted ? 2 : 1);
+        WorkForecast sampled = new WorkForecast(scenario, true);
+        exact = scenario.stopAttempts() > 0
+                || events() + (runs - 1) * sampled.eventsAfter(0, loadEvents, 0)
+                        <= Math.max(LEAST * budget, budget - spent);
         if (!exact) {
-            forecast = new WorkForecast(scenario, true);
+            forecast = sampled;
             plan();
         }
     }
@@ -102,9 +118,7 @@ final class Estimator {
 
     private void plan() {
         ScaleModel smallest = ScaleModel.forEstimate(scenario, architecture, Double.POSITIVE_INFINITY);
-        // The recovery time of the database behind an application takes a control run.
-        double share = Math.max(LEAST * budget, budget - spent)
-                / (scenario.workloads().stream().anyMatch(WorkloadSpec::hosted) ? 2 : 1);
+        double share = Math.max(LEAST * budget, budget - spent) / runs;
         double timers = forecast.eventsAfter(0, 0, smallest.heartbeatNanos());
         double load = forecast.eventsAfter(0, loadEvents, smallest.heartbeatNanos()) - timers;
         if (load > Math.max(LEAST * share, PLANNED * share - timers)) {
@@ -123,7 +137,7 @@ final class Estimator {
                     : ScaleModel.forEstimate(scenario, architecture, weight);
             weight *= 2; // Some types keep their rate, so the others must be thinned more.
         } while (scale() < Math.min(factor, most));
-        // Sparse heartbeats let more transactions reach a commit that a fault leaves in doubt.
+        // Sparse heartbeats omit the safety checks of reads.
         double real = forecast.eventsAfter(0, loadEvents, 0);
         if (model.heartbeatNanos() > 0 && real <= Math.min(PLANNED * share, events() + LEAST * share)) {
             model = ScaleModel.NONE;
@@ -147,15 +161,19 @@ final class Estimator {
     /** Returns the expected events, and a sentence after a space for each obstacle to fewer. Use it instead of {@link #trial}. */
     Map.Entry<Double, String> announcement() {
         Optional<String> obstacle = forecast.obstacle();
-        if (!exact && obstacle.isEmpty() && forecast.unshortenedShare() < PLANNED && isUnsteady()) {
-            obstacle = Optional.of("requests fail or are late even without a fault");
-            forecast = new WorkForecast(scenario, false);
-            plan();
+        if (!exact && obstacle.isEmpty() && forecast.unshortenedShare() < PLANNED) {
+            obstacle = isUnsteady()
+                    ? Optional.of("requests fail or are late even without a fault")
+                    : Optional.of("requests keep failing after a fault").filter(each -> becomesUnsteady());
+            if (obstacle.isPresent()) {
+                forecast = new WorkForecast(scenario, false);
+                plan();
+            }
         }
         String time = obstacle.map(each -> " Steady time cannot be skipped, because " + each + ".")
                 .orElse("");
         String load = model.obstacle() == null ? "" : " The load cannot be scaled, because " + model.obstacle() + ".";
-        return Map.entry(events(), exact ? "" : time + load);
+        return Map.entry(runs * events(), exact ? "" : time + load);
     }
 
     /** Returns true if requests still fail at the end of a longer pilot run. */
@@ -170,6 +188,26 @@ final class Estimator {
         return watch.quietSinceNanos() > ShortRun.QUIET_NANOS - PILOT_NANOS;
     }
 
+    /** Returns true if a pilot run with the faults keeps failing, although no recovery is pending. */
+    private boolean becomesUnsteady() {
+        if (scenario.faults().isEmpty()) {
+            return false;
+        }
+        Scenario copy = ScaleModel.forEstimate(scenario, architecture, Double.POSITIVE_INFINITY)
+                .apply(scenario.exact(), RunFidelity.SCALED);
+        ClientWatch watch = new ClientWatch(copy, LatencyMargin.strictestNanos(copy));
+        Experiment run = new Experiment(
+                copy, architecture, 0, Options.STANDARD.withoutChecks().observing(watch));
+        SettleDetector detector = new SettleDetector(run, watch, scenario, Shortening.SAMPLED, ShortRun.QUIET_NANOS);
+        detector.maxRate = ScaleModel.SCALED_RATE;
+        run.playUntil(
+                () -> detector.unsteadyNanos > UNSTEADY_NANOS
+                        || run.simulation.fired() > budget / 10
+                        || (detector.skips() && run.simulation.now() > forecast.lastPeriodNanos()),
+                () -> detector.isReached(run.simulation.now(), run.deployment::waiting));
+        return detector.unsteadyNanos > UNSTEADY_NANOS;
+    }
+
     /** Makes the runs. {@code followed} is null if the scenario states its duration. */
     Trial trial(long seed, Options options, @Nullable FollowedRun followed) {
         Experiment run;
@@ -182,7 +220,7 @@ final class Estimator {
             run = play(copy(), seed, options.unobserved());
         }
         limit = Double.POSITIVE_INFINITY;
-        if (!run.skippedChanges.isEmpty() && spent + (double) run.simulation.fired() <= budget) {
+        if (!run.skippedChanges.isEmpty() && spent + runs * (double) run.simulation.fired() <= budget) {
             changes = run.skippedChanges;
             run = play(copy(), seed, options.unobserved());
         }
@@ -190,6 +228,7 @@ final class Estimator {
         run.estimate = new EstimatedRun(scenario, model, run.scenario.settings());
         ResultOfRun result = new ResultOfRun(run);
         Trial trial = result.trial();
+        RunResult sample = trial.result();
         spent += (double) (run.controlEvents + (exact ? run.simulation.fired() : 0));
         SampleWeights weights = run.listeners.recorder.weighAll();
         CloseCalls calls = new CloseCalls(
@@ -197,11 +236,20 @@ final class Estimator {
                 result.measures,
                 weights.highest(),
                 !run.skippedChanges.isEmpty(),
-                other -> new ResultOfRun(play(other, seed, options.unobserved()))
-                        .trial()
-                        .judged());
+                other -> {
+                    Experiment test = play(other, seed, options.unobserved());
+                    Trial.Judgements judged = new ResultOfRun(test).trial().judged();
+                    spent += (double) test.controlEvents;
+                    return judged;
+                });
+        RunResult marked = run.estimate.mark(sample, calls, weights.periods(), options.checks());
+        List<String> warnings = new ArrayList<>(marked.warnings());
+        if (!exact && PLANNED * spent > budget) {
+            warnings.add("The estimate needed " + Figures.count(Math.round(spent)) + " events, which is more than '"
+                    + BUDGET + "'.");
+        }
         return trial.with(
-                result.measures::value, run.estimate.mark(trial.result(), calls, weights.periods(), options.checks()));
+                result.measures::value, marked.toBuilder().warnings(warnings).build());
     }
 
     private Scenario copy() {

@@ -60,7 +60,7 @@ public final class Experiment {
     /** Those times of an earlier try. This run has the full load around them. */
     List<Long> knownChanges = List.of();
 
-    /** The events of the control runs that omitted some faults. */
+    /** The events of the control runs that omitted some faults or the application. */
     long controlEvents;
 
     final Simulation simulation;

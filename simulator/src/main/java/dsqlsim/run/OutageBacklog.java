@@ -1,5 +1,8 @@
 package dsqlsim.run;
 
+import dsqlsim.report.Verdict;
+import dsqlsim.report.WorkloadResult;
+
 /**
  * Decides which part of an outage an estimate or a shortened run simulates at full load. Requests queue for a connection during an outage,
  * and the time to drain that backlog is part of the RTO. Every request that can still wait at the recovery is therefore simulated.
@@ -31,6 +34,14 @@ final class OutageBacklog {
     private long mostOpen;
     private boolean reduced;
 
+    /** In the current outage: the time at reduced load, and the time at full load since then. */
+    private long reducedNanos;
+
+    private long restoredNanos;
+
+    /** The longest time whose arrivals were omitted, although they could have waited until a recovery. */
+    private long omittedNanos;
+
     /** An estimate has no limit on its backlog, because it scales its load instead. */
     OutageBacklog(SteadyConditions conditions, double rate, boolean estimate) {
         this.rate = rate;
@@ -48,15 +59,17 @@ final class OutageBacklog {
 
     /** True if an outage of this length stays at reduced load until it ends. This limits the cost of a recovery with many steps. */
     boolean staysReduced(long outageNanos) {
-        return outageNanos > LONG_OUTAGE_NANOS
+        return fullNanos > LONG_OUTAGE_NANOS
                 && (queuedNanos <= TOLERANCE * outageNanos
-                        || (fullNanos > LONG_OUTAGE_NANOS && !queues())
+                        || !queues()
                         || (queuedNanos > leadNanos && fullNanos > leadNanos + LONG_OUTAGE_NANOS));
     }
 
     /** Counts one second of an outage whose next step is within the run. */
     void countSecond(boolean isReduced, long openRequests) {
         reduced |= isReduced;
+        reducedNanos += isReduced ? SECOND : 0;
+        restoredNanos = isReduced ? 0 : restoredNanos + SECOND;
         fullNanos += isReduced ? 0 : SECOND;
         mostOpen = Math.max(mostOpen, openRequests);
     }
@@ -66,8 +79,42 @@ final class OutageBacklog {
         return mostOpen > TOLERANCE * rate * fullNanos / SECOND;
     }
 
-    /** Returns true if the run omitted requests that would have prolonged its RTO. */
-    boolean isTruncated() {
-        return reduced && queuedNanos > leadNanos && queues();
+    /** Notes that the database is up. The load is set once a second, so it can have returned that much too late. */
+    void endOutage() {
+        long missing = Math.min(reducedNanos, queuedNanos - restoredNanos - 2 * SECOND);
+        omittedNanos = Math.max(omittedNanos, queues() ? missing : 0);
+        reducedNanos = 0;
+    }
+
+    /** Returns true if the run omitted requests that could have prolonged an RTO noticeably. */
+    boolean understates(Trial trial) {
+        return omittedNanos > 0
+                && omittedDrainSeconds(trial)
+                        > TOLERANCE
+                                * trial.faults().stream()
+                                        .mapToDouble(each -> each.downtime().seconds())
+                                        .reduce(0, Math::max);
+    }
+
+    /** Returns true if the run omitted requests that could have turned a pass into a miss. */
+    boolean isTruncated(Trial trial) {
+        return (reduced && queuedNanos > leadNanos && queues())
+                || (omittedNanos > 0
+                        && trial.faults().stream()
+                                .filter(each -> each.objective() != null
+                                        && each.objective().rto() != null
+                                        && each.objective().rtoVerdict() == Verdict.MET)
+                                .anyMatch(each -> each.downtime().seconds() + omittedDrainSeconds(trial)
+                                        > each.objective().rto()));
+    }
+
+    /** Only spare connections drain a backlog. A pool counts as at least half used, because the servers have limits too. */
+    private double omittedDrainSeconds(Trial trial) {
+        double used = trial.result().workloads().stream()
+                .map(WorkloadResult::pool)
+                .filter(each -> each != null && each.needed() != null)
+                .mapToDouble(each -> Math.min(1, (double) each.needed() / each.size()))
+                .reduce(0.5, Math::max);
+        return omittedNanos / 1e9 * used / (1 - used);
     }
 }

@@ -8,6 +8,7 @@ import dsqlsim.fault.Impair;
 import dsqlsim.fault.Impair.Impairment;
 import dsqlsim.fault.Partition;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.ServiceRecovery;
 import dsqlsim.scenario.Scenario;
@@ -101,7 +102,7 @@ final class ServiceFigures {
                 .build();
         boolean openEnded = run.isTimed() && scenario.durationNanos() >= ShortRun.MAX_RECOVERY_NANOS;
         Shortening reduced = run.sampled ? Shortening.SAMPLED : Shortening.WAITS;
-        return ShortRun.of(
+        RunResult result = ShortRun.of(
                         control,
                         run.architecture,
                         run.simulation.seed(),
@@ -110,8 +111,9 @@ final class ServiceFigures {
                                 : Options.STANDARD.withoutChecks(),
                         openEnded ? Shortening.UNTIL_RECOVERED : run.reducedLoad ? reduced : Shortening.SETTLED)
                 .trial()
-                .result()
-                .faults();
+                .result();
+        run.controlEvents += result.run().events();
+        return result.faults();
     }
 
     /** The longest outage of reads or writes; null if one had not ended. */

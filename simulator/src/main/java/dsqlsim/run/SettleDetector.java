@@ -65,7 +65,14 @@ final class SettleDetector implements Experiment.EarlyEnd {
     /** Null unless the run is sampled. */
     private final SamplePlanner sampler;
 
+    /** The time for which a sampled run has neither served its clients steadily nor awaited a recovery. */
+    long unsteadyNanos;
+
+    /** The highest rate of each workload. Only a pilot run lowers it. */
+    double maxRate = FULL_RATE;
+
     private boolean idling;
+    private boolean cutOff;
     private boolean awaitsRepair;
     private long nextCheckNanos;
     private long seenFaultChangeNanos = -1;
@@ -149,10 +156,23 @@ final class SettleDetector implements Experiment.EarlyEnd {
         lastDeadlineSeenNanos = deadline == Outlook.NONE ? lastDeadlineSeenNanos : now;
         boolean quiet = !outlook.down() && now - clients.quietSinceNanos() >= quietNanos && clients.allServed();
         if (run.sampled) {
-            boolean staysDown = idle && now - downSinceNanos >= backlog.buildsNanos;
+            if (run.deployment instanceof IdleTimers timers) {
+                // With sparse heartbeats, reads stall too late, so too many transactions reach a commit that stays in
+                // doubt.
+                long since = seenFaultChangeNanos < 0 ? Long.MAX_VALUE : now - seenFaultChangeNanos;
+                timers.thinHeartbeats(Math.min(faultChange - now, since) > IdleTimers.RESUME_NANOS);
+            }
+            unsteadyNanos =
+                    quiet || idle || isCutOff(now, DOWN_NANOS) || deadline != Outlook.NONE ? 0 : unsteadyNanos + SECOND;
+            boolean wasCutOff = cutOff;
+            cutOff = !idle && deadline == Outlook.NONE && isCutOff(now, backlog.buildsNanos);
+            if (wasCutOff && !cutOff && rate != maxRate) {
+                run.skippedChanges.add(now);
+            }
+            boolean staysDown = cutOff || (idle && now - downSinceNanos >= backlog.buildsNanos);
             long skipped = sampler.skippedNanos(now, quiet, staysDown, outlook, deadline);
             skip(now, quiet ? skipped : 0);
-            setRate(now, skipped > 0 ? sampler.watchRate() : FULL_RATE);
+            setRate(now, skipped > 0 ? sampler.watchRate() : maxRate);
             return false;
         }
 
@@ -191,6 +211,8 @@ final class SettleDetector implements Experiment.EarlyEnd {
         setRate(now, steady ? (idling ? IDLE_RATE : SETTLED_RATE) : staysDown(now, next) ? whileDown : FULL_RATE);
         if (idle && next < endNanos) {
             backlog.countSecond(rate != FULL_RATE, clients.openRequests());
+        } else if (!idle) {
+            backlog.endOutage();
         }
         return false;
     }
@@ -213,6 +235,14 @@ final class SettleDetector implements Experiment.EarlyEnd {
                 && conditions.blocksEndpoint(now);
     }
 
+    /** Returns true if constant faults have kept every client from connecting for some time. */
+    private boolean isCutOff(long now, long nanos) {
+        return now - Math.max(seenFaultChangeNanos, clients.lastConnectedNanos()) >= nanos
+                && clients.failedSince(clients.lastConnectedNanos())
+                && !run.faults.active().isEmpty()
+                && conditions.whyUnsteady(now) == null;
+    }
+
     /** True if nothing indicates that a quiet period could end before {@code untilNanos}. */
     private boolean isSteady(long now, long untilNanos) {
         return conditions.canSettle()
@@ -226,9 +256,12 @@ final class SettleDetector implements Experiment.EarlyEnd {
         if (downSinceNanos < 0 || now - downSinceNanos < DOWN_NANOS) {
             return false;
         }
-        boolean longWait =
-                nextChangeNanos - now > backlog.leadNanos || (down && backlog.staysReduced(now - downSinceNanos));
-        return nextChangeNanos >= endNanos || shortening != Shortening.SETTLED && longWait;
+        return nextChangeNanos >= endNanos
+                || (shortening != Shortening.SETTLED
+                        && (nextChangeNanos - now > backlog.leadNanos
+                                || (down
+                                        && backlog.staysReduced(now - downSinceNanos)
+                                        && run.faults.nextChangeNanos() - now > backlog.leadNanos)));
     }
 
     private void setRate(long now, double perSecond) {

@@ -109,13 +109,14 @@ public record ShortRun(
         SettleDetector detector = new SettleDetector(experiment, watch, scenario, shortening, quietNanos);
         experiment.play(detector);
         Trial trial = new ResultOfRun(experiment).trialOfStudy();
-        if (detector.backlog.isTruncated()) {
+        boolean truncated = detector.backlog.isTruncated(trial);
+        if (truncated || detector.backlog.understates(trial)) {
             List<String> warnings = new ArrayList<>(trial.result().warnings());
             warnings.add("The backlog was too large to simulate, so the RTO is a lower bound.");
             trial = trial.with(
                     trial.scalars()::get,
                     trial.result().toBuilder().warnings(warnings).build());
-            trial.truncatedBacklog = true;
+            trial.truncatedBacklog = truncated;
         }
         return new ShortRun(
                 trial,

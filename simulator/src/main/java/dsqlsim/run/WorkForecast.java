@@ -4,9 +4,12 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Load;
 import dsqlsim.measure.internal.SampleWeights;
+import dsqlsim.measure.internal.counts.OutageRules;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.txn.internal.IdleTimers;
 import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -51,8 +54,7 @@ final class WorkForecast {
         scenario.around().operations().forEach(each -> changes.add(Math.max(0, each.atNanos())));
         for (Fault each : scenario.faults()) {
             changes.add(each.atNanos());
-            changes.add(
-                    each.atNanos() + Math.max(0, each.count() - 1L) * each.everyNanos() + Math.max(0, each.forNanos()));
+            changes.add(lastChangeNanos(each));
         }
         double quiet = ShortRun.QUIET_NANOS / 1e9;
         double sample = (SampleWeights.SAMPLE_NANOS + conditions.rampNanos()) / 1e9;
@@ -70,6 +72,32 @@ final class WorkForecast {
             periods.add(new ForecastPeriod(
                     at / 1e9, length, whole ? length : needed, surge, idles, length > needed ? obstacle : null));
         }
+    }
+
+    private static long lastChangeNanos(Fault fault) {
+        return fault.atNanos() + Math.max(0, fault.count() - 1L) * fault.everyNanos() + Math.max(0, fault.forNanos());
+    }
+
+    /** Returns the likely control runs. A fault that begins during another needs a run without it, and during a recovery also one alone. */
+    int controlRuns() {
+        int runs = 0;
+        double activeUntil = -1;
+        double recoveredAt = -1;
+        for (Fault each : scenario.faults().stream()
+                .sorted(Comparator.comparingLong(Fault::atNanos))
+                .toList()) {
+            double at = each.atNanos() / 1e9;
+            runs += at < recoveredAt ? 2 : at < activeUntil ? 1 : 0;
+            recoveredAt = at + recoverySeconds();
+            activeUntil = Math.max(
+                    activeUntil, each.lasts() ? Double.MAX_VALUE : lastChangeNanos(each) / 1e9 + recoverySeconds());
+        }
+        return Math.min(runs, OutageRules.RULES.controlRunsMax());
+    }
+
+    /** Returns the time of the last fault change or operation. */
+    long lastPeriodNanos() {
+        return (long) (periods.get(periods.size() - 1).from * 1e9);
     }
 
     /** Pools beyond DSQL's burst allowance refill at its connection rate. */
@@ -90,8 +118,10 @@ final class WorkForecast {
     double eventsAfter(long nanos, double loadEvents, long heartbeatNanos) {
         double awake = timerEvents(heartbeatNanos, true);
         double idle = timerEvents(heartbeatNanos, false);
+        double aroundChange = 2e-9 * IdleTimers.RESUME_NANOS * (timerEvents(0, true) - awake);
         double sum = 0;
         for (ForecastPeriod each : periods) {
+            sum += each.from > Math.max(nanos, scenario.warmupNanos()) / 1e9 ? aroundChange : 0;
             double past = Math.max(0, Math.min(each.length, nanos / 1e9 - each.from));
             sum += Math.max(0, each.loaded - past) * (loadEvents * each.surge + awake)
                     + (each.length - Math.max(each.loaded, past)) * (each.idles ? idle : awake);

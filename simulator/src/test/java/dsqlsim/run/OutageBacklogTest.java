@@ -50,6 +50,15 @@ class OutageBacklogTest {
     }
 
     @Test
+    void aBusyPoolKeepsItsShortQueueAfterALongOutage() throws InvalidScenario {
+        String text = SCENARIO.formatted(9_000, "aurora-multi-az", 1_180, "30s", 7_200);
+        Scenario scenario = ScenarioReader.read("queue.yaml", text, List.of());
+
+        assertThat(rto(scenario, 1, Shortening.WAITS))
+                .isCloseTo(rto(scenario, 1, Shortening.SETTLED), withinPercentage(3));
+    }
+
+    @Test
     @FullOnly
     void generatedQueues() throws InvalidScenario {
         for (int seed : Campaign.seeds(24)) {

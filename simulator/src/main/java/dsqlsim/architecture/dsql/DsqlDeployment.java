@@ -88,6 +88,11 @@ final class DsqlDeployment implements Deployment, Survivors, DeadlineSource, Idl
     }
 
     @Override
+    public void thinHeartbeats(boolean thin) {
+        layout.config.thinHeartbeats(thin);
+    }
+
+    @Override
     public void addDeadlines(List<Deadline> all) {
         new DsqlOutlook(world, layout).addDeadlines(all);
     }

@@ -7,4 +7,10 @@ public interface IdleTimers {
 
     /** Takes one step towards the slow or the real timers. Call it once per simulated second. */
     void pace(boolean slow);
+
+    /** The real heartbeats are back after this time. */
+    long RESUME_NANOS = 3_000_000_000L;
+
+    /** Takes one step towards the sparse heartbeats of a scale model, or the real ones. Call it once per simulated second. */
+    void thinHeartbeats(boolean thin);
 }

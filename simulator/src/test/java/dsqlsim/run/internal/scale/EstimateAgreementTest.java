@@ -208,7 +208,7 @@ class EstimateAgreementTest {
                                 + (trait.equals("expiry")
                                         ? ", max-age: " + random.nextInt(seconds / 8, 3 * seconds / 4) + "s}"
                                         : "}"),
-                multi ? "    routing: {failover: [us-east-2]}" : "",
+                multi && number % 5 != 2 ? "    routing: {failover: [us-east-2]}" : "",
                 trait.equals("two-workloads") ? second : "",
                 "faults: [{at: " + at + "s" + repair + ", " + fault + "}]",
                 global ? "operations: [{at: " + (at + 2) + "s, failover: {to: us-east-2}}]" : "",

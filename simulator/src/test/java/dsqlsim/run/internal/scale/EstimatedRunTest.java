@@ -216,6 +216,74 @@ class EstimatedRunTest {
     }
 
     @Test
+    void aWorkloadThatAFaultKeepsFailingIsAnnounced() throws InvalidScenario {
+        String load = "arrivals: 10/s, timeout: 1s, transactions: {writes: 1}}";
+        Scenario scenario = scenario(
+                BUDGET + 9_000_000,
+                "duration=2h",
+                "workload=[{name: a, region: us-east-1, " + load + ", {name: b, region: us-east-2, " + load + "]");
+
+        assertThat(RunSize.ofEstimate(scenario).getValue()).contains("keep failing after a fault");
+    }
+
+    @Test
+    void clientsThatAreCutOffAreSampled() throws InvalidScenario {
+        Scenario scenario = scenario(
+                "duration=9m",
+                "adjudicator.promise-interval=100ms",
+                "workload=[{name: api, arrivals: 20/s, timeout: 1s, transactions: {writes: 1}, connections: {wait: 1s}}]",
+                "faults=[{at: 5s, for: 6m, region-outage: us-east-1}]");
+        RunResult sampled = run(scenario);
+        RunResult exact = run(scenario.exact());
+
+        assertThat(sampled.run().estimate().shortened()).anyMatch(each -> each.to() < 365);
+        for (String metric : List.of("rto", "gave-up")) {
+            assertThat(sampled.metrics().get(metric)).isCloseTo(exact.metrics().get(metric), withinPercentage(10));
+        }
+    }
+
+    @Test
+    void sparseHeartbeatsLeaveNoMoreCommitsInDoubt() throws InvalidScenario {
+        RunResult result = run(scenario(
+                "duration=15s",
+                "workload=[{name: api, arrivals: 2000/s, timeout: 2s, transactions: {reads: 1, writes: 1}}]"));
+
+        // The arrivals of one sparse interval alone would be 200.
+        assertThat(result.run().estimate().omittedChecks()).isNotEmpty();
+        assertThat(result.metrics().get("gave-up")).isLessThan(150);
+    }
+
+    @Test
+    void theBudgetCoversControlRuns() throws InvalidScenario {
+        String faults = "faults=[{at: 5s, region-outage: us-east-2}, {at: 6s, zone-outage: us-east-1a}]";
+        String rows = "workload.api.keys.space=1000000";
+        long budget = Math.round(
+                2 * RunSize.ofEstimate(scenario(BUDGET + 50_000_000, rows)).getKey());
+
+        assertThat(RunSize.ofEstimate(scenario(BUDGET + 50_000_000, rows, faults))
+                        .getKey())
+                .isGreaterThan((double) budget);
+        assertThat(RunSize.ofEstimate(scenario(BUDGET + budget, rows, faults)).getKey())
+                .isLessThan((double) budget);
+    }
+
+    @Test
+    @Tag("long")
+    void aPassOfACopyMustHoldIfItsOutagesAreJoined() throws InvalidScenario {
+        for (int limit : List.of(20, 60)) {
+            Scenario scenario = scenario(
+                    "duration=80s",
+                    "adjudicator.promise-interval=100ms",
+                    "workload=[{name: api, arrivals: 400/s, timeout: 1s, transactions: {writes: 1}}]",
+                    "faults=[{at: 5s, for: 4s, every: 20s, count: 3, connection-failure: {share: 100%, mode: drop}}]",
+                    "objectives={rto: " + limit + "s}");
+
+            assertThat(run(scenario).run().estimate().closeCalls())
+                    .isEqualTo(limit == 20 ? List.of("the real load can join several outages") : List.of());
+        }
+    }
+
+    @Test
     void theStatedLengthOfAFaultHasNoMargin() throws InvalidScenario {
         for (int minutes : List.of(55, 70)) {
             RunResult result = run(scenario(

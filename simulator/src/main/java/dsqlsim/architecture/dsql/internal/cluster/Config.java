@@ -59,11 +59,16 @@ public final class Config {
     public final long lead;
     public final long leadMargin;
     public final long coveredBound;
-    public final long promiseInterval;
-    public final int promiseRelay;
+    public long promiseInterval;
+    public int promiseRelay;
+    private final long realInterval;
+    private final int realRelay;
 
-    /** True in a scale model whose leaders close timestamps less often; see {@code SparseWatermark}. */
-    public final boolean sparseHeartbeats;
+    /** The interval between the closed timestamps of a scale model; 0 if it has the real one. */
+    public final long sparseInterval;
+
+    /** True while the leaders of a scale model close timestamps less often; see {@code SparseWatermark}. */
+    public boolean sparseHeartbeats;
 
     public final long keepaliveInterval;
     public long electionMin;
@@ -161,9 +166,11 @@ public final class Config {
         leadMargin = settings.nanos("adjudicator.lead-margin");
         coveredBound = settings.nanos("adjudicator.covered-bound");
         sparseHeartbeats = settings.scale().heartbeatNanos() > 0;
-        promiseInterval = Math.max(settings.scale().heartbeatNanos(), settings.nanos("adjudicator.promise-interval"));
-        promiseRelay =
-                continuousPromises() || sparseHeartbeats ? 1 : (int) settings.number("adjudicator.promise-relay");
+        realInterval = settings.nanos("adjudicator.promise-interval");
+        realRelay = realInterval == 0 ? 1 : (int) settings.number("adjudicator.promise-relay");
+        promiseInterval = Math.max(settings.scale().heartbeatNanos(), realInterval);
+        promiseRelay = sparseHeartbeats ? 1 : realRelay;
+        sparseInterval = sparseHeartbeats ? promiseInterval : 0;
         keepaliveInterval = settings.nanos("adjudicator.keepalive-interval");
         electionMin = settings.range("adjudicator.election-timeout")[0];
         electionMax = settings.range("adjudicator.election-timeout")[1];
@@ -214,6 +221,15 @@ public final class Config {
                 && !bug(PlantedBug.TWO_WRITERS);
         leaseOnPromises = settings.text("adjudicator.lease-on-promises").equals("on");
         entrywiseAdoption = settings.text("journal.adoption").equals("entrywise") || bug(PlantedBug.ENTRYWISE_ADOPTION);
+    }
+
+    /** Takes one step towards a scale model's heartbeats, or the real ones. Readers rely on the real ones only after they have resumed. */
+    public void thinHeartbeats(boolean thin) {
+        if (sparseInterval > 0) {
+            sparseHeartbeats = thin || promiseInterval == sparseInterval;
+            promiseInterval = thin ? sparseInterval : realInterval;
+            promiseRelay = thin ? 1 : realRelay;
+        }
     }
 
     /** Takes one step towards rare keepalives, or back. Timeouts grow first and shrink last, so that no leader is suspected. */

@@ -74,7 +74,7 @@ public final class StorageReplica extends DsqlNode implements Subscriber, MapHol
         this.history = range.history();
         this.ownedRows = new OwnedRows(this, range);
         this.station = new Station(config.storageCapacity);
-        this.sparse = config.sparseHeartbeats ? new SparseWatermark(config.promiseInterval) : null;
+        this.sparse = config.sparseInterval > 0 ? new SparseWatermark(config.sparseInterval) : null;
         this.lastSequence = new long[ShardMap.MAX_SHARDS];
     }
 
@@ -237,7 +237,7 @@ public final class StorageReplica extends DsqlNode implements Subscriber, MapHol
 
     /** Returns the highest start timestamp at which a read is answered. */
     private long readable() {
-        return sparse == null ? watermark : sparse.reach(watermark);
+        return config.sparseHeartbeats ? sparse.reach(watermark) : watermark;
     }
 
     /** Its clock says when, unless that is behind: then what it has let go does. */
