@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -162,13 +163,14 @@ final class Estimator {
     Map.Entry<Double, String> announcement() {
         Optional<String> obstacle = forecast.obstacle();
         if (!exact && obstacle.isEmpty() && forecast.unshortenedShare() < PLANNED) {
-            obstacle = isUnsteady()
-                    ? Optional.of("requests fail or are late even without a fault")
-                    : Optional.of("requests keep failing after a fault").filter(each -> becomesUnsteady());
-            if (obstacle.isPresent()) {
+            if (isUnsteady()) {
+                obstacle = Optional.of("requests fail or are late even without a fault");
                 forecast = new WorkForecast(scenario, false);
-                plan();
+            } else if (!scenario.faults().isEmpty()) {
+                findUnsteadyPeriod();
+                obstacle = forecast.obstacle();
             }
+            obstacle.ifPresent(each -> plan());
         }
         String time = obstacle.map(each -> " Steady time cannot be skipped, because " + each + ".")
                 .orElse("");
@@ -188,11 +190,8 @@ final class Estimator {
         return watch.quietSinceNanos() > ShortRun.QUIET_NANOS - PILOT_NANOS;
     }
 
-    /** Returns true if a pilot run with the faults keeps failing, although no recovery is pending. */
-    private boolean becomesUnsteady() {
-        if (scenario.faults().isEmpty()) {
-            return false;
-        }
+    /** Tells the forecast of a long period in which a pilot run with the faults keeps failing. */
+    private void findUnsteadyPeriod() {
         Scenario copy = ScaleModel.forEstimate(scenario, architecture, Double.POSITIVE_INFINITY)
                 .apply(scenario.exact(), RunFidelity.SCALED);
         ClientWatch watch = new ClientWatch(copy, LatencyMargin.strictestNanos(copy));
@@ -200,12 +199,17 @@ final class Estimator {
                 copy, architecture, 0, Options.STANDARD.withoutChecks().observing(watch));
         SettleDetector detector = new SettleDetector(run, watch, scenario, Shortening.SAMPLED, ShortRun.QUIET_NANOS);
         detector.maxRate = ScaleModel.SCALED_RATE;
+        BooleanSupplier found = () -> detector.unsteadyNanos > UNSTEADY_NANOS
+                && Math.min(copy.durationNanos(), run.faults.nextChangeNanos()) - run.simulation.now()
+                        > 2 * UNSTEADY_NANOS;
         run.playUntil(
-                () -> detector.unsteadyNanos > UNSTEADY_NANOS
+                () -> found.getAsBoolean()
                         || run.simulation.fired() > budget / 10
                         || (detector.skips() && run.simulation.now() > forecast.lastPeriodNanos()),
                 () -> detector.isReached(run.simulation.now(), run.deployment::waiting));
-        return detector.unsteadyNanos > UNSTEADY_NANOS;
+        if (found.getAsBoolean()) {
+            forecast.cannotSkip(run.simulation.now(), "requests keep failing after a fault");
+        }
     }
 
     /** Makes the runs. {@code followed} is null if the scenario states its duration. */

@@ -65,7 +65,7 @@ final class SettleDetector implements Experiment.EarlyEnd {
     /** Null unless the run is sampled. */
     private final SamplePlanner sampler;
 
-    /** The time for which a sampled run has neither served its clients steadily nor awaited a recovery. */
+    /** The time for which a sampled run has had failures without a pending recovery. */
     long unsteadyNanos;
 
     /** The highest rate of each workload. Only a pilot run lowers it. */
@@ -162,11 +162,15 @@ final class SettleDetector implements Experiment.EarlyEnd {
                 long since = seenFaultChangeNanos < 0 ? Long.MAX_VALUE : now - seenFaultChangeNanos;
                 timers.thinHeartbeats(Math.min(faultChange - now, since) > IdleTimers.RESUME_NANOS);
             }
-            unsteadyNanos =
-                    quiet || idle || isCutOff(now, DOWN_NANOS) || deadline != Outlook.NONE ? 0 : unsteadyNanos + SECOND;
+            unsteadyNanos = !clients.failedSince(now - quietNanos)
+                            || idle
+                            || isCutOff(now, DOWN_NANOS)
+                            || deadline != Outlook.NONE
+                    ? 0
+                    : unsteadyNanos + SECOND;
             boolean wasCutOff = cutOff;
             cutOff = !idle && deadline == Outlook.NONE && isCutOff(now, backlog.buildsNanos);
-            if (wasCutOff && !cutOff && rate != maxRate) {
+            if (wasCutOff && !cutOff && sampler.sampling) {
                 run.skippedChanges.add(now);
             }
             boolean staysDown = cutOff || (idle && now - downSinceNanos >= backlog.buildsNanos);

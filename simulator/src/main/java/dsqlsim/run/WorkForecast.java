@@ -155,4 +155,11 @@ final class WorkForecast {
                 * 1e9
                 / scenario.durationNanos();
     }
+
+    /** Gives the full load to the period that contains a time. */
+    void cannotSkip(long nanos, String obstacle) {
+        periods.replaceAll(each -> nanos / 1e9 < each.from || nanos / 1e9 >= each.from + each.length
+                ? each
+                : new ForecastPeriod(each.from, each.length, each.length, each.surge, false, obstacle));
+    }
 }

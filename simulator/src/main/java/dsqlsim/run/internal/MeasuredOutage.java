@@ -40,12 +40,17 @@ public record MeasuredOutage(double seconds, Map<String, Double> parts, List<Str
                 .orElse(RecoveryPhase.DECIDE); // The other names of an operator's time are in no phase.
     }
 
-    /** Returns the time that this outage waited for a repair at a stated time. It is the same with every seed. */
-    public double statedSeconds(Scenario scenario) {
-        double waited = parts.entrySet().stream()
+    /** Returns the time that this outage waited for a repair. */
+    public double waitedSeconds() {
+        return parts.entrySet().stream()
                 .filter(each -> RecoveryPhase.lastsWithFault(each.getKey()))
                 .mapToDouble(Map.Entry::getValue)
                 .sum();
+    }
+
+    /** Returns the time that this outage waited for a repair at a stated time. It is the same with every seed. */
+    public double statedSeconds(Scenario scenario) {
+        double waited = waitedSeconds();
         // An outage that began much later than its fault depends on a timer or on chance.
         return scenario.faults().stream()
                 .mapToDouble(each -> each.forNanos() / 1e9)

@@ -124,8 +124,7 @@ public final class CloseCalls {
         String rto = null;
         if (objective.rto() != null && objective.rtoVerdict() != Verdict.UNKNOWN) {
             boolean close = Double.isFinite(LongestOutage.downtimeSeconds(fault))
-                    && Judge.limit(objective.rto(), downtime(fault.downtime().seconds(), statedSeconds(fault)))
-                            == Verdict.UNKNOWN;
+                    && Judge.limit(objective.rto(), downtime(fault)) == Verdict.UNKNOWN;
             rto = close ? "the RTO is close to its limit" : doubt(fault, objective.rtoVerdict(), objective.rto());
             if (rto == null && !holds(objective.rtoVerdict(), other -> rtoVerdict(other, fault))) {
                 rto = "the verdict depends on the pools and quotas of the smaller copy";
@@ -407,6 +406,22 @@ public final class CloseCalls {
     private MeasuredRange count(double value) {
         double noise = DEVIATIONS * Math.sqrt(value * weight);
         return new MeasuredRange(Math.max(0, value / ERROR - noise), value * ERROR + noise + DEVIATIONS * weight);
+    }
+
+    /** An outage that began late could have begun sooner, but not before the only fault. */
+    private MeasuredRange downtime(FaultResult fault) {
+        double seconds = fault.downtime().seconds();
+        MeasuredRange range = downtime(seconds, statedSeconds(fault));
+        double waited = Outages.longest(fault)
+                .map(each -> MeasuredOutage.of(each).waitedSeconds())
+                .orElse(0.0);
+        if (fault.healed() == null || sample.faults().size() > 1 || waited == 0) {
+            return range;
+        }
+        double whole = Math.max(waited, fault.healed() - fault.at());
+        return new MeasuredRange(
+                range.least(),
+                Math.min(range.most(), downtime(seconds - waited + whole, whole).most()));
     }
 
     /** The stated length of a fault is the same in every run, so only the rest of a downtime has a margin. */

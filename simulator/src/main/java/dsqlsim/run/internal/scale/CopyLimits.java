@@ -54,7 +54,7 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
     }
 
     /**
-     * Returns the longest downtime after a fault's start if neighbouring outages were measured as one; 0 if there are none, or if the run
+     * Returns the longest downtime of a fault if neighbouring outages were measured as one; 0 if there are none, or if the run
      * had the real load. At the real load, a few more failures can join outages that a copy counts separately.
      */
     double joinedSeconds(FaultResult fault) {
@@ -66,6 +66,9 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
             double gap = each.from() - end;
             boolean joins = gap <= APART_SECONDS;
 
+            if (!joins && fault.healed() != null && each.from() > fault.healed() + APART_SECONDS) {
+                break;
+            }
             several = joins && (several || gap > 0);
             chain = each.to()
                     - each.from()
@@ -73,7 +76,7 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
             end = each.to();
             longest = several && end > fault.at() ? Math.max(longest, chain) : longest;
         }
-        return isReal() ? 0 : longest;
+        return isReal() || fault.downtime().seconds() == 0 ? 0 : longest;
     }
 
     /** Returns true if the run's miss counts. {@code misses} is called at most once. */

@@ -227,6 +227,20 @@ class EstimatedRunTest {
     }
 
     @Test
+    void aRareWorkloadAndABriefFailureAreNoObstacle() throws InvalidScenario {
+        for (String fault : List.of("crash: {role: reader}", "connection-failure: {share: 50%, mode: drop}")) {
+            Scenario scenario = scenario(
+                    BUDGET + 3_000_000,
+                    "duration=8h",
+                    "topology={architecture: aurora-multi-az, regions: [us-east-1]}",
+                    "workload=[{name: a, arrivals: 20/s, timeout: 1s, transactions: {writes: 1}}, {name: b, arrivals: 0.2/s, timeout: 1s, transactions: {writes: 1}}]",
+                    "faults=[{at: 1m, for: 3m, " + fault + "}]");
+
+            assertThat(RunSize.ofEstimate(scenario).getValue()).doesNotContain("keep failing");
+        }
+    }
+
+    @Test
     void clientsThatAreCutOffAreSampled() throws InvalidScenario {
         Scenario scenario = scenario(
                 "duration=9m",
@@ -285,12 +299,15 @@ class EstimatedRunTest {
 
     @Test
     void theStatedLengthOfAFaultHasNoMargin() throws InvalidScenario {
-        for (int minutes : List.of(55, 70)) {
+        for (int minutes : List.of(55, 65, 70)) {
+            // The outage of a connection failure begins late.
+            String fault = minutes == 65 ? "connection-failure: {share: 100%}" : "region-outage: us-east-1";
             RunResult result = run(scenario(
                     "duration=80m",
                     "topology={architecture: aurora-multi-az, regions: [us-east-1]}",
                     "workload.api.arrivals=20/s",
-                    "faults=[{at: 1m, for: 1h, region-outage: us-east-1}]",
+                    "workload.api.connections.max-age=24h",
+                    "faults=[{at: 1m, for: 1h, " + fault + "}]",
                     "objectives={rto: " + minutes + "m}"));
             assertThat(result.run().estimate().shortened()).isNotEmpty();
             assertThat(result.faults().get(0).objective().rtoVerdict())
