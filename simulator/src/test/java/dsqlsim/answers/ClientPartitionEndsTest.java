@@ -12,6 +12,7 @@ import dsqlsim.testing.Campaign;
 import dsqlsim.workload.PoolPolicy;
 import dsqlsim.workload.RetrySpec;
 import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.internal.PoolRepair.ConnectBackoff;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,7 +77,7 @@ class ClientPartitionEndsTest implements AnswerProperty {
         long connect = Math.min(clients.timeoutNanos(), clients.connections().connectTimeoutNanos());
         long validation =
                 pool.validationNanos() == WorkloadSpec.NONE ? 0 : Math.min(pool.validationNanos(), 30_000_000_000L);
-        long refillBackoff = pool.keptFull() ? 5_000_000_000L : 0;
+        long refillBackoff = pool.repair().backoff() == ConnectBackoff.NONE ? 0 : 5_000_000_000L;
         long retryBackoff = clients.retry().backoff() instanceof RetrySpec.Delay delay
                 ? delay.delay().median()
                 : ((RetrySpec.ExponentialBackoff) clients.retry().backoff()).capNanos();

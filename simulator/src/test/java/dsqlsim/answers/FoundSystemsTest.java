@@ -21,6 +21,11 @@ class FoundSystemsTest {
     }
 
     @Test
+    void aPoolThatFillsOnDemandBacksOff() throws Exception {
+        new ClientPartitionEndsTest().checkStored("connect-backoff");
+    }
+
+    @Test
     void hungClientsSendNoReadsDuringAMiss() throws Exception {
         new ObjectiveOnlyJudgesTest().checkStored("hung-clients-1");
         new HeadlineAgreesTest().checkStored("hung-clients-2");
