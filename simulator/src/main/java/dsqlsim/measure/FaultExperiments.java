@@ -385,13 +385,14 @@ final class FaultExperiments {
             return control == null ? null : outagesIn(control, fault);
         }
 
-        /** The longest outage of a series in the run without any other fault; -1 if there is no such run. */
+        /** The longest outage of a series since the fault's start, in the run without any other fault; -1 if there is no such run. */
         private long aloneNanos(MeasuredSeries series) {
             Recorder control = control(injected(each -> each != fault));
             if (control == null) {
                 return -1;
             }
             return outagesIn(control, fault).series(series.id()).outages().stream()
+                    .filter(each -> each.to() > firstAt[fault])
                     .mapToLong(ServiceOutage::nanos)
                     .max()
                     .orElse(0);

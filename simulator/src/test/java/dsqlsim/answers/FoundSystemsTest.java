@@ -26,6 +26,11 @@ class FoundSystemsTest {
     }
 
     @Test
+    void aQueueAtTheStartIsNoEffectOfALaterFault() throws Exception {
+        new HarmlessFaultTest().checkStored("queue-at-start");
+    }
+
+    @Test
     void hungClientsSendNoReadsDuringAMiss() throws Exception {
         new ObjectiveOnlyJudgesTest().checkStored("hung-clients-1");
         new HeadlineAgreesTest().checkStored("hung-clients-2");
