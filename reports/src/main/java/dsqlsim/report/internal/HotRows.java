@@ -31,7 +31,7 @@ public final class HotRows {
                 .toList();
     }
 
-    /** Does the same for a run. A row of a scaled table stands for several, and none stands out if those would fill the list. */
+    /** Does the same for a run. A row of a scaled table stands for several, so the real list would end sooner. */
     public static List<RowAborts> of(RunResult result) {
         List<RowAborts> hot = of(result.contention());
         double scale =
@@ -40,12 +40,11 @@ public final class HotRows {
                 .mapToLong(Contention.PairAborts::aborts)
                 .sum();
         boolean scaled = scale * hot.stream().mapToLong(RowAborts::aborts).sum() <= LEAD * all;
-        return scaled
-                        && scale * hot.size() >= ROWS_LISTED
-                        && hot.get(0).aborts()
-                                < 2 * hot.get((int) ((ROWS_LISTED - 1) / scale)).aborts()
-                ? List.of()
-                : hot;
+        List<RowAborts> rows = result.contention().rows();
+        int last = (int) ((ROWS_LISTED - 1) / scale);
+        boolean alike =
+                last < rows.size() && rows.get(0).aborts() < 2 * rows.get(last).aborts();
+        return scale > 1 && scaled && alike ? List.of() : hot;
     }
 
     /** Returns true if there are several hot rows, and the first does not stand out. */
