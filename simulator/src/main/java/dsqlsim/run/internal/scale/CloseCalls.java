@@ -191,8 +191,9 @@ public final class CloseCalls {
             return FULL_POOL;
         }
 
-        if (limits.joinedSeconds(fault) > limit) {
-            return "the real load can join several outages";
+        Optional<String> longer = limits.whyLonger(fault, limit);
+        if (longer.isPresent()) {
+            return longer.get();
         }
         double lasted = Objects.requireNonNullElse(fault.healed(), sample.run().simulated()) - fault.at();
         if (sparesOpenConnections(fault) && downtime(lasted, lasted).most() > limit) {

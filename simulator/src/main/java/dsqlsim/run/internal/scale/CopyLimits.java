@@ -1,5 +1,6 @@
 package dsqlsim.run.internal.scale;
 
+import dsqlsim.fault.Impair;
 import dsqlsim.kernel.internal.QuotaUse;
 import dsqlsim.ledger.Settings;
 import dsqlsim.measure.UsersAway;
@@ -16,6 +17,7 @@ import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -44,20 +46,44 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
 
     /** Returns true if the run's pass counts. {@code passes} runs a scenario with the same seed, and is called at most once. */
     public boolean passHolds(Predicate<Scenario> passes) {
-        boolean joined = result.faults().stream()
+        boolean doubtful = result.faults().stream()
                 .anyMatch(each -> each.objective() != null
                         && each.objective().rto() != null
-                        && joinedSeconds(each) > each.objective().rto());
-        return !joined
+                        && whyLonger(each, each.objective().rto()).isPresent());
+        return !doubtful
                 && (isReal()
                         || (!hasAlmostFullPool() && tighter().map(passes::test).orElse(true)));
     }
 
+    /** Returns the reason why the real load could exceed a limit that this copy meets, as a clause. */
+    Optional<String> whyLonger(FaultResult fault, double limit) {
+        if (isReal()) {
+            return Optional.empty();
+        }
+        if (joinedSeconds(fault) > limit) {
+            return Optional.of("the real load can join several outages");
+        }
+        if (lossySeconds(fault) > limit) {
+            return Optional.of("packet loss can stall more requests at the real load");
+        }
+        // Without a burst allowance, refusals continue until the pools are full. Chance decides whether they prolong
+        // the outage.
+        double pools = copy.workloads().stream()
+                .mapToDouble(each -> each.connections().pool())
+                .sum();
+        double seconds = fault.downtime().seconds();
+        return quotas.burst() >= 1
+                        && seconds > 0
+                        && seconds + pools / copy.settings().number(RATE) > limit
+                ? Optional.of("the pools refill at the connection rate limit")
+                : Optional.empty();
+    }
+
     /**
-     * Returns the longest downtime of a fault if neighbouring outages were measured as one; 0 if there are none, or if the run
-     * had the real load. At the real load, a few more failures can join outages that a copy counts separately.
+     * Returns the longest downtime of a fault if neighbouring outages were measured as one; 0 if there are none.
+     * At the real load, a few more failures can join outages that a copy counts separately.
      */
-    double joinedSeconds(FaultResult fault) {
+    private double joinedSeconds(FaultResult fault) {
         double longest = 0;
         double chain = 0;
         double end = Double.NEGATIVE_INFINITY;
@@ -76,7 +102,16 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
             end = each.to();
             longest = several && end > fault.at() ? Math.max(longest, chain) : longest;
         }
-        return isReal() || fault.downtime().seconds() == 0 ? 0 : longest;
+        return fault.downtime().seconds() == 0 ? 0 : longest;
+    }
+
+    /** Returns the time for which a fault dropped packets in a smaller copy. Its few connections can escape an outage of that length. */
+    private double lossySeconds(FaultResult fault) {
+        boolean lossy = copy.faults().stream()
+                .anyMatch(each -> each.id().equals(fault.id())
+                        && each.action() instanceof Impair impair
+                        && impair.impairment().loss() > 0);
+        return lossy ? Objects.requireNonNullElse(fault.healed(), result.run().simulated()) - fault.at() : 0;
     }
 
     /** Returns true if the run's miss counts. {@code misses} is called at most once. */

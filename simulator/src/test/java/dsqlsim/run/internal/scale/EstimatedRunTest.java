@@ -298,6 +298,21 @@ class EstimatedRunTest {
     }
 
     @Test
+    void aCopyPassesPacketLossOnlyIfItEndsInTime() throws InvalidScenario {
+        for (int limit : List.of(5, 20)) {
+            RunResult result = run(scenario(
+                    "duration=20s",
+                    "workload.api.keys.space=1000000",
+                    "topology={architecture: aurora-multi-az, regions: [us-east-1]}",
+                    "faults=[{at: 5s, for: 8s, impair: {between: [us-east-1a, us-east-1b], loss: 1%}}]",
+                    "objectives={rto: " + limit + "s}"));
+
+            assertThat(result.faults().get(0).objective().rtoVerdict())
+                    .isEqualTo(limit == 5 ? Verdict.UNKNOWN : Verdict.MET);
+        }
+    }
+
+    @Test
     void theStatedLengthOfAFaultHasNoMargin() throws InvalidScenario {
         for (int minutes : List.of(55, 65, 70)) {
             // The outage of a connection failure begins late.
