@@ -267,10 +267,32 @@ final class FaultExperiments {
                             allowedNanos, plan.faults().get(each.fault()).rtoNanos());
                 }
             }
+            if (causes.size() == 1) {
+                return null;
+            }
             long from = run.onset(series.id(), outage);
-            return causes.size() > 1 && Math.min(outage.to(), run.runEnd()) - from > allowedNanos
+            long to = Math.min(outage.to(), run.runEnd());
+            return to - from > allowedNanos && (prolonged || to - actualStart(series, outage, from) > allowedNanos)
                     ? new Charge(series.profile().part(outage, from, outage.to()), causes, NEVER)
                     : null;
+        }
+
+        /**
+         * Corrects a start that was moved back to this fault. The start in the run without the fault applies if the fault changed no
+         * request count until then, and causes no outage alone.
+         */
+        private long actualStart(MeasuredSeries series, ServiceOutage outage, long from) {
+            RunOutages control = from == firstAt[fault] ? withoutFault(true) : null;
+            ServiceOutage same = control == null ? null : counterpart(control.series(series.id()), outage, true);
+            long start = same == null ? from : control.onset(series.id(), same);
+            if (start <= from) {
+                return from;
+            }
+            Period lead = new Period(from - entry.withinNanos(), start);
+            boolean unchanged = series.grid()
+                    .observed(lead)
+                    .equals(control.series(series.id()).grid().observed(lead));
+            return unchanged && aloneNanos(series) == 0 ? start : from;
         }
 
         private Charge contested(

@@ -31,6 +31,23 @@ class FoundSystemsTest {
     }
 
     @Test
+    void aHarmlessFaultStartsJustBeforeAnOutage() throws Exception {
+        new HarmlessFaultTest().checkStored("just-before-outage");
+    }
+
+    /** The pause meets its own objective, and so does the failover. Together they exceed both. */
+    @Test
+    void aShortPauseStartsJustBeforeAnOutage() throws Exception {
+        String scenario = StoredSystem.read("just-before-outage").system().withFault() + """
+                  - {id: extra, at: 33.5s, for: 1200ms, pause: {role: writer}}
+                objectives: {region: {rto: 10s}, failures: {extra: {rto: 2s}}}
+                """;
+        assertThat(new LoggedRun(scenario).result.faults())
+                .extracting(each -> each.objective().rtoVerdict())
+                .containsExactly(Verdict.MET, Verdict.MISSED);
+    }
+
+    @Test
     void hungClientsSendNoReadsDuringAMiss() throws Exception {
         new ObjectiveOnlyJudgesTest().checkStored("hung-clients-1");
         new HeadlineAgreesTest().checkStored("hung-clients-2");

@@ -2,10 +2,12 @@ package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.testing.Campaign;
 import java.util.List;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +27,22 @@ class HarmlessFaultTest implements AnswerProperty {
                 "rto: " + choices.any("3s", "10s", "45s") + ", rpo: " + choices.any("0s", "5s", "48h"));
         String harmless = harmless(system);
         RunResult without = new LoggedRun(system.withFault() + objectives).result;
+        checkAdded(system, harmless, objectives, without);
+
+        // The measurement moves the start of an outage back to a fault shortly before it.
+        OptionalDouble delayedOutage = without.faults().stream()
+                .flatMap(fault ->
+                        fault.rto().stream().filter(each -> each.from() != null && each.from() > fault.at() + 3))
+                .mapToDouble(RecoveryTime::from)
+                .min();
+        if (delayedOutage.isPresent()) {
+            String at = "at: " + Math.round(1000 * (delayedOutage.getAsDouble() - 1.5)) + "ms";
+            checkAdded(system, harmless.replaceFirst("at: \\d+s", at), objectives, without);
+        }
+    }
+
+    private static void checkAdded(UserSystem system, String harmless, String objectives, RunResult without)
+            throws Exception {
         for (String own : List.of("rto: 1h, rpo: 48h", "rto: 2s, rpo: 0s")) {
             String added = harmless + objectives.replace("}}", "}, failures: {extra: {" + own + "}}}");
             RunResult with = new LoggedRun(system.withFault() + added).result;

@@ -55,6 +55,9 @@ public final class ServiceGrid {
     private long lastServedStart = -1;
     private long lastUnservedStart = -1;
 
+    /** The grid before any call of {@link #withStall}. */
+    private ServiceGrid original = this;
+
     /** {@code clients} is 0 for an open loop. {@code usualRate} is in requests per second. */
     ServiceGrid(long origin, int clients, double usualRate) {
         this.origin = origin;
@@ -114,6 +117,7 @@ public final class ServiceGrid {
     /** Returns a copy in which every request of a period is unserved. The grid must be finished. */
     ServiceGrid withStall(Period period) {
         ServiceGrid copy = new ServiceGrid(origin, clients, usualRate);
+        copy.original = original;
         copy.width = width;
         copy.size = size;
         copy.lastServedStart = lastServedStart;
@@ -184,6 +188,11 @@ public final class ServiceGrid {
         }
         int first = index(period.from() + width / 2);
         return sample(first, Math.max(first, index(period.to() - width / 2)));
+    }
+
+    /** Returns the requests of all cells that overlap a period, as they were counted. Inferred stalls are ignored. */
+    public Sample observed(Period period) {
+        return size == 0 ? Sample.EMPTY : original.sample(index(period.from()), index(period.to()));
     }
 
     /**

@@ -1,4 +1,3 @@
-# This system violates HarmlessFaultTest.
 # seed: 433
 # features: {"application":"external","architecture":"aurora-global","driver":"dns","fault":"failover","forwarding":"off","loop":"closed","mix":"writes","pool":"small","reads":"reader","retry":"none","routing":"dns","timeout":"deadline","users":"remote","workloads":"one"}
 # draws: ["10s","48h","33",", for: 25s","","load: {workload: app, factor: x1}"]
