@@ -80,7 +80,7 @@ final class RunCaveats {
                         + FigureOverRuns.firstRun(result) + "."
                         + (FigureOverRuns.isRepeated(result)
                                 ? ""
-                                : " Chance decides that: to see both outcomes, add --repeat 20."))
+                                : " Chance decides that: to test both outcomes, add --repeat 20."))
                 .orElse("");
     }
 }
