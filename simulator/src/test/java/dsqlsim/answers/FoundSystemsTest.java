@@ -168,6 +168,13 @@ class FoundSystemsTest {
         new ObjectiveOnlyJudgesRowTest().checkStored("shrinking-pool");
     }
 
+    @Test
+    @Tag("long")
+    void aCrowdQueuesLongAfterTheFault() throws Exception {
+        new HarmlessFaultTest().checkStored("early-harmless-fault");
+        new ObjectiveOnlyJudgesRowTest().checkStored("late-queue-3");
+    }
+
     /** A known limitation: a shorter run does not have this outage, so this system violates the property of rows. */
     @Test
     void aQueueLongAfterTheFaultHasAWarning() {

@@ -1,4 +1,3 @@
-# This system violates ObjectiveOnlyJudgesRowTest.
 # seed: 58002950
 # features: {"application":"hosted","architecture":"dsql-multi-region","fault":"load","length":"long","loop":"crowd","mix":"writes","pool":"small","retry":"none","routing":"client","timeout":"deadline","users":"home","workloads":"one"}
 # draws: ["4"]

@@ -1,4 +1,3 @@
-# This system violates HarmlessFaultTest.
 # seed: 31001983
 # features: {"application":"hosted","architecture":"dsql-multi-region","fault":"random","loop":"crowd","mix":"mixed","pool":"hikaricp","retry":"default","routing":"own","timeout":"attempt","users":"remote","workloads":"two"}
 # draws: ["45s","5s","15","","","impair: {between: [[us-east-1], [us-east-2]], delay: 0ms}"]
