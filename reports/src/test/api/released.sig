@@ -107,6 +107,8 @@ fld public final static java.lang.String REGION_DEGRADED = "region-degraded"
 fld public final static java.lang.String REGION_KEPT = "region-kept"
 fld public final static java.lang.String REPAIR_ABANDONED = "repair-abandoned"
 fld public final static java.lang.String REPLACEMENT_STARTED = "replacement-started"
+fld public final static java.lang.String REPLAY_BEGUN = "replay-begun"
+fld public final static java.lang.String REPLAY_DONE = "replay-done"
 fld public final static java.lang.String REPLICA_ABANDONED = "replica-abandoned"
 fld public final static java.lang.String REPLICA_ADDED = "replica-added"
 fld public final static java.lang.String REPLICA_REPLACED = "replica-replaced"
@@ -1093,6 +1095,7 @@ supr java.lang.Enum<dsqlsim.report.ComposedReport$Tone>
 
 CLSS public final dsqlsim.report.Contention
 cons public init(java.util.List<dsqlsim.report.Contention$TransactionAborts>,java.util.List<dsqlsim.report.Contention$TableAborts>,java.util.List<dsqlsim.report.Contention$RowAborts>,java.util.List<dsqlsim.report.Contention$PairAborts>,long)
+cons public init(java.util.List<dsqlsim.report.Contention$TransactionAborts>,java.util.List<dsqlsim.report.Contention$TableAborts>,java.util.List<dsqlsim.report.Contention$RowAborts>,java.util.List<dsqlsim.report.Contention$PairAborts>,long,java.lang.Double)
 fld public final static java.lang.String UNKNOWN = "(unknown)"
 innr public final static PairAborts
 innr public final static RowAborts
@@ -1101,6 +1104,7 @@ innr public final static TransactionAborts
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.Double weight()
 meth public java.util.List<dsqlsim.report.Contention$PairAborts> pairs()
 meth public java.util.List<dsqlsim.report.Contention$RowAborts> rows()
 meth public java.util.List<dsqlsim.report.Contention$TableAborts> tables()
@@ -1108,7 +1112,7 @@ meth public java.util.List<dsqlsim.report.Contention$TransactionAborts> transact
 meth public long injected()
 meth public static java.util.Optional<java.lang.String> warning(dsqlsim.report.RunResult)
 supr java.lang.Record
-hfds HEAVY,injected,pairs,rows,tables,transactions
+hfds HEAVY,injected,pairs,rows,tables,transactions,weight
 
 CLSS public final static dsqlsim.report.Contention$PairAborts
  outer dsqlsim.report.Contention
@@ -1794,6 +1798,8 @@ CLSS public final static dsqlsim.report.FaultResult$RecoveryRange
  outer dsqlsim.report.FaultResult
 cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>)
 cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.Integer)
+cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.Integer,dsqlsim.report.WaitMargin)
+meth public dsqlsim.report.WaitMargin margin()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -1805,7 +1811,7 @@ meth public java.lang.String text()
 meth public java.util.List<java.lang.String> restsOn()
 meth public java.util.List<java.lang.String> varied()
 supr java.lang.Record
-hfds high,low,restsOn,seeds,varied
+hfds high,low,margin,restsOn,seeds,varied
 
 CLSS public final static dsqlsim.report.FaultResult$RecoveryTime
  outer dsqlsim.report.FaultResult
@@ -1906,7 +1912,7 @@ meth public static java.lang.String of(dsqlsim.report.AssessmentResult)
 meth public static java.lang.String of(dsqlsim.report.RunResult)
 meth public static java.util.List<java.lang.String> sentences(dsqlsim.report.RunResult)
 supr java.lang.Object
-hfds NOTABLE_ABORT_RATE,SLOWDOWN_MIN,SLOW_SECONDS
+hfds NOTABLE_ABORT_RATE,RECONNECT_SECONDS,SLOWDOWN_MIN,SLOW_SECONDS
 
 CLSS public final dsqlsim.report.Headline
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.ComposedReport$Tone)
@@ -2193,6 +2199,7 @@ CLSS public final dsqlsim.report.OutageEvidence
 cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String)
 cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.OutageEvidence$DecidingWait)
 cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.OutageEvidence$DecidingWait,java.util.List<java.lang.Double>)
+cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.OutageEvidence$DecidingWait,java.util.List<java.lang.Double>,java.util.List<dsqlsim.report.ParameterWait>)
 fld public final static java.lang.String CONNECTION_LIMIT = "connection limit"
 fld public final static java.lang.String FAILOVER_ROUTING = "failover-routing"
 fld public final static java.lang.String POOL = "connection pool"
@@ -2206,13 +2213,14 @@ meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String cause()
+meth public java.util.List<dsqlsim.report.ParameterWait> waits()
 meth public java.util.List<java.lang.Double> spread()
 meth public java.util.List<java.lang.String> remedies()
 meth public java.util.List<java.lang.String> without()
 meth public java.util.Map<java.lang.String,java.lang.Double> soFar()
 meth public java.util.Map<java.lang.String,java.lang.String> subjects()
 supr java.lang.Record
-hfds cause,remedies,soFar,spread,subjects,waitedFor,without
+hfds cause,remedies,soFar,spread,subjects,waitedFor,waits,without
 
 CLSS public final static dsqlsim.report.OutageEvidence$DecidingWait
  outer dsqlsim.report.OutageEvidence
@@ -2244,6 +2252,22 @@ meth public final java.lang.String toString()
 meth public java.lang.String unjudged()
 supr java.lang.Record
 hfds from,recovered,seconds,unjudged,unserved
+
+CLSS public final dsqlsim.report.ParameterWait
+cons public init(java.lang.String,java.lang.String,java.lang.String,double,double)
+cons public init(java.lang.String,java.lang.String,java.lang.String,double,double,java.lang.String,java.lang.Double)
+meth public double seconds()
+meth public double slack()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double longest()
+meth public java.lang.String phase()
+meth public java.lang.String plausible()
+meth public java.lang.String setting()
+meth public java.lang.String step()
+supr java.lang.Record
+hfds longest,phase,plausible,seconds,setting,slack,step
 
 CLSS public final !enum dsqlsim.report.PassStatus
 fld public final static dsqlsim.report.PassStatus FAIL
@@ -2758,6 +2782,7 @@ hfds from,to
 
 CLSS public final dsqlsim.report.RunInputs
 cons public init(java.lang.String,java.util.List<dsqlsim.report.RunInputs$WorkloadInputs>,java.lang.String,java.util.List<java.lang.String>,java.util.List<java.lang.String>)
+cons public init(java.lang.String,java.util.List<dsqlsim.report.RunInputs$WorkloadInputs>,java.lang.String,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.StatedObjective>)
 innr public final static WorkloadInputs
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -2765,10 +2790,11 @@ meth public final java.lang.String toString()
 meth public java.lang.String system()
 meth public java.lang.String yaml()
 meth public java.util.List<dsqlsim.report.RunInputs$WorkloadInputs> workloads()
+meth public java.util.List<dsqlsim.report.StatedObjective> replaced()
 meth public java.util.List<java.lang.String> assumptions()
 meth public java.util.List<java.lang.String> overrides()
 supr java.lang.Record
-hfds assumptions,overrides,system,workloads,yaml
+hfds assumptions,overrides,replaced,system,workloads,yaml
 
 CLSS public final static dsqlsim.report.RunInputs$WorkloadInputs
  outer dsqlsim.report.RunInputs
@@ -2795,6 +2821,7 @@ cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunR
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<dsqlsim.report.RunResult$HotKey>,java.util.List<dsqlsim.report.RunResult$PhaseResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.RunResult$FailoverGap>,java.util.List<dsqlsim.report.RunResult$SystemEvent>,java.util.List<dsqlsim.report.SafetyResult>,java.util.List<dsqlsim.report.ExpectationResult>,dsqlsim.report.Timeline,dsqlsim.report.CostEstimate,java.util.List<dsqlsim.report.RunResult$AssumptionUse>,dsqlsim.report.Replications,dsqlsim.report.Diff,java.util.List<java.lang.String>,dsqlsim.report.Contention)
  anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<dsqlsim.report.RunResult$HotKey>,java.util.List<dsqlsim.report.RunResult$PhaseResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.RunResult$FailoverGap>,java.util.List<dsqlsim.report.RunResult$SystemEvent>,java.util.List<dsqlsim.report.SafetyResult>,java.util.List<dsqlsim.report.ExpectationResult>,dsqlsim.report.Timeline,dsqlsim.report.CostEstimate,java.util.List<dsqlsim.report.RunResult$AssumptionUse>,dsqlsim.report.Replications,dsqlsim.report.Diff,java.util.List<java.lang.String>,dsqlsim.report.Contention,dsqlsim.report.ScalingResult)
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 fld public final static int FORMAT = 1
 innr public final static !enum RunVerdict
 innr public final static AssumptionUse
@@ -2843,7 +2870,7 @@ meth public java.util.Map<java.lang.String,java.lang.Long> incidents()
 meth public long overwritten()
 meth public static dsqlsim.report.RunResultBuilder builder()
 supr java.lang.Record
-hfds assumptions,contention,cost,events,expectations,failoverGaps,faults,format,hotKeys,incidents,metrics,phases,regions,replications,run,safety,scaling,scenario,timeline,twin,verdict,waits,warnings,workloads
+hfds assumptions,baseline,contention,cost,events,expectations,failoverGaps,faults,format,hotKeys,incidents,metrics,phases,regions,replications,run,safety,scaling,scenario,timeline,twin,verdict,waits,warnings,workloads
 
 CLSS public final static dsqlsim.report.RunResult$AssumptionUse
  outer dsqlsim.report.RunResult
@@ -2865,6 +2892,7 @@ hfds assumed,confidence,id,overridden,source,standard,value
 CLSS public final static dsqlsim.report.RunResult$FailoverGap
  outer dsqlsim.report.RunResult
 cons public init(int,double,java.lang.Double,java.lang.Double,java.lang.String)
+cons public init(int,double,java.lang.Double,java.lang.Double,java.lang.String,java.lang.Double,java.util.List<dsqlsim.report.ParameterWait>)
 meth public double at()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -2872,9 +2900,11 @@ meth public final java.lang.String toString()
 meth public int shard()
 meth public java.lang.Double gap()
 meth public java.lang.Double leaderGap()
+meth public java.lang.Double pause()
 meth public java.lang.String cause()
+meth public java.util.List<dsqlsim.report.ParameterWait> waits()
 supr java.lang.Record
-hfds at,cause,gap,leaderGap,shard
+hfds at,cause,gap,leaderGap,pause,shard,waits
 
 CLSS public final static dsqlsim.report.RunResult$HotKey
  outer dsqlsim.report.RunResult
@@ -3019,7 +3049,7 @@ meth public dsqlsim.report.RunResultBuilder waits(java.util.Map<java.lang.String
 meth public dsqlsim.report.RunResultBuilder warnings(java.util.List<java.lang.String>)
 meth public dsqlsim.report.RunResultBuilder workloads(java.util.List<dsqlsim.report.WorkloadResult>)
 supr java.lang.Object
-hfds assumptions,contention,cost,events,expectations,failoverGaps,faults,format,hotKeys,incidents,metrics,phases,regions,replications,run,safety,scaling,scenario,timeline,twin,verdict,waits,warnings,workloads
+hfds assumptions,baseline,contention,cost,events,expectations,failoverGaps,faults,format,hotKeys,incidents,metrics,phases,regions,replications,run,safety,scaling,scenario,timeline,twin,verdict,waits,warnings,workloads
 
 CLSS public final dsqlsim.report.RunShare
 cons public init(int,int,double,java.lang.String)
@@ -3531,7 +3561,7 @@ meth public java.util.List<dsqlsim.report.Timeline$SystemMap$Part> parts()
 meth public java.util.List<dsqlsim.report.Timeline$SystemMap$PlacedRegion> regions()
 meth public java.util.List<dsqlsim.report.Timeline$SystemMap$State> states()
 supr java.lang.Record
-hfds parts,regions,states
+hfds parts,regions,routes,states
 
 CLSS public final static dsqlsim.report.Timeline$SystemMap$Part
  outer dsqlsim.report.Timeline$SystemMap
@@ -3658,6 +3688,18 @@ meth public static java.lang.String of(dsqlsim.report.Verdict)
 meth public static java.lang.String phase(java.lang.String)
 supr java.lang.Object
 hfds DEFINITIONS
+
+CLSS public final dsqlsim.report.WaitMargin
+cons public init(java.lang.String,double,java.util.Map<java.lang.String,java.lang.String>,boolean)
+meth public boolean reversed()
+meth public double limit()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String step()
+meth public java.util.Map<java.lang.String,java.lang.String> settings()
+supr java.lang.Record
+hfds limit,reversed,settings,step
 
 CLSS public final dsqlsim.report.WorkloadPeriod
 cons public init(dsqlsim.report.WorkloadPeriod$PeriodKind,java.lang.String,dsqlsim.report.SettledState$SettledStatus,double,double,java.lang.Double,dsqlsim.report.SettledState$StateFigures)
@@ -3802,16 +3844,18 @@ hfds count,max,mean,min,p50,p90,p99,p999,sd
 CLSS public final static dsqlsim.report.WorkloadResult$Transactions
  outer dsqlsim.report.WorkloadResult
 cons public init(long,long,long,long,long)
+cons public init(long,long,long,long,long,java.lang.Long)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.Long late()
 meth public long duplicates()
 meth public long gaveUp()
 meth public long offered()
 meth public long open()
 meth public long succeeded()
 supr java.lang.Record
-hfds duplicates,gaveUp,offered,open,succeeded
+hfds duplicates,gaveUp,late,offered,open,succeeded
 
 CLSS public final dsqlsim.report.WorstCase
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.lang.Long,java.lang.Long,java.lang.Boolean,java.lang.Double,java.lang.Double,java.lang.Boolean,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Long,java.util.Map<java.lang.String,java.lang.Double>,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Double,java.lang.Double,dsqlsim.report.FaultResult$RecoveryRange,java.lang.String)

@@ -229,6 +229,7 @@ fld public boolean exceededRate
 fld public boolean keptWhenReadOnly
 fld public boolean ofProxy
 fld public boolean refusedWrite
+fld public boolean retired
 fld public boolean silent
 fld public dsqlsim.architecture.ClientSites$ClientSite instance
 fld public dsqlsim.txn.Attempt attempt
@@ -740,7 +741,7 @@ intf java.util.concurrent.Callable<java.lang.Integer>
 meth public java.lang.Integer call() throws dsqlsim.scenario.InvalidScenario,java.io.IOException,java.lang.InterruptedException
 meth public void by(dsqlsim.run.Workers)
 supr java.lang.Object
-hfds KILL_SEEDS,OBJECTIVE_RUNS,RUNS,SAVE_EVERY,SHORTEST_NANOS,architecture,argument,budget,bug,excluded,html,json,junit,killTable,kinds,objectives,out,overrides,quiet,runs,seed,spec,threads,time,unshrunk,verify,workers
+hfds KILL_SEEDS,OBJECTIVE_RUNS,RUNS,SAVE_EVERY,SHORTEST_NANOS,architecture,argument,budget,bug,estimate,excluded,html,json,junit,killTable,kinds,objectives,out,overrides,quiet,runs,seed,spec,threads,time,unshrunk,verify,workers
 
 CLSS public final dsqlsim.cli.FaultsCommand
 cons public init()
@@ -778,7 +779,7 @@ cons public init()
 intf java.util.concurrent.Callable<java.lang.Integer>
 meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario
 supr java.lang.Object
-hfds json,spec
+hfds json,spec,words
 hcls Bundled,ScenarioList
 
 CLSS public final dsqlsim.cli.Main
@@ -970,9 +971,10 @@ hcls RunKey
 CLSS public final dsqlsim.compare.Regressions
 meth public int compared()
 meth public java.util.List<java.lang.String> found()
+meth public java.util.Optional<java.lang.String> noiseWarning()
 meth public static dsqlsim.compare.Regressions between(dsqlsim.report.RunResult,dsqlsim.report.RunResult,double)
 supr java.lang.Object
-hfds USUAL_TOLERANCE,before,changes,compared,now,test,tolerance
+hfds COMMIT_WAIT,USUAL_TOLERANCE,before,changes,compared,noisy,now,test,tolerance
 
 CLSS public final dsqlsim.compare.RunDiff
 innr public final static SeededScenario
@@ -1050,6 +1052,7 @@ meth protected final boolean hasRowLocks()
 meth protected final dsqlsim.engine.Redo log(long,int[],dsqlsim.engine.SqlSession)
 meth protected final dsqlsim.engine.SqlSession accept(dsqlsim.architecture.Connection,dsqlsim.world.Node,dsqlsim.engine.SqlSession)
 meth protected final dsqlsim.kernel.TimerLane lane(long)
+meth protected final java.lang.String queueName(java.lang.String)
 meth protected final java.util.List<dsqlsim.engine.SqlSession> sessions()
 meth protected final long draw(long,long)
 meth protected final void abandonTransactions()
@@ -1061,6 +1064,7 @@ meth protected final void refuseWrite(dsqlsim.engine.SqlSession,boolean)
 meth protected final void resetForgottenSessions()
 meth protected final void send(dsqlsim.engine.SqlMessages$SqlReply,dsqlsim.world.Node,long)
 meth protected final void write(dsqlsim.engine.Redo)
+meth protected java.lang.String queueName()
 meth protected long nextTimestamp()
 meth protected long silence(dsqlsim.architecture.Connection)
 meth protected long throttled(long,double)
@@ -1075,7 +1079,7 @@ meth public final boolean awaitsDeadClient()
 meth public final long now()
 meth public final void drop(double,long,boolean[])
 supr dsqlsim.world.Node
-hfds RETRANSMITTED_AFTER,deadlockLane,dependencies,forgotten,keepAliveLane,lockLane,locks,processors,sessions,tableLocks
+hfds RETRANSMITTED_AFTER,cpuShares,deadlockLane,dependencies,forgotten,keepAliveLane,lockLane,locks,processors,sessions,tableLocks
 
 CLSS public final dsqlsim.engine.Redo
 fld public dsqlsim.txn.Version[] versions
@@ -1250,6 +1254,8 @@ fld public final static java.lang.String REGION_DEGRADED = "region-degraded"
 fld public final static java.lang.String REGION_KEPT = "region-kept"
 fld public final static java.lang.String REPAIR_ABANDONED = "repair-abandoned"
 fld public final static java.lang.String REPLACEMENT_STARTED = "replacement-started"
+fld public final static java.lang.String REPLAY_BEGUN = "replay-begun"
+fld public final static java.lang.String REPLAY_DONE = "replay-done"
 fld public final static java.lang.String REPLICA_ABANDONED = "replica-abandoned"
 fld public final static java.lang.String REPLICA_ADDED = "replica-added"
 fld public final static java.lang.String REPLICA_REPLACED = "replica-replaced"
@@ -1335,8 +1341,10 @@ hcls Example
 CLSS public final dsqlsim.explore.Request
 cons public init(long,int,long,dsqlsim.explore.Budget,dsqlsim.ledger.PlantedBug,dsqlsim.scenario.Scenario,java.lang.String,boolean,boolean,int)
 cons public init(long,int,long,dsqlsim.explore.Budget,dsqlsim.ledger.PlantedBug,dsqlsim.scenario.Scenario,java.lang.String,boolean,boolean,int,java.util.List<java.lang.String>)
+meth public boolean dsql()
 meth public boolean untilFound()
 meth public boolean verify()
+meth public dsqlsim.architecture.Architecture design()
 meth public dsqlsim.explore.Budget budget()
 meth public dsqlsim.ledger.PlantedBug bug()
 meth public dsqlsim.scenario.Scenario base()
@@ -1410,7 +1418,7 @@ meth public java.util.List<java.lang.String> excerpt()
 meth public java.util.List<java.lang.String> sentences()
 meth public static dsqlsim.explore.ViolationStory of(dsqlsim.scenario.Scenario,dsqlsim.explore.Budget)
 supr java.lang.Object
-hfds ATTEMPT,NAMED_MAX,budget,names,quorumLost,recorded,scenario,violations
+hfds NAMED_MAX,budget,names,quorumLost,recorded,scenario,violations
 hcls SpaceTime,StoryRecorder
 
 CLSS abstract interface dsqlsim.explore.package-info
@@ -2766,6 +2774,7 @@ CLSS public final dsqlsim.kit.Dsqlsim
 meth public !varargs dsqlsim.kit.AssessmentOutcome assess(dsqlsim.report.AssessmentStage,java.lang.String[])
 meth public !varargs dsqlsim.kit.AssessmentOutcome assess(dsqlsim.report.AssessmentStage,java.util.List<java.lang.String>,java.lang.String[])
 meth public !varargs dsqlsim.kit.AssessmentOutcome assess(java.lang.String[])
+meth public dsqlsim.kit.Dsqlsim estimated()
 meth public dsqlsim.kit.Dsqlsim seed(long)
 meth public dsqlsim.kit.Dsqlsim set(java.lang.String,java.lang.String)
 meth public dsqlsim.kit.Dsqlsim with(java.lang.String)
@@ -2796,8 +2805,8 @@ meth public dsqlsim.kit.RunOutcome meetsObjectives()
 meth public dsqlsim.kit.RunOutcome violates(java.lang.String)
 meth public dsqlsim.report.RunResult result()
 supr dsqlsim.kit.Outcome
-hfds command,explanation,result,scenario
-hcls MissedObjectiveError
+hfds asserted,exact,run
+hcls FinishedRun,MissedObjectiveError
 
 CLSS abstract interface dsqlsim.kit.package-info
 
@@ -3322,6 +3331,7 @@ intf dsqlsim.txn.Observer
 meth public boolean changedBetweenSamples()
 meth public boolean measuredEveryRecovery()
 meth public dsqlsim.measure.DurabilityAudit audit()
+meth public java.util.List<java.lang.Long> changesBetweenSamples()
 meth public java.util.List<java.lang.Long> injectionTimes(int)
 meth public long outageTrigger(long)
 meth public void abandoned(long,int,long)
@@ -3350,6 +3360,7 @@ meth public void lockWaited(int,long,long)
 meth public void measureSettledPhases()
 meth public void noted(java.lang.String,java.lang.String,java.lang.String,long)
 meth public void offered(int,int,long,dsqlsim.txn.Plan,long)
+meth public void onCommit(java.util.function.Consumer<dsqlsim.txn.Attempt>)
 meth public void places(java.util.function.IntUnaryOperator)
 meth public void promised(int,int,long,long)
 meth public void queued(java.lang.String,long,long)
@@ -3361,7 +3372,7 @@ meth public void started(dsqlsim.txn.Attempt)
 meth public void turnedAway(long)
 meth public void watchSize(dsqlsim.report.ScalingResult)
 supr java.lang.Object
-hfds HIT,MISS,actions,audit,blockers,cacheReads,clients,contention,endNanos,growth,hotKeys,incidents,leaders,ledShards,marks,normal,ordered,orderedAt,overwrites,phases,plan,poolWaits,recoveries,refusedConnections,regionOfNode,rejectedAt,router,runner,scale,timeline,traits,unserved,waits,weights,windows,withoutFaults
+hfds HIT,MISS,actions,audit,blockers,cacheReads,clients,contention,endNanos,growth,hotKeys,incidents,leaders,ledShards,marks,normal,onCommit,ordered,orderedAt,overwrites,phases,plan,poolWaits,recoveries,refusedConnections,regionOfNode,rejectedAt,router,runner,scale,timeline,traits,unserved,waits,weights,windows,withoutFaults
 hcls Unserved
 
 CLSS public final dsqlsim.measure.ReplicationScalars
@@ -3521,6 +3532,8 @@ CLSS public final dsqlsim.pgbench.ImportOptions
 cons public init(long,java.util.Map<java.lang.String,java.lang.String>,int,double,long,int)
 cons public init(long,java.util.Map<java.lang.String,java.lang.String>,int,double,long,int,boolean,boolean)
 cons public init(long,java.util.Map<java.lang.String,java.lang.String>,int,double,long,int,boolean,boolean,boolean)
+cons public init(long,java.util.Map<java.lang.String,java.lang.String>,int,double,long,int,boolean,boolean,boolean,int)
+meth public boolean isClosedLoop()
 meth public boolean reconnects()
 meth public boolean replacesAttempts()
 meth public boolean replacesLoad()
@@ -3530,11 +3543,12 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public int clients()
 meth public int maxTries()
+meth public int threads()
 meth public java.util.Map<java.lang.String,java.lang.String> defines()
 meth public long scale()
 meth public long seconds()
 supr java.lang.Record
-hfds clients,defines,maxTries,rate,reconnects,replacesAttempts,replacesLoad,scale,seconds
+hfds clients,defines,maxTries,rate,reconnects,replacesAttempts,replacesLoad,scale,seconds,threads
 
 CLSS public final dsqlsim.pgbench.LogImport
 cons public init(java.util.List<dsqlsim.pgbench.PgbenchImport$SqlFile>,java.lang.String)
@@ -3692,7 +3706,7 @@ meth public boolean isEmpty()
 meth public java.lang.String scenario(java.lang.String,java.lang.String) throws dsqlsim.scenario.InvalidScenario
 meth public java.util.List<dsqlsim.pgbench.ImportItem> items()
 supr java.lang.Object
-hfds isolation,items,options,workload
+hfds isolation,items,options,translated,workload
 
 CLSS public final static dsqlsim.pgbench.PgbenchImport$SqlFile
  outer dsqlsim.pgbench.PgbenchImport
@@ -4629,6 +4643,7 @@ supr java.lang.Enum<dsqlsim.report.ComposedReport$Tone>
 
 CLSS public final dsqlsim.report.Contention
 cons public init(java.util.List<dsqlsim.report.Contention$TransactionAborts>,java.util.List<dsqlsim.report.Contention$TableAborts>,java.util.List<dsqlsim.report.Contention$RowAborts>,java.util.List<dsqlsim.report.Contention$PairAborts>,long)
+cons public init(java.util.List<dsqlsim.report.Contention$TransactionAborts>,java.util.List<dsqlsim.report.Contention$TableAborts>,java.util.List<dsqlsim.report.Contention$RowAborts>,java.util.List<dsqlsim.report.Contention$PairAborts>,long,java.lang.Double)
 fld public final static java.lang.String UNKNOWN = "(unknown)"
 innr public final static PairAborts
 innr public final static RowAborts
@@ -4637,6 +4652,7 @@ innr public final static TransactionAborts
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.Double weight()
 meth public java.util.List<dsqlsim.report.Contention$PairAborts> pairs()
 meth public java.util.List<dsqlsim.report.Contention$RowAborts> rows()
 meth public java.util.List<dsqlsim.report.Contention$TableAborts> tables()
@@ -4644,7 +4660,7 @@ meth public java.util.List<dsqlsim.report.Contention$TransactionAborts> transact
 meth public long injected()
 meth public static java.util.Optional<java.lang.String> warning(dsqlsim.report.RunResult)
 supr java.lang.Record
-hfds HEAVY,injected,pairs,rows,tables,transactions
+hfds HEAVY,injected,pairs,rows,tables,transactions,weight
 
 CLSS public final static dsqlsim.report.Contention$PairAborts
  outer dsqlsim.report.Contention
@@ -5330,6 +5346,8 @@ CLSS public final static dsqlsim.report.FaultResult$RecoveryRange
  outer dsqlsim.report.FaultResult
 cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>)
 cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.Integer)
+cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.Integer,dsqlsim.report.WaitMargin)
+meth public dsqlsim.report.WaitMargin margin()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -5341,7 +5359,7 @@ meth public java.lang.String text()
 meth public java.util.List<java.lang.String> restsOn()
 meth public java.util.List<java.lang.String> varied()
 supr java.lang.Record
-hfds high,low,restsOn,seeds,varied
+hfds high,low,margin,restsOn,seeds,varied
 
 CLSS public final static dsqlsim.report.FaultResult$RecoveryTime
  outer dsqlsim.report.FaultResult
@@ -5442,7 +5460,7 @@ meth public static java.lang.String of(dsqlsim.report.AssessmentResult)
 meth public static java.lang.String of(dsqlsim.report.RunResult)
 meth public static java.util.List<java.lang.String> sentences(dsqlsim.report.RunResult)
 supr java.lang.Object
-hfds NOTABLE_ABORT_RATE,SLOWDOWN_MIN,SLOW_SECONDS
+hfds NOTABLE_ABORT_RATE,RECONNECT_SECONDS,SLOWDOWN_MIN,SLOW_SECONDS
 
 CLSS public final dsqlsim.report.Headline
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.ComposedReport$Tone)
@@ -5729,6 +5747,7 @@ CLSS public final dsqlsim.report.OutageEvidence
 cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String)
 cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.OutageEvidence$DecidingWait)
 cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.OutageEvidence$DecidingWait,java.util.List<java.lang.Double>)
+cons public init(java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.String,java.util.Map<java.lang.String,java.lang.Double>,dsqlsim.report.OutageEvidence$DecidingWait,java.util.List<java.lang.Double>,java.util.List<dsqlsim.report.ParameterWait>)
 fld public final static java.lang.String CONNECTION_LIMIT = "connection limit"
 fld public final static java.lang.String FAILOVER_ROUTING = "failover-routing"
 fld public final static java.lang.String POOL = "connection pool"
@@ -5742,13 +5761,14 @@ meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String cause()
+meth public java.util.List<dsqlsim.report.ParameterWait> waits()
 meth public java.util.List<java.lang.Double> spread()
 meth public java.util.List<java.lang.String> remedies()
 meth public java.util.List<java.lang.String> without()
 meth public java.util.Map<java.lang.String,java.lang.Double> soFar()
 meth public java.util.Map<java.lang.String,java.lang.String> subjects()
 supr java.lang.Record
-hfds cause,remedies,soFar,spread,subjects,waitedFor,without
+hfds cause,remedies,soFar,spread,subjects,waitedFor,waits,without
 
 CLSS public final static dsqlsim.report.OutageEvidence$DecidingWait
  outer dsqlsim.report.OutageEvidence
@@ -5780,6 +5800,22 @@ meth public final java.lang.String toString()
 meth public java.lang.String unjudged()
 supr java.lang.Record
 hfds from,recovered,seconds,unjudged,unserved
+
+CLSS public final dsqlsim.report.ParameterWait
+cons public init(java.lang.String,java.lang.String,java.lang.String,double,double)
+cons public init(java.lang.String,java.lang.String,java.lang.String,double,double,java.lang.String,java.lang.Double)
+meth public double seconds()
+meth public double slack()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.Double longest()
+meth public java.lang.String phase()
+meth public java.lang.String plausible()
+meth public java.lang.String setting()
+meth public java.lang.String step()
+supr java.lang.Record
+hfds longest,phase,plausible,seconds,setting,slack,step
 
 CLSS public final !enum dsqlsim.report.PassStatus
 fld public final static dsqlsim.report.PassStatus FAIL
@@ -6294,6 +6330,7 @@ hfds from,to
 
 CLSS public final dsqlsim.report.RunInputs
 cons public init(java.lang.String,java.util.List<dsqlsim.report.RunInputs$WorkloadInputs>,java.lang.String,java.util.List<java.lang.String>,java.util.List<java.lang.String>)
+cons public init(java.lang.String,java.util.List<dsqlsim.report.RunInputs$WorkloadInputs>,java.lang.String,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.util.List<dsqlsim.report.StatedObjective>)
 innr public final static WorkloadInputs
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -6301,10 +6338,11 @@ meth public final java.lang.String toString()
 meth public java.lang.String system()
 meth public java.lang.String yaml()
 meth public java.util.List<dsqlsim.report.RunInputs$WorkloadInputs> workloads()
+meth public java.util.List<dsqlsim.report.StatedObjective> replaced()
 meth public java.util.List<java.lang.String> assumptions()
 meth public java.util.List<java.lang.String> overrides()
 supr java.lang.Record
-hfds assumptions,overrides,system,workloads,yaml
+hfds assumptions,overrides,replaced,system,workloads,yaml
 
 CLSS public final static dsqlsim.report.RunInputs$WorkloadInputs
  outer dsqlsim.report.RunInputs
@@ -6331,6 +6369,7 @@ cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunR
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<dsqlsim.report.RunResult$HotKey>,java.util.List<dsqlsim.report.RunResult$PhaseResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.RunResult$FailoverGap>,java.util.List<dsqlsim.report.RunResult$SystemEvent>,java.util.List<dsqlsim.report.SafetyResult>,java.util.List<dsqlsim.report.ExpectationResult>,dsqlsim.report.Timeline,dsqlsim.report.CostEstimate,java.util.List<dsqlsim.report.RunResult$AssumptionUse>,dsqlsim.report.Replications,dsqlsim.report.Diff,java.util.List<java.lang.String>,dsqlsim.report.Contention)
  anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<dsqlsim.report.RunResult$HotKey>,java.util.List<dsqlsim.report.RunResult$PhaseResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.RunResult$FailoverGap>,java.util.List<dsqlsim.report.RunResult$SystemEvent>,java.util.List<dsqlsim.report.SafetyResult>,java.util.List<dsqlsim.report.ExpectationResult>,dsqlsim.report.Timeline,dsqlsim.report.CostEstimate,java.util.List<dsqlsim.report.RunResult$AssumptionUse>,dsqlsim.report.Replications,dsqlsim.report.Diff,java.util.List<java.lang.String>,dsqlsim.report.Contention,dsqlsim.report.ScalingResult)
+ anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 fld public final static int FORMAT = 1
 innr public final static !enum RunVerdict
 innr public final static AssumptionUse
@@ -6379,7 +6418,7 @@ meth public java.util.Map<java.lang.String,java.lang.Long> incidents()
 meth public long overwritten()
 meth public static dsqlsim.report.RunResultBuilder builder()
 supr java.lang.Record
-hfds assumptions,contention,cost,events,expectations,failoverGaps,faults,format,hotKeys,incidents,metrics,phases,regions,replications,run,safety,scaling,scenario,timeline,twin,verdict,waits,warnings,workloads
+hfds assumptions,baseline,contention,cost,events,expectations,failoverGaps,faults,format,hotKeys,incidents,metrics,phases,regions,replications,run,safety,scaling,scenario,timeline,twin,verdict,waits,warnings,workloads
 
 CLSS public final static dsqlsim.report.RunResult$AssumptionUse
  outer dsqlsim.report.RunResult
@@ -6401,6 +6440,7 @@ hfds assumed,confidence,id,overridden,source,standard,value
 CLSS public final static dsqlsim.report.RunResult$FailoverGap
  outer dsqlsim.report.RunResult
 cons public init(int,double,java.lang.Double,java.lang.Double,java.lang.String)
+cons public init(int,double,java.lang.Double,java.lang.Double,java.lang.String,java.lang.Double,java.util.List<dsqlsim.report.ParameterWait>)
 meth public double at()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -6408,9 +6448,11 @@ meth public final java.lang.String toString()
 meth public int shard()
 meth public java.lang.Double gap()
 meth public java.lang.Double leaderGap()
+meth public java.lang.Double pause()
 meth public java.lang.String cause()
+meth public java.util.List<dsqlsim.report.ParameterWait> waits()
 supr java.lang.Record
-hfds at,cause,gap,leaderGap,shard
+hfds at,cause,gap,leaderGap,pause,shard,waits
 
 CLSS public final static dsqlsim.report.RunResult$HotKey
  outer dsqlsim.report.RunResult
@@ -6555,7 +6597,7 @@ meth public dsqlsim.report.RunResultBuilder waits(java.util.Map<java.lang.String
 meth public dsqlsim.report.RunResultBuilder warnings(java.util.List<java.lang.String>)
 meth public dsqlsim.report.RunResultBuilder workloads(java.util.List<dsqlsim.report.WorkloadResult>)
 supr java.lang.Object
-hfds assumptions,contention,cost,events,expectations,failoverGaps,faults,format,hotKeys,incidents,metrics,phases,regions,replications,run,safety,scaling,scenario,timeline,twin,verdict,waits,warnings,workloads
+hfds assumptions,baseline,contention,cost,events,expectations,failoverGaps,faults,format,hotKeys,incidents,metrics,phases,regions,replications,run,safety,scaling,scenario,timeline,twin,verdict,waits,warnings,workloads
 
 CLSS public final dsqlsim.report.RunShare
 cons public init(int,int,double,java.lang.String)
@@ -7067,7 +7109,7 @@ meth public java.util.List<dsqlsim.report.Timeline$SystemMap$Part> parts()
 meth public java.util.List<dsqlsim.report.Timeline$SystemMap$PlacedRegion> regions()
 meth public java.util.List<dsqlsim.report.Timeline$SystemMap$State> states()
 supr java.lang.Record
-hfds parts,regions,states
+hfds parts,regions,routes,states
 
 CLSS public final static dsqlsim.report.Timeline$SystemMap$Part
  outer dsqlsim.report.Timeline$SystemMap
@@ -7194,6 +7236,18 @@ meth public static java.lang.String of(dsqlsim.report.Verdict)
 meth public static java.lang.String phase(java.lang.String)
 supr java.lang.Object
 hfds DEFINITIONS
+
+CLSS public final dsqlsim.report.WaitMargin
+cons public init(java.lang.String,double,java.util.Map<java.lang.String,java.lang.String>,boolean)
+meth public boolean reversed()
+meth public double limit()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String step()
+meth public java.util.Map<java.lang.String,java.lang.String> settings()
+supr java.lang.Record
+hfds limit,reversed,settings,step
 
 CLSS public final dsqlsim.report.WorkloadPeriod
 cons public init(dsqlsim.report.WorkloadPeriod$PeriodKind,java.lang.String,dsqlsim.report.SettledState$SettledStatus,double,double,java.lang.Double,dsqlsim.report.SettledState$StateFigures)
@@ -7338,16 +7392,18 @@ hfds count,max,mean,min,p50,p90,p99,p999,sd
 CLSS public final static dsqlsim.report.WorkloadResult$Transactions
  outer dsqlsim.report.WorkloadResult
 cons public init(long,long,long,long,long)
+cons public init(long,long,long,long,long,java.lang.Long)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.Long late()
 meth public long duplicates()
 meth public long gaveUp()
 meth public long offered()
 meth public long open()
 meth public long succeeded()
 supr java.lang.Record
-hfds duplicates,gaveUp,offered,open,succeeded
+hfds duplicates,gaveUp,late,offered,open,succeeded
 
 CLSS public final dsqlsim.report.WorstCase
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.lang.Long,java.lang.Long,java.lang.Boolean,java.lang.Double,java.lang.Double,java.lang.Boolean,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Long,java.util.Map<java.lang.String,java.lang.Double>,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Double,java.lang.Double,dsqlsim.report.FaultResult$RecoveryRange,java.lang.String)
@@ -7474,7 +7530,7 @@ meth public int runs()
 meth public java.util.Map<java.lang.String,java.lang.Double> causes()
 meth public java.util.Map<java.lang.String,java.lang.Double> parts()
 supr java.lang.Object
-hfds CLOSE_SECONDS,PATIENCE_SECONDS,WATCHED_LEAST,WORTH_A_RUN,WORTH_A_WORD,effort,hazards,kinds,lasting,lengths,seed,settled,system,usual,watched
+hfds CLOSE_SECONDS,PATIENCE_SECONDS,SAVING_LEVEL,SAVING_PAIRS,WATCHED_LEAST,WORTH_A_RUN,WORTH_A_WORD,effort,hazards,kinds,lasting,lengths,seed,settled,system,unchangedMinutes,usual,watched
 hcls PlannedRun
 
 CLSS public final static dsqlsim.risk.DesignRisk$Effort
@@ -7656,7 +7712,7 @@ meth public static dsqlsim.run.Trial trial(dsqlsim.scenario.Scenario,dsqlsim.arc
 meth public static long finalDurationNanos(dsqlsim.scenario.Scenario,long)
 meth public static long seedOf(long,int)
 supr java.lang.Object
-hfds MAX_SLICE_NANOS,SLICES,architecture,clients,deployment,driven,estimate,faults,followed,keepsBacklog,keyspace,listeners,obstacles,operators,options,pending,places,plan,reducedLoad,restores,sampled,scenario,setup,simulation,stopped,surroundings,world
+hfds MAX_SLICE_NANOS,SLICES,architecture,clients,controlEvents,deployment,driven,estimate,faults,followed,keyspace,knownChanges,listeners,obstacles,operators,options,pending,places,plan,reducedLoad,restores,sampled,scenario,setup,simulation,skippedChanges,stopped,surroundings,world
 
 CLSS public abstract interface static dsqlsim.run.Experiment$EarlyEnd
  outer dsqlsim.run.Experiment
@@ -7774,12 +7830,15 @@ hfds first,second
 CLSS public final dsqlsim.run.Options
 cons public init(boolean,boolean,dsqlsim.kernel.Simulation$EventListener,dsqlsim.txn.Observer,java.util.List<dsqlsim.trace.Tracer>,java.util.function.DoubleConsumer)
 cons public init(boolean,boolean,dsqlsim.kernel.Simulation$EventListener,dsqlsim.txn.Observer,java.util.List<dsqlsim.trace.Tracer>,java.util.function.DoubleConsumer,boolean)
+cons public init(boolean,boolean,dsqlsim.kernel.Simulation$EventListener,dsqlsim.txn.Observer,java.util.List<dsqlsim.trace.Tracer>,java.util.function.DoubleConsumer,boolean,boolean)
 fld public final static dsqlsim.run.Options STANDARD
 meth public boolean checks()
 meth public boolean controlRuns()
 meth public boolean measured()
+meth public boolean settledPhases()
 meth public dsqlsim.kernel.Simulation$EventListener listener()
 meth public dsqlsim.run.Options listening(dsqlsim.kernel.Simulation$EventListener)
+meth public dsqlsim.run.Options measuring(java.util.List<java.lang.String>)
 meth public dsqlsim.run.Options observing(dsqlsim.txn.Observer)
 meth public dsqlsim.run.Options reporting(java.util.function.DoubleConsumer)
 meth public dsqlsim.run.Options tracing(java.util.List<dsqlsim.trace.Tracer>)
@@ -7793,7 +7852,7 @@ meth public final java.lang.String toString()
 meth public java.util.List<dsqlsim.trace.Tracer> tracers()
 meth public java.util.function.DoubleConsumer progress()
 supr java.lang.Record
-hfds checks,controlRuns,listener,measured,observer,progress,tracers
+hfds checks,controlRuns,listener,measured,observer,progress,settledPhases,tracers
 
 CLSS public final dsqlsim.run.Parallel
 meth public static <%0 extends java.lang.Object> java.util.List<{%%0}> map(int,int,java.util.function.IntFunction<{%%0}>,java.util.function.DoubleConsumer) throws java.lang.InterruptedException
@@ -7877,6 +7936,7 @@ hfds AGAIN,PLAIN,PROGRAM,STANDARD_INPUT
 CLSS public final dsqlsim.run.RunSize
 meth public static double steps(dsqlsim.scenario.Scenario)
 meth public static double unshortenedShare(dsqlsim.scenario.Scenario)
+meth public static java.util.Map$Entry<java.lang.Double,java.lang.String> ofEstimate(dsqlsim.scenario.Scenario)
 supr java.lang.Object
 hfds ANSWER_NANOS,HEARTBEAT_STEPS,IDLE_STEPS,SAMPLED_ROWS,SAMPLED_TRANSACTIONS
 
@@ -7998,6 +8058,7 @@ cons public init(dsqlsim.report.RunResult,java.util.Map<java.lang.String,java.la
 innr public final static Idle
 innr public final static Judgements
 meth public boolean hasOpenLoss()
+meth public boolean hasTruncatedBacklog()
 meth public dsqlsim.report.RunResult result()
 meth public dsqlsim.report.RunResult$RunVerdict verdict()
 meth public dsqlsim.run.Trial$Judgements judged()
@@ -8009,7 +8070,7 @@ meth public java.util.Map<java.lang.String,java.lang.Double> figures(java.util.L
 meth public java.util.Map<java.lang.String,java.lang.Double> scalars()
 meth public long seed()
 supr java.lang.Object
-hfds assembly,away,faults,idle,judged,measures,pending,result,scalars,seed,settled,summary
+hfds assembly,away,faults,idle,judged,measures,pending,quotas,result,scalars,seed,settled,summary,truncatedBacklog
 
 CLSS public final static dsqlsim.run.Trial$Idle
  outer dsqlsim.run.Trial
@@ -8246,6 +8307,7 @@ meth public java.util.List<java.lang.String> caveats()
 meth public java.util.Optional<dsqlsim.scenario.Scenario$Objective> objectiveOf(dsqlsim.fault.Fault)
 meth public java.util.Optional<java.lang.String> nearWitnessNote()
 meth public long durationNanos()
+meth public long farthestRoundTripNanos()
 meth public long seed()
 meth public long stopAttempts()
 meth public long warmupNanos()
@@ -8354,9 +8416,11 @@ CLSS public final static dsqlsim.scenario.Scenario$Objective
 cons public init(dsqlsim.fault.Disruption,long,long,long)
 cons public init(dsqlsim.fault.Disruption,long,long,long,double)
 cons public init(dsqlsim.fault.Disruption,long,long,long,double,boolean)
+cons public init(dsqlsim.fault.Disruption,long,long,long,double,boolean,dsqlsim.scenario.Scenario$Objective)
 meth public boolean general()
 meth public double servedShare()
 meth public dsqlsim.fault.Disruption disruption()
+meth public dsqlsim.scenario.Scenario$Objective replaced()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -8364,7 +8428,7 @@ meth public long rpoNanos()
 meth public long rtoNanos()
 meth public long withinNanos()
 supr java.lang.Record
-hfds disruption,general,rpoNanos,rtoNanos,servedShare,withinNanos
+hfds disruption,general,replaced,rpoNanos,rtoNanos,servedShare,withinNanos
 
 CLSS public final static dsqlsim.scenario.Scenario$PointDesign
  outer dsqlsim.scenario.Scenario
@@ -8518,6 +8582,7 @@ meth public static dsqlsim.report.StudyPlan read(java.nio.file.Path) throws java
 meth public static dsqlsim.study.StudyFolder open(java.nio.file.Path,dsqlsim.report.StudyPlan) throws java.io.IOException
 meth public static java.lang.String name(int)
 meth public static java.lang.String text(dsqlsim.report.StudyPlan)
+meth public static java.lang.String warning(dsqlsim.report.StudyPlan)
 meth public static java.util.Optional<dsqlsim.study.Study> finishedByAnotherModel(java.nio.file.Path,dsqlsim.report.StudyPlan)
 meth public static java.util.Optional<java.lang.String> refusal(dsqlsim.report.StudyPlan,dsqlsim.report.StudyPlan)
 meth public static java.util.Optional<java.lang.String> refusal(java.nio.file.Path,dsqlsim.report.StudyPlan)
@@ -9048,6 +9113,7 @@ CLSS public final dsqlsim.txn.Attempt
 cons public init(long,dsqlsim.txn.Plan,int,int,long,long)
 fld public boolean abortInjected
 fld public boolean autocommit
+fld public boolean gotBrokenConnection
 fld public boolean refusedAsReadOnly
 fld public boolean validation
 fld public boolean waitedForReader
@@ -9448,7 +9514,7 @@ hfds set,shrink
 CLSS public final dsqlsim.validate.ValidationMarkdown
 meth public static java.lang.String render(dsqlsim.validate.ValidationRecord)
 supr java.lang.Object
-hfds INTRODUCTION,KINDS,NEUTRAL_SHARE,NONE,of,page,seeds
+hfds INTRODUCTION,KINDS,NEUTRAL_SHARE,NONE,UNBIASED,of,page,seeds
 hcls Remains
 
 CLSS public final dsqlsim.validate.ValidationPage
@@ -9602,12 +9668,15 @@ meth public java.util.List<java.lang.String> names()
 meth public java.util.List<java.lang.String> warnings()
 meth public java.util.function.IntPredicate rowsOf(java.lang.String)
 meth public long attempts()
+meth public long brokenUntilNanos(java.lang.String)
 meth public long fingerprint()
 meth public long offered()
 meth public long open()
+meth public long triesHomeAtNanos()
 meth public static dsqlsim.workload.Clients start(dsqlsim.kernel.Simulation,dsqlsim.architecture.Gateway,dsqlsim.txn.Observer,java.util.List<dsqlsim.workload.WorkloadSpec>,dsqlsim.workload.Keyspace,dsqlsim.world.Geography,java.util.function.IntUnaryOperator,java.util.function.IntFunction<dsqlsim.workload.Clients$NameResolver>,dsqlsim.ledger.PlantedBug)
 meth public static java.util.List<dsqlsim.txn.Plan> samplePlans(java.util.List<dsqlsim.workload.WorkloadSpec>,int,int,int,int)
 meth public static java.util.List<java.util.List<dsqlsim.txn.Plan>> samplePlans(java.util.List<dsqlsim.workload.WorkloadSpec>,int,int)
+meth public void keepWarm(long)
 meth public void scalePools(int,double)
 meth public void stopOffering()
 meth public void throttle(double)
@@ -9663,6 +9732,7 @@ fld public final static dsqlsim.workload.PoolPolicy DEFAULT
 fld public final static long NETWORK = 0
 fld public final static long TCP = 924600000000
 meth public boolean assumesReconnect()
+meth public boolean keepsBroken()
 meth public boolean keepsReadOnly()
 meth public boolean keptFull()
 meth public boolean lifo()
@@ -9674,7 +9744,7 @@ meth public long deadAfterNanos()
 meth public long idleNanos()
 meth public long validationNanos()
 supr java.lang.Record
-hfds assumesReconnect,deadAfterNanos,idleNanos,keepsReadOnly,keptFull,lifo,validationNanos
+hfds assumesReconnect,deadAfterNanos,idleNanos,keepsReadOnly,keptFull,lifo,repair,validationNanos
 
 CLSS public final dsqlsim.workload.RetrySpec
 cons public init(int,dsqlsim.workload.RetrySpec$BackoffLaw,dsqlsim.workload.RetrySpec$RetryTokens,boolean)
@@ -10191,6 +10261,7 @@ meth protected final long doneAt(dsqlsim.kernel.Station,long)
 meth protected final long doneAt(dsqlsim.kernel.Station,long,long)
 meth protected final long slowed(long)
 meth protected final void dropUnsent()
+meth protected java.lang.String queueName()
 meth protected void onHoldsChanged()
 meth public boolean awaitsDeadClient()
 meth public boolean failsWithPlace()
@@ -10317,7 +10388,7 @@ meth public void unstallDisk(dsqlsim.world.Node)
 meth public void watch(dsqlsim.world.World$Traffic)
 meth public void weighAttempts(java.util.function.LongToIntFunction)
 supr java.lang.Object
-hfds alongside,bundles,clocks,delayedUntil,faultChangedAtNanos,faultChanges,geography,holds,hostReplaced,impairs,latency,loadRises,messages,nextFault,nodes,observer,placeFaults,recyclers,rules,rulesVersion,simulation,spareBundles,stalledLinks,timers,traffic,weights
+hfds alongside,bundles,clocks,delayedUntil,faultChangedAtNanos,faultChanges,geography,holds,hostReplaced,impairs,latency,loadRises,messages,nextFault,nodes,observer,placeFaults,quotas,recyclers,rules,rulesVersion,simulation,spareBundles,stalledLinks,timers,traffic,weights
 
 CLSS public abstract interface static dsqlsim.world.World$Traffic
  outer dsqlsim.world.World
@@ -10427,6 +10498,7 @@ hfds ENDLESS,NO,YES
 
 CLSS public final dsqlsim.yaml.Overrides
 cons public init(dsqlsim.yaml.Document,java.lang.String,java.util.List<dsqlsim.yaml.Problem>)
+meth public void inherit(java.lang.String,java.lang.String,java.util.List<java.lang.String>)
 meth public void prepend(java.util.List<java.lang.String>,java.lang.String)
 meth public void replace(java.util.List<java.lang.String>,java.lang.String)
 meth public void set(java.util.List<java.lang.String>,java.lang.String)
