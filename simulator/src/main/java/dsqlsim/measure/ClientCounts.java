@@ -30,6 +30,7 @@ final class ClientCounts implements Observer {
 
     private final MeasurePlan plan;
     private final Phases phases;
+    private final FaultWindows windows;
     private final RequestRouter router;
     private final TimelineCounts timeline;
     private final SampleWeights weights;
@@ -65,6 +66,7 @@ final class ClientCounts implements Observer {
         this.weights = weights;
         this.plan = plan;
         this.phases = phases;
+        this.windows = windows;
         this.router = router;
         this.timeline = timeline;
         this.open = new OpenTransactions(plan.workloads().size());
@@ -278,6 +280,9 @@ final class ClientCounts implements Observer {
         router.finished(region, transaction, wanted, open.remove(workload, transaction), offeredAt, now, served);
         byTime.finished(workload, offeredAt, inTime && served, weights.of(wanted), weights.copies(offeredAt));
         slices.finished(wanted, offeredAt, now, inTime && served);
+        if (!(inTime && served) && !isOvertaken(workload, offeredAt, now)) {
+            slices.unserved(workload, offeredAt, weights.of(wanted));
+        }
         timeline.of(workload).finished(offeredAt, inTime, weights.of(wanted));
         if (succeeded) {
             for (int phase : phases.timedAt(offeredAt)) {
@@ -304,6 +309,24 @@ final class ClientCounts implements Observer {
             byTime.finished(workload, offeredAt, false, weight);
             timeline.of(workload).finished(offeredAt, false, weight);
         }
+        if (now - offeredAt > inFlightNanos(workload) && !isOvertaken(workload, offeredAt, now)) {
+            slices.unserved(workload, offeredAt, weight);
+        }
+    }
+
+    /** Returns the age up to which an open transaction is in flight, and not late. */
+    private long inFlightNanos(int workload) {
+        long limit = router.longestLimitNanos(workload);
+        // A run has no latency limits until its first fault.
+        return Math.min(
+                plan.workloads().get(workload).deadlineNanos(),
+                limit == Long.MAX_VALUE ? longestUsualNanos[workload] + OVERDUE_NANOS : limit);
+    }
+
+    /** True if a fault began while a transaction was in flight. Its failure then says nothing about the earlier state. */
+    private boolean isOvertaken(int workload, long offeredAt, long now) {
+        long fault = windows.next(offeredAt + 1);
+        return fault <= now && fault - offeredAt <= inFlightNanos(workload);
     }
 
     /**

@@ -101,8 +101,8 @@ final class SettledStates {
             changes.add(new StateChange(
                     recorder.plan.workloads().get(w).name(),
                     pool == null ? null : (Integer) realConnections(w, pool),
-                    figures(before(), w, true),
-                    figures(found.slices, w, found.status.isSteady())));
+                    figures(before(), w),
+                    figures(found.slices, w)));
         }
         Period period = period(found.slices);
         return new SettledState(found.status, period.from() / 1e9, period.to() / 1e9, changes);
@@ -130,7 +130,7 @@ final class SettledStates {
         Period period = period(found.slices);
         StateCounts counts = sum(found.slices, workload);
         Double mean = counts.commits.statistic("mean");
-        StateFigures figures = figures(found.slices, workload, found.status.isSteady());
+        StateFigures figures = figures(found.slices, workload);
         SettledStatus status = found.status;
         if (counts.released == 0 && (status == SettledStatus.QUEUE_GROWS || status == SettledStatus.NOT_RECOVERED)) {
             // Nothing was answered in this period, so its attempts describe the next one.
@@ -162,7 +162,7 @@ final class SettledStates {
         }
         double most = 0;
         for (List<TimeSlice> each : states) {
-            Double needed = figures(each, workload, true).connections();
+            Double needed = figures(each, workload).connections();
             most = Math.max(most, needed == null ? 0 : needed);
         }
         return most;
@@ -375,7 +375,7 @@ final class SettledStates {
         return series.isEmpty() ? new Period(0, 0) : new Period(series.get(0).from, series.get(series.size() - 1).to);
     }
 
-    private StateFigures figures(List<TimeSlice> series, int workload, boolean steady) {
+    private StateFigures figures(List<TimeSlice> series, int workload) {
         // A surge adds clients to a closed loop.
         boolean surged = injections.stream()
                 .anyMatch(each -> each.at() < period(series).to()
@@ -386,7 +386,7 @@ final class SettledStates {
                         workload, recorder.plan.workloads().get(workload).clients());
         // A shortened period can lie between two slices.
         long nanos = series.stream().mapToLong(each -> each.to - each.from).sum();
-        return sum(series, workload).figures(nanos, steady, clients);
+        return sum(series, workload).figures(nanos, clients);
     }
 
     private static StateCounts sum(List<TimeSlice> series, int workload) {

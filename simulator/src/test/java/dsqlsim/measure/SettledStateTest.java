@@ -12,6 +12,7 @@ import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.WorkloadPeriod;
 import dsqlsim.testing.Campaign;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -94,6 +95,36 @@ class SettledStateTest {
                 .startsWith(after.abortRate(), after.commitP50());
         assertThat(result.phases()).extracting(RunResult.PhaseResult::name).containsExactly("before", "dark");
         assertThat(state(scenario.set("expect", "[]").run().result())).isEqualTo(state(result));
+    }
+
+    /** A transaction takes 300 ms, so about 15 are in flight at each fault, at each repair and at the end. */
+    private static List<WorkloadPeriod> periodsWith(String faults) {
+        return Dsqlsim.yaml("""
+                dsqlsim: 1
+                duration: 12s
+                topology: {architecture: dsql-single-region, regions: [us-east-1]}
+                workload: [{name: app, arrivals: 50/s, transactions: {inserts: 1, work: 300ms}, retry: none, timeout: 60s}]
+                faults: %s
+                """.formatted(faults))
+                .run()
+                .result()
+                .workloads()
+                .get(0)
+                .periods();
+    }
+
+    @Test
+    void aRequestInFlightIsNoFailure() {
+        assertThat(periodsWith("[{at: 6s, for: 3s, crash: {role: adjudicator-leader}}]"))
+                .hasSize(3)
+                .allSatisfy(each -> assertThat(each.figures().served()).isEqualTo(1));
+    }
+
+    @Test
+    void aLateRequestAtTheEndIsNotServedAndAFaultDoesNotSpoilTheEarlierPeriod() {
+        assertThat(periodsWith("[{at: 6s, region-outage: us-east-1}]"))
+                .extracting(each -> each.figures().served())
+                .containsExactly(1.0, 0.0);
     }
 
     @Test

@@ -5,8 +5,11 @@ import dsqlsim.report.SettledState.StateFigures;
 /** The counts of one workload in a slice of time. In a scale model, each transaction counts with its weight. */
 public final class StateCounts {
     public long offered;
+    /** The transactions that finished before the next change of the faults. */
     long finished;
+
     long served;
+    long unserved;
     public long committed;
 
     /** The sum of the latencies of the finished transactions. */
@@ -31,6 +34,7 @@ public final class StateCounts {
         offered += other.offered;
         finished += other.finished;
         served += other.served;
+        unserved += other.unserved;
         committed += other.committed;
         aborts.add(other.aborts);
         latencyNanos += other.latencyNanos;
@@ -52,14 +56,14 @@ public final class StateCounts {
         return (double) backlog / arrivals;
     }
 
-    /** Unfinished transactions are in flight in a steady state, and unserved in any other. An open loop has 0 {@code clients}. */
-    public StateFigures figures(long nanos, boolean steady, double clients) {
+    /** Returns the figures of a period of this length. An open loop has 0 {@code clients}. */
+    public StateFigures figures(long nanos, double clients) {
         StateFigures figures = new StateFigures(
                 aborts.attempts,
                 null,
                 commits.quantile(50),
                 commits.quantile(99),
-                Tally.share(served, steady ? finished : offered),
+                Tally.share(served, served + unserved),
                 released == 0 || committed == 0 || nanos <= 0
                         ? null
                         : (Double) Math.min(

@@ -134,13 +134,13 @@ public final class StateSlices {
         int weight = weight(wanted);
         StateCounts counts = at(offeredAt).of(workload);
         open[workload]--;
-        // The fate of a transaction that a fault overtakes says nothing about the earlier state.
+        if (served) {
+            counts.served += weight;
+        }
+        // The latency of a transaction that a fault or a repair overtakes belongs to neither state.
         if (offeredAt >= faultChangeNanos) {
             counts.finished += weight;
             counts.latencyNanos += (double) weight * (now - offeredAt);
-            if (served) {
-                counts.served += weight;
-            }
         }
         if (served && !wanted.readOnly()) {
             long gap = now - Math.max(lastWriteNanos[workload], current.origin);
@@ -150,6 +150,11 @@ public final class StateSlices {
             lastWriteNanos[workload] = now;
             writesSince[workload] = 0;
         }
+    }
+
+    /** Counts a transaction that failed, or is late at the end of the run, in the slice of its start. */
+    public void unserved(int workload, long offeredAt, int weight) {
+        at(offeredAt).of(workload).unserved += weight;
     }
 
     public void finish(long now) {
