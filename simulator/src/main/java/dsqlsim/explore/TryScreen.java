@@ -4,13 +4,9 @@ import dsqlsim.assess.internal.FailureCell;
 import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.ShareTest.RunSample;
-import dsqlsim.fault.ClockFault;
 import dsqlsim.fault.ConnectionFailure;
-import dsqlsim.fault.DiskFault;
 import dsqlsim.fault.Fault;
-import dsqlsim.fault.Impair;
-import dsqlsim.fault.Partition;
-import dsqlsim.fault.Pause;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.internal.LatencyMargin;
@@ -102,18 +98,10 @@ final class TryScreen {
         if (failure.objectiveOf(fault).filter(LatencyMargin::isFine).isPresent()) {
             return false;
         }
-        if (fault.action() instanceof ClockFault clock) {
-            // With the default parameters, such a clock stays within its error bound.
-            return clock.wrong() instanceof ClockFault.LoseSync
-                    && failure.settings().all().stream()
-                            .noneMatch(each ->
-                                    each.overridden() && each.assumption().id().startsWith("clock."));
-        }
-        if (fault.action() instanceof Impair impair) {
-            return impair.impairment().loss() == 0 && !impair.impairment().datagrams();
-        }
-        return fault.action() instanceof Partition
-                || fault.action() instanceof Pause
-                || fault.action() instanceof DiskFault;
+        // With the default parameters, a clock that loses its synchronization stays within its error bound.
+        boolean changedClocks = failure.settings().all().stream()
+                .anyMatch(each -> each.overridden() && each.assumption().id().startsWith("clock."));
+        return FaultTrait.FITS_EVERY_COPY.holdsFor(fault)
+                && !(changedClocks && FaultTrait.AFFECTS_CLOCKS.holdsFor(fault));
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Instances shut down in order, and start again by themselves. */
-record Reboot(List<Target> targets) implements Action {
+public record Reboot(List<Target> targets) implements Action {
     /** The process ends at once. The instance adds the time of the shutdown to its start. */
     private static final long STOP_NANOS = 1_000L;
 

@@ -3,13 +3,11 @@ package dsqlsim.run;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.event.EventTypes;
 import dsqlsim.fault.Action;
-import dsqlsim.fault.ClockFault;
-import dsqlsim.fault.DiskFault;
 import dsqlsim.fault.Disruption;
-import dsqlsim.fault.Impair;
 import dsqlsim.fault.Partition;
-import dsqlsim.fault.Slow;
 import dsqlsim.fault.Target;
+import dsqlsim.fault.internal.FaultTrait;
+import dsqlsim.fault.internal.FaultTraits;
 import dsqlsim.measure.ResultBuilder;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -153,10 +151,10 @@ final class DetectorLimits {
             boolean complete = cut.other() == null && cut.direction() == Partition.Direction.BOTH;
             return !outside && !complete && !cut.clients();
         }
-        if (action instanceof Impair) {
+        if (FaultTraits.impairment(action).isPresent()) {
             return !outside;
         }
-        return (action instanceof Slow || action instanceof DiskFault || action instanceof ClockFault)
+        return FaultTrait.DEGRADES_NODES.holdsFor(action)
                 && action.targets().stream().allMatch(each -> hasSubstitute(each, oneRegion));
     }
 

@@ -9,7 +9,7 @@ import dsqlsim.fault.FaultSchedule.Occurrence;
 import dsqlsim.fault.Operate;
 import dsqlsim.fault.Partition;
 import dsqlsim.fault.Target;
-import dsqlsim.fault.internal.ResponseRule;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.report.RpoExposure;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.WorkloadSpec;
@@ -135,7 +135,7 @@ final class FaultExposures {
         Occurrence widest = null;
         for (Occurrence each : active) {
             boolean wider = widest == null || isWider(each, widest);
-            boolean mild = ResponseRule.isMild(scenario.faults().get(each.fault));
+            boolean mild = FaultTrait.MILD.holdsFor(scenario.faults().get(each.fault));
             if (each.at >= nanos && wider && !mild && !(each.action instanceof Operate)) {
                 widest = each;
             }

@@ -3,18 +3,12 @@ package dsqlsim.run;
 import dsqlsim.architecture.Connection;
 import dsqlsim.architecture.Gateway;
 import dsqlsim.architecture.Outlook;
-import dsqlsim.fault.Dns;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultSchedule;
 import dsqlsim.fault.FaultSchedule.Occurrence;
-import dsqlsim.fault.HotKeys;
-import dsqlsim.fault.Load;
-import dsqlsim.fault.MaintenanceAction;
-import dsqlsim.fault.Mistake;
-import dsqlsim.fault.Operate;
-import dsqlsim.fault.Restore;
 import dsqlsim.fault.RunningSystem;
 import dsqlsim.fault.SchemaChange;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Simulation;
 import dsqlsim.measure.MeasurePlan.FaultEntry;
@@ -153,13 +147,7 @@ public final class LiveRun {
 
     /** Returns false for faults that act on the scenario's own clients or services, which a live run does not have. */
     public static boolean supports(Fault fault) {
-        return !(fault.action() instanceof Load
-                || fault.action() instanceof HotKeys
-                || fault.action() instanceof Dns
-                || fault.action() instanceof MaintenanceAction
-                || fault.action() instanceof Mistake
-                || fault.action() instanceof Restore
-                || fault.action() instanceof Operate);
+        return !FaultTrait.NEEDS_SCENARIO.holdsFor(fault);
     }
 
     /**

@@ -1,7 +1,6 @@
 package dsqlsim.run;
 
-import dsqlsim.fault.ClockFault;
-import dsqlsim.fault.RandomFaults;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.world.Node;
 
@@ -64,9 +63,7 @@ final class PeriodicChecks {
                 && run.options.observer() == null
                 && scenario.around().cache() == null
                 && scenario.clocks().isEmpty()
-                && scenario.faults().stream()
-                        .noneMatch(
-                                each -> each.action() instanceof ClockFault || each.action() instanceof RandomFaults);
+                && !FaultTrait.AFFECTS_CLOCKS.holdsForAny(scenario.faults());
     }
 
     /** The latest time that is in the past on every node's clock. */

@@ -3,8 +3,8 @@ package dsqlsim.run;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.event.EventTypes;
 import dsqlsim.fault.Fault;
-import dsqlsim.fault.Operate;
-import dsqlsim.fault.Restore;
+import dsqlsim.fault.internal.FaultTrait;
+import dsqlsim.fault.internal.FaultTraits;
 import dsqlsim.measure.MeasurePlan;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.Extent;
@@ -85,8 +85,8 @@ final class QualifiedVerdicts {
 
     private String notCompleted(int index, FaultResult measured) {
         Fault fault = index < 0 ? null : scenario.faults().get(index);
-        if (fault != null && (fault.action() instanceof Operate || fault.action() instanceof Restore)) {
-            return failedOrder(measured.kind(), measured.at() + WaitSettings.decisionNanos(fault) / 1e9);
+        if (fault != null && FaultTrait.ORDER.holdsFor(fault)) {
+            return failedOrder(measured.kind(), measured.at() + FaultTraits.decisionNanos(fault.action()) / 1e9);
         }
         return fault == null
                 ? failedOrder(measured.kind(), measured.at())

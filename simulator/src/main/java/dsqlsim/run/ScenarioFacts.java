@@ -5,7 +5,7 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Topology;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Target;
-import dsqlsim.fault.internal.ResponseRule;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.kernel.internal.TimerLog;
 import dsqlsim.ledger.Settings;
 import dsqlsim.measure.MeasurePlan;
@@ -156,7 +156,7 @@ final class ScenarioFacts {
                 !architecture.span().several(),
                 scenario.faults().stream().map(Fault::everyNanos).toList(),
                 index -> index < scenario.faults().size()
-                        && ResponseRule.isMild(scenario.faults().get(index)),
+                        && FaultTrait.MILD.holdsFor(scenario.faults().get(index)),
                 index -> index < scenario.faults().size()
                         && scenario.faults().get(index).action().effect().fluctuates(),
                 timers);

@@ -3,11 +3,10 @@ package dsqlsim.run;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Outlook;
 import dsqlsim.fault.Action;
-import dsqlsim.fault.ClockFault;
 import dsqlsim.fault.ConnectionFailure;
-import dsqlsim.fault.Dns;
 import dsqlsim.fault.FaultSchedule.Occurrence;
 import dsqlsim.fault.Operate;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.run.internal.ScenarioTimers;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.surroundings.Monitor;
@@ -165,11 +164,10 @@ record ServiceThreats(Experiment run, Scenario scenario, long changedAtNanos) im
         Action action = injection.action;
         return injection.until > deadline.earliestNanos()
                 && switch (deadline.kind()) {
-                    case CLOCKS -> action instanceof ClockFault;
+                    case CLOCKS -> FaultTrait.AFFECTS_CLOCKS.holdsFor(action);
                     case OPERATION -> action instanceof Operate;
                     case CONNECTION_LIFETIME ->
-                        action instanceof ConnectionFailure
-                                || action instanceof Dns
+                        FaultTrait.BLOCKS_CONNECTING.holdsFor(action)
                                 || action.targets().stream().anyMatch(each -> "router".equals(each.role()));
                     default -> true;
                 };

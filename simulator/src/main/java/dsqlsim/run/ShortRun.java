@@ -3,9 +3,8 @@ package dsqlsim.run;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Outlook.BackupAge;
 import dsqlsim.fault.Fault;
-import dsqlsim.fault.Outage;
-import dsqlsim.fault.Partition;
 import dsqlsim.fault.RandomFaults;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.measure.Recorder;
 import dsqlsim.measure.UsersAway;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -166,7 +165,7 @@ public record ShortRun(
      * fail.
      */
     public static boolean cannotAffect(Fault fault, Scenario scenario, Architecture architecture) {
-        boolean ofPlaces = (fault.action() instanceof Outage || fault.action() instanceof Partition)
+        boolean ofPlaces = FaultTrait.CONFINED_TO_PLACES.holdsFor(fault)
                 && fault.action().targets().stream().allMatch(each -> each.isPlace());
         if (!ofPlaces) {
             return false;

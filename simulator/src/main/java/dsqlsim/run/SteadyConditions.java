@@ -5,14 +5,8 @@ import dsqlsim.architecture.Outlook;
 import dsqlsim.fault.Action;
 import dsqlsim.fault.ClockFault;
 import dsqlsim.fault.ConnectionFailure;
-import dsqlsim.fault.Dns;
 import dsqlsim.fault.Fault;
-import dsqlsim.fault.Impair;
-import dsqlsim.fault.Mistake;
-import dsqlsim.fault.Partition;
-import dsqlsim.fault.RandomFaults;
-import dsqlsim.fault.Restore;
-import dsqlsim.fault.Slow;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.internal.AcuRange;
 import dsqlsim.run.internal.ScenarioTimers;
@@ -77,8 +71,7 @@ final class SteadyConditions {
         if (followsLoad) {
             return "serverless capacity and diverged writes depend on all the load";
         }
-        if (scenario.faults().stream()
-                .anyMatch(each -> each.action() instanceof Mistake || each.action() instanceof Restore)) {
+        if (FaultTrait.DATA_RECOVERY.holdsForAny(scenario.faults())) {
             return "a restore depends on all commits";
         }
         if (scenario.workloads().stream().noneMatch(each -> each.arrivals() instanceof ArrivalsSpec.OpenLoop)) {
@@ -166,8 +159,7 @@ final class SteadyConditions {
         if (!scenario.clocks().isEmpty()
                 || settings.overridden("faults.planted-bug")
                 || scenario.faults().stream()
-                        .anyMatch(each -> (each.action() instanceof ClockFault && !losesSync(each))
-                                || each.action() instanceof RandomFaults)) {
+                        .anyMatch(each -> FaultTrait.AFFECTS_CLOCKS.holdsFor(each) && !losesSync(each))) {
             return "wrong clocks, random faults and planted bugs can have an effect at any time";
         }
         return scenario.stopAttempts() == 0 && scenario.workloads().stream().allMatch(this::isSteady)
@@ -182,11 +174,7 @@ final class SteadyConditions {
 
     /** True if a fault can spare open connections, but fail or delay the new ones that replace them. */
     private static boolean hindersConnecting(Action action) {
-        return action instanceof ConnectionFailure
-                || action instanceof Dns
-                || action instanceof Impair
-                || action instanceof Slow
-                || (action instanceof Partition cut && cut.clientsOnly())
+        return FaultTrait.HINDERS_CONNECTING.holdsFor(action)
                 || action.targets().stream().anyMatch(each -> "router".equals(each.role()));
     }
 

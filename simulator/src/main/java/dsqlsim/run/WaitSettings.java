@@ -2,8 +2,7 @@ package dsqlsim.run;
 
 import dsqlsim.event.EventTypes;
 import dsqlsim.fault.Fault;
-import dsqlsim.fault.Operate;
-import dsqlsim.fault.Restore;
+import dsqlsim.fault.internal.FaultTraits;
 import dsqlsim.kernel.Durations;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OutageEvidence;
@@ -188,10 +187,8 @@ record WaitSettings(Scenario scenario, WorkloadSpec workload, RecoveryTime time,
         return scenario.faults().stream().max(Comparator.comparingLong(WaitSettings::decisionNanos));
     }
 
-    static long decisionNanos(Fault fault) {
-        return fault.action() instanceof Operate order
-                ? order.decisionNanos()
-                : fault.action() instanceof Restore restore ? restore.decisionNanos() : 0;
+    private static long decisionNanos(Fault fault) {
+        return FaultTraits.decisionNanos(fault.action());
     }
 
     private Optional<Double> last(String type) {

@@ -1,14 +1,8 @@
 package dsqlsim.scenario;
 
-import dsqlsim.fault.ClockFault;
-import dsqlsim.fault.Conflict;
-import dsqlsim.fault.DiskFault;
 import dsqlsim.fault.Fault;
-import dsqlsim.fault.HotKeys;
-import dsqlsim.fault.Impair;
 import dsqlsim.fault.Partition;
-import dsqlsim.fault.RandomFaults;
-import dsqlsim.fault.Slow;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.ledger.Settings;
 import dsqlsim.txn.Plan;
 import dsqlsim.workload.ArrivalsSpec;
@@ -19,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Divides DSQL's burst allowance among the fitted pools of an endpoint. Every pool fills during the stall after a region's loss, and
@@ -31,16 +24,6 @@ final class BurstShare {
 
     /** Leaves room for the election and the retries that follow the stall. */
     private static final double RECOVERY_FACTOR = 1.1;
-
-    /** These faults can raise the need for connections beyond its estimate, so no connection is known to be spare. */
-    private static final Set<Class<?>> SLOWING = Set.of(
-            Impair.class,
-            Slow.class,
-            DiskFault.class,
-            ClockFault.class,
-            HotKeys.class,
-            Conflict.class,
-            RandomFaults.class);
 
     /** Any longer backlog worsens these metrics. */
     private static final String BACKLOG_METRICS = "latency[.]transaction.*|throughput|availability-time";
@@ -142,8 +125,7 @@ final class BurstShare {
                 && openings(workload) > 0
                 && scenario.expectations().stream()
                         .noneMatch(each -> each.metric().matches(BACKLOG_METRICS) && !"before".equals(each.phase()))
-                && scenario.faults().stream()
-                        .noneMatch(each -> SLOWING.contains(each.action().getClass()));
+                && !FaultTrait.NEEDS_SPARE_CONNECTIONS.holdsForAny(scenario.faults());
         double least = 10
                 * Math.ceil(headroom(workload) * workload.client().poolOrigin().needed() / 10);
         return cuttable ? Math.min(filled(workload), Math.max(LEAST, least)) : filled(workload);

@@ -3,7 +3,7 @@ package dsqlsim.scenario;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Topology;
 import dsqlsim.fault.Fault;
-import dsqlsim.fault.Impair;
+import dsqlsim.fault.internal.FaultTraits;
 import dsqlsim.ledger.Settings;
 import dsqlsim.scenario.Rules.LeaseRule;
 import dsqlsim.workload.ArrivalsSpec;
@@ -64,9 +64,10 @@ final class PoolSizes {
                 needed = bounded(perNano * latency.meanNanos());
                 wanted = Math.max(LEAST, withSpare(needed));
                 for (Fault fault : faults) {
-                    if (fault.action() instanceof Impair impair) {
-                        wanted = Math.max(wanted, 2 * bounded(perNano * latency.meanNanos(impair.impairment())));
-                    }
+                    double impaired = FaultTraits.impairment(fault.action())
+                            .map(latency::meanNanos)
+                            .orElse(0.0);
+                    wanted = Math.max(wanted, 2 * bounded(perNano * impaired));
                 }
                 wanted = 10 * Math.ceil(bounded(wanted) / 10);
             }

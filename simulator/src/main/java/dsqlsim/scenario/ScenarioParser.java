@@ -2,12 +2,11 @@ package dsqlsim.scenario;
 
 import dsqlsim.architecture.Topology;
 import dsqlsim.fault.Fault;
-import dsqlsim.fault.Operate;
 import dsqlsim.fault.RandomFaults;
-import dsqlsim.fault.Restore;
 import dsqlsim.fault.Target;
 import dsqlsim.fault.Targets;
 import dsqlsim.fault.Targets.FaultScope;
+import dsqlsim.fault.internal.FaultTraits;
 import dsqlsim.ledger.Assumption;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Preset;
@@ -246,8 +245,7 @@ final class ScenarioParser {
             open |= each.count() == ScenarioLimits.INJECTIONS_PER_FAULT_MAX
                     || (each.lasts() && each.action() instanceof RandomFaults);
             double last = each.atNanos() + (each.count() - 1.0) * each.everyNanos() + Math.max(0, each.forNanos());
-            last += each.action() instanceof Operate order ? order.decisionNanos() : 0;
-            last += each.action() instanceof Restore restore ? restore.decisionNanos() : 0;
+            last += FaultTraits.decisionNanos(each.action());
             end = Math.max(end, last + 5 * MINUTE_NANOS);
         }
         for (ScheduledOrder each : scenario.around().operations()) {

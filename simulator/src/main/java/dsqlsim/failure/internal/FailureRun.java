@@ -6,10 +6,8 @@ import static dsqlsim.failure.internal.RunExtension.MAX_NANOS;
 import dsqlsim.failure.internal.RunExtension.Try;
 import dsqlsim.failure.internal.RunRequest.RunProof;
 import dsqlsim.failure.internal.TypeEvidence.Shortfall;
-import dsqlsim.fault.MaintenanceAction;
-import dsqlsim.fault.Mistake;
 import dsqlsim.fault.RandomFaults;
-import dsqlsim.fault.Restore;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Judge;
@@ -138,8 +136,7 @@ public final class FailureRun {
     private FailureOutcome untilKnown() {
         Shortening asked = request.shortening();
         boolean operated = asked == Shortening.UNTIL_RECOVERED;
-        boolean hasSteps = scenario.faults().stream()
-                .anyMatch(each -> each.action() instanceof Mistake || each.action() instanceof MaintenanceAction);
+        boolean hasSteps = FaultTrait.HAS_STEPS.holdsForAny(scenario.faults());
         long duration = scenario.durationNanos();
         if (asked != null && !operated) {
             return outcomeAfter(duration, asked);
@@ -317,15 +314,11 @@ public final class FailureRun {
     }
 
     private boolean endsByItself() {
-        return scenario.faults().stream()
-                .allMatch(each -> each.action() instanceof Mistake
-                        || each.action() instanceof Restore
-                        || each.action() instanceof MaintenanceAction);
+        return FaultTrait.ENDS_BY_ITSELF.holdsForAll(scenario.faults());
     }
 
     private boolean onlyRestores() {
-        return scenario.faults().stream()
-                .allMatch(each -> each.action() instanceof Mistake || each.action() instanceof Restore);
+        return FaultTrait.DATA_RECOVERY.holdsForAll(scenario.faults());
     }
 
     private FailureOutcome outcome(Try first, Try last) {

@@ -7,6 +7,7 @@ import dsqlsim.fault.Mistake;
 import dsqlsim.fault.Operate;
 import dsqlsim.fault.Restore;
 import dsqlsim.fault.Roles;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.fault.internal.ResponseRule;
 import dsqlsim.fault.internal.ResponseRule.PossibleCause;
 import dsqlsim.run.internal.scale.JudgedFaults;
@@ -76,7 +77,7 @@ public record FileFault(int index, Fault fault, List<Integer> responses, List<In
      */
     private static Optional<FileFault> cause(List<FileFault> causes, long atNanos, String action) {
         List<PossibleCause> active = IntStream.range(0, causes.size())
-                .filter(i -> action.equals("add-instance") || !ResponseRule.isMild(causes.get(i).fault))
+                .filter(i -> action.equals("add-instance") || !FaultTrait.MILD.holdsFor(causes.get(i).fault))
                 .filter(i -> action.equals(Restore.NAME) || !causes.get(i).isMistake())
                 .mapToObj(i -> PossibleCause.of(i, causes.get(i).fault))
                 .filter(each -> each.atNanos() <= atNanos && each.untilNanos() >= atNanos)

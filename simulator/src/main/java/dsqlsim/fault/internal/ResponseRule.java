@@ -1,11 +1,7 @@
 package dsqlsim.fault.internal;
 
 import dsqlsim.fault.Fault;
-import dsqlsim.fault.HotKeys;
-import dsqlsim.fault.Impair;
-import dsqlsim.fault.Load;
 import dsqlsim.fault.Restore;
-import dsqlsim.fault.Slow;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,12 +21,6 @@ public record ResponseRule(String action, long atNanos, boolean failing) {
 
     /** Clients may not have noticed a fault that is younger than this. */
     private static final long UNNOTICED_NANOS = 10_000_000_000L;
-
-    /** Up to these limits, a degradation is far from the latency margin of 1 s. */
-    private static final double MILD_FACTOR = 2;
-
-    private static final double MILD_DELAY_NANOS = 10e6;
-    private static final double MILD_LOSS = 0.001;
 
     /** The part of a system that a fault damages, in ascending order. */
     public enum FaultReach {
@@ -57,25 +47,13 @@ public record ResponseRule(String action, long atNanos, boolean failing) {
         public static PossibleCause of(int index, Fault fault) {
             long healed = fault.atNanos() + (fault.count() - 1L) * fault.everyNanos() + fault.forNanos();
             long until = fault.lasts() ? Long.MAX_VALUE : healed;
-            FaultReach reach = FaultReach.of(fault.kind(), fault.disruption().label(), isMild(fault));
+            FaultReach reach = FaultReach.of(fault.kind(), fault.disruption().label(), FaultTrait.MILD.holdsFor(fault));
             return new PossibleCause(index, reach, fault.atNanos(), ACTIONS.contains(fault.kind()) ? 0 : until);
         }
 
         public boolean strikesComponents() {
             return reach == FaultReach.COMPONENT || reach == FaultReach.REGION;
         }
-    }
-
-    /** True for a change of the load or its keys, and for a slight degradation. Only failing clients make such a fault a reason to act. */
-    public static boolean isMild(Fault fault) {
-        if (fault.action() instanceof Impair impair) {
-            Impair.Impairment links = impair.impairment();
-            return links.loss() <= MILD_LOSS
-                    && links.delay().mean() + links.jitter().mean() <= MILD_DELAY_NANOS;
-        }
-        return fault.action() instanceof Load
-                || fault.action() instanceof HotKeys
-                || (fault.action() instanceof Slow slow && slow.factor() <= MILD_FACTOR);
     }
 
     /** True if clients are failing after a fault, or if the fault lasts and is a reason to act before they do. */

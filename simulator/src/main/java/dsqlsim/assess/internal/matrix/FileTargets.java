@@ -7,9 +7,9 @@ import dsqlsim.fault.Fault;
 import dsqlsim.fault.MaintenanceAction;
 import dsqlsim.fault.Operate;
 import dsqlsim.fault.RandomFaults;
-import dsqlsim.fault.Restore;
 import dsqlsim.fault.RollingRestart;
 import dsqlsim.fault.SchemaChange;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.surroundings.Order.ScheduledOrder;
 import dsqlsim.yaml.internal.YamlMap;
@@ -101,7 +101,7 @@ final class FileTargets {
     }
 
     private static RunStyle style(FileFault own, boolean answered) {
-        if (own.isMistake() || own.fault().action() instanceof Restore) {
+        if (FaultTrait.DATA_RECOVERY.holdsFor(own.fault())) {
             return RunStyle.RESTORE;
         }
         if (own.fault().action() instanceof MaintenanceAction) {

@@ -5,8 +5,7 @@ import dsqlsim.assess.internal.matrix.TargetWriter;
 import dsqlsim.assess.internal.remedy.SystemChange.ChangeEffort;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
-import dsqlsim.fault.Impair;
-import dsqlsim.fault.Partition;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.ledger.internal.AssumedValue;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
@@ -24,8 +23,8 @@ final class ZonalShift implements Remedy {
                 && scenario.faults().stream()
                         .filter(each -> each.id().equals(symptom.trial().row().name()))
                         .map(Fault::action)
-                        .anyMatch(each -> (each instanceof Partition || each instanceof Impair)
-                                && each.disruption() == Disruption.ZONE)
+                        .anyMatch(
+                                each -> FaultTrait.AFFECTS_LINKS.holdsFor(each) && each.disruption() == Disruption.ZONE)
                 && symptom.system().settings().nanos(ID) > SECONDS * TargetWriter.SECOND;
         return applies
                 ? List.of(SystemChange.ofFile(

@@ -3,12 +3,10 @@ package dsqlsim.explore.internal.check;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.explore.internal.check.ExtendedControlRun.ReducedLoadControlRun;
 import dsqlsim.fault.Action;
-import dsqlsim.fault.Crash;
 import dsqlsim.fault.Fault;
-import dsqlsim.fault.Outage;
 import dsqlsim.fault.Partition;
-import dsqlsim.fault.Pause;
 import dsqlsim.fault.Target;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,8 +54,7 @@ record LossSpan(Fault fault, long fromNanos, long toNanos) {
 
     /** True if an action stops nodes of one failure domain only: a region if there are several, otherwise a zone. */
     static boolean takesOneAway(Action action, boolean severalRegions) {
-        boolean stops = action instanceof Outage || action instanceof Crash || action instanceof Pause;
-        return stops && isOneDomain(action.targets(), severalRegions);
+        return FaultTrait.STOPS_NODES.holdsFor(action) && isOneDomain(action.targets(), severalRegions);
     }
 
     private static boolean isolatesOnePlace(Action action, boolean severalRegions) {

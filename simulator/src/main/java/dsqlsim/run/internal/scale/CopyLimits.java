@@ -1,6 +1,6 @@
 package dsqlsim.run.internal.scale;
 
-import dsqlsim.fault.Impair;
+import dsqlsim.fault.internal.FaultTraits;
 import dsqlsim.kernel.internal.QuotaUse;
 import dsqlsim.ledger.Settings;
 import dsqlsim.measure.UsersAway;
@@ -109,8 +109,9 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
     private double lossySeconds(FaultResult fault) {
         boolean lossy = copy.faults().stream()
                 .anyMatch(each -> each.id().equals(fault.id())
-                        && each.action() instanceof Impair impair
-                        && impair.impairment().loss() > 0);
+                        && FaultTraits.impairment(each.action())
+                                .filter(links -> links.loss() > 0)
+                                .isPresent());
         return lossy ? Objects.requireNonNullElse(fault.healed(), result.run().simulated()) - fault.at() : 0;
     }
 

@@ -1,10 +1,7 @@
 package dsqlsim.run.internal.scale;
 
-import dsqlsim.fault.ClockFault;
 import dsqlsim.fault.Fault;
-import dsqlsim.fault.Operate;
-import dsqlsim.fault.RandomFaults;
-import dsqlsim.fault.Restore;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,14 +34,13 @@ public final class JudgedFaults {
     }
 
     public static boolean isOrder(Fault fault) {
-        return fault.action() instanceof Operate || fault.action() instanceof Restore;
+        return FaultTrait.ORDER.holdsFor(fault);
     }
 
     /** Returns true if a safety check can fail. */
     public static boolean canViolateSafety(Scenario scenario) {
         return !scenario.clocks().isEmpty()
                 || scenario.settings().overridden("faults.planted-bug")
-                || scenario.faults().stream()
-                        .anyMatch(each -> each.action() instanceof ClockFault || each.action() instanceof RandomFaults);
+                || FaultTrait.AFFECTS_CLOCKS.holdsForAny(scenario.faults());
     }
 }

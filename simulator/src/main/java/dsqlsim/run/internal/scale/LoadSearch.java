@@ -1,8 +1,7 @@
 package dsqlsim.run.internal.scale;
 
 import dsqlsim.architecture.Architecture.Family;
-import dsqlsim.fault.Impair;
-import dsqlsim.fault.Slow;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.kernel.internal.LoadScale.TypeScale;
 import dsqlsim.kernel.internal.LoadScale.WorkloadScale;
@@ -363,9 +362,7 @@ final class LoadSearch {
             share += type.rate() / type.weight() / LoadEstimate.rate(workload);
         }
         // An estimate knows its faults. If none slows the thinned types, its pool keeps the real utilization.
-        if (keepsAborts
-                && scenario.faults().stream()
-                        .noneMatch(each -> each.action() instanceof Slow || each.action() instanceof Impair)) {
+        if (keepsAborts && !FaultTrait.SLOWS_REQUESTS.holdsForAny(scenario.faults())) {
             size = Math.max(size, tightness * pool * heldShare(workload, types, commitSeconds));
         }
         double exact = workload.arrivals() instanceof ArrivalsSpec.Closed closed && pool >= closed.count()

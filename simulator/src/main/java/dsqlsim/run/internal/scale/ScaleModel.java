@@ -5,8 +5,7 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.HotKeys;
-import dsqlsim.fault.Partition;
-import dsqlsim.fault.Slow;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.kernel.Durations;
 import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.ledger.Settings;
@@ -100,29 +99,6 @@ public record ScaleModel(
             "adjudicator.keepalive-interval",
             "adjudicator.lease",
             "adjudicator.lease-renewal");
-
-    /** The kinds of fault on which sparse heartbeats and slow leaders agree with the real ones, whatever their targets. */
-    private static final List<String> AGREEING_KINDS = List.of(
-            "crash",
-            "zone-outage",
-            "region-outage",
-            "connection-failure",
-            "load",
-            "conflict",
-            "schema-change",
-            "bad-write",
-            "drop-table",
-            "restore",
-            "rolling-restart",
-            "reboot",
-            "upgrade",
-            "blue-green",
-            "failover",
-            "switchover",
-            "dns");
-
-    /** The largest slowdown on which they are shown to agree. A slower server may fall behind the real heartbeats. */
-    private static final double AGREEING_SLOWDOWN = 20;
 
     /** A stall of about the latency that counts as served can be an outage with one kind of heartbeat, and none with the other. */
     public static final double SPARSE_ERROR_SECONDS = 1.5;
@@ -307,24 +283,8 @@ public record ScaleModel(
                 : this;
     }
 
-    /**
-     * Returns true for the faults on which {@code SparseHeartbeatsTest} shows that both forms agree. Under packet loss, for example, a lost
-     * heartbeat stalls the messages behind it, so fewer heartbeats would hide an outage.
-     */
     private static boolean allowsSparseHeartbeats(Fault fault) {
-        if (fault.everyNanos() > 0) {
-            return false;
-        }
-        if (fault.action() instanceof Partition cut) {
-            return cut.clientsOnly()
-                    || (cut.other() == null
-                            && cut.direction() == Partition.Direction.BOTH
-                            && cut.disruption() == Disruption.REGION);
-        }
-        if (fault.action() instanceof Slow slow) {
-            return slow.factor() <= AGREEING_SLOWDOWN;
-        }
-        return AGREEING_KINDS.contains(fault.kind());
+        return fault.everyNanos() == 0 && FaultTrait.ALLOWS_SPARSE_HEARTBEATS.holdsFor(fault);
     }
 
     /**

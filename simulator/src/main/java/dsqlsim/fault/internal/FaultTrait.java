@@ -1,0 +1,78 @@
+package dsqlsim.fault.internal;
+
+import dsqlsim.fault.Action;
+import dsqlsim.fault.Fault;
+import java.util.List;
+
+/** A property of a fault on which code outside {@code dsqlsim.fault} depends. {@link FaultTraits} states the traits of each kind. */
+public enum FaultTrait {
+    /** It is an operator's order. It takes effect after a decision time, and nothing repairs it. */
+    ORDER,
+
+    /** It damages or restores data, so its outcome depends on every commit. */
+    DATA_RECOVERY,
+
+    /** It starts a procedure whose steps decide how long a run must last. */
+    HAS_STEPS,
+
+    /** Its outage ends with the last step of a procedure, so no alarm or later outage can follow. */
+    ENDS_BY_ITSELF,
+
+    /** Its nodes do no work while it lasts. */
+    STOPS_NODES,
+
+    /** Its nodes keep running, but work badly. */
+    DEGRADES_NODES,
+
+    /** It cuts or impairs links, and leaves the nodes running. */
+    AFFECTS_LINKS,
+
+    /** It has no effect on an architecture without a node or link in its places. */
+    CONFINED_TO_PLACES,
+
+    /** It can make a clock wrong. Only such a fault can violate a safety check of a correct protocol. */
+    AFFECTS_CLOCKS,
+
+    /** Requests that succeed take longer, and hold their connections for longer. */
+    SLOWS_REQUESTS,
+
+    /** It can raise the need for connections beyond the estimate that sizes a pool. */
+    NEEDS_SPARE_CONNECTIONS,
+
+    /** It can refuse all new connections while the open ones keep working. */
+    BLOCKS_CONNECTING,
+
+    /** It can spare open connections, but fail or delay the new ones that replace them. */
+    HINDERS_CONNECTING,
+
+    /** It changes only the load, or degrades the system slightly. Only failing clients make it a reason to act. */
+    MILD,
+
+    /** It acts on the scenario's own clients, services or operators, which a live run does not have. */
+    NEEDS_SCENARIO,
+
+    /**
+     * Sparse heartbeats and slow leaders give the same downtime as the real ones, as {@code SparseHeartbeatsTest} shows. Under packet
+     * loss, for example, a lost heartbeat stalls the messages behind it, so fewer heartbeats would hide an outage.
+     */
+    ALLOWS_SPARSE_HEARTBEATS,
+
+    /** A clear pass of a smaller copy with sparse heartbeats also holds at full size, as {@code ScreenAgreementTest} shows. */
+    FITS_EVERY_COPY;
+
+    public boolean holdsFor(Action action) {
+        return FaultTraits.has(action, this);
+    }
+
+    public boolean holdsFor(Fault fault) {
+        return holdsFor(fault.action());
+    }
+
+    public boolean holdsForAny(List<Fault> faults) {
+        return faults.stream().anyMatch(this::holdsFor);
+    }
+
+    public boolean holdsForAll(List<Fault> faults) {
+        return faults.stream().allMatch(this::holdsFor);
+    }
+}

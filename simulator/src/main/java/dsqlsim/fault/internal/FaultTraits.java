@@ -1,0 +1,183 @@
+package dsqlsim.fault.internal;
+
+import static dsqlsim.fault.internal.FaultTrait.AFFECTS_CLOCKS;
+import static dsqlsim.fault.internal.FaultTrait.AFFECTS_LINKS;
+import static dsqlsim.fault.internal.FaultTrait.ALLOWS_SPARSE_HEARTBEATS;
+import static dsqlsim.fault.internal.FaultTrait.BLOCKS_CONNECTING;
+import static dsqlsim.fault.internal.FaultTrait.CONFINED_TO_PLACES;
+import static dsqlsim.fault.internal.FaultTrait.DATA_RECOVERY;
+import static dsqlsim.fault.internal.FaultTrait.DEGRADES_NODES;
+import static dsqlsim.fault.internal.FaultTrait.ENDS_BY_ITSELF;
+import static dsqlsim.fault.internal.FaultTrait.FITS_EVERY_COPY;
+import static dsqlsim.fault.internal.FaultTrait.HAS_STEPS;
+import static dsqlsim.fault.internal.FaultTrait.HINDERS_CONNECTING;
+import static dsqlsim.fault.internal.FaultTrait.MILD;
+import static dsqlsim.fault.internal.FaultTrait.NEEDS_SCENARIO;
+import static dsqlsim.fault.internal.FaultTrait.NEEDS_SPARE_CONNECTIONS;
+import static dsqlsim.fault.internal.FaultTrait.ORDER;
+import static dsqlsim.fault.internal.FaultTrait.SLOWS_REQUESTS;
+import static dsqlsim.fault.internal.FaultTrait.STOPS_NODES;
+
+import dsqlsim.fault.Action;
+import dsqlsim.fault.BlueGreen;
+import dsqlsim.fault.ClockFault;
+import dsqlsim.fault.Conflict;
+import dsqlsim.fault.ConnectionFailure;
+import dsqlsim.fault.Crash;
+import dsqlsim.fault.DiskFault;
+import dsqlsim.fault.Disruption;
+import dsqlsim.fault.Dns;
+import dsqlsim.fault.HotKeys;
+import dsqlsim.fault.Impair;
+import dsqlsim.fault.Impair.Impairment;
+import dsqlsim.fault.Load;
+import dsqlsim.fault.Mistake;
+import dsqlsim.fault.Operate;
+import dsqlsim.fault.Outage;
+import dsqlsim.fault.Partition;
+import dsqlsim.fault.Pause;
+import dsqlsim.fault.RandomFaults;
+import dsqlsim.fault.Reboot;
+import dsqlsim.fault.Restore;
+import dsqlsim.fault.RollingRestart;
+import dsqlsim.fault.SchemaChange;
+import dsqlsim.fault.Slow;
+import dsqlsim.fault.Upgrade;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+/** The traits of each kind of fault, and the values that several kinds share. An action without a row has no trait. */
+public final class FaultTraits {
+    /** Up to these limits, a degradation is far from the latency margin of 1 s. */
+    private static final double MILD_FACTOR = 2;
+
+    private static final double MILD_DELAY_NANOS = 10e6;
+    private static final double MILD_LOSS = 0.001;
+
+    /** The largest slowdown on which sparse heartbeats are shown to agree. A slower server may fall behind the real ones. */
+    private static final double AGREEING_SLOWDOWN = 20;
+
+    private static final List<Row<?>> ROWS = List.of(
+            row(Crash.class, STOPS_NODES, ALLOWS_SPARSE_HEARTBEATS),
+            row(Pause.class, STOPS_NODES, FITS_EVERY_COPY),
+            row(Slow.class, DEGRADES_NODES, SLOWS_REQUESTS, NEEDS_SPARE_CONNECTIONS, HINDERS_CONNECTING)
+                    .when(slow -> slow.factor() <= MILD_FACTOR, MILD)
+                    .when(slow -> slow.factor() <= AGREEING_SLOWDOWN, ALLOWS_SPARSE_HEARTBEATS),
+            row(Outage.class, STOPS_NODES, CONFINED_TO_PLACES, ALLOWS_SPARSE_HEARTBEATS),
+            row(ClockFault.class, DEGRADES_NODES, AFFECTS_CLOCKS, NEEDS_SPARE_CONNECTIONS)
+                    .when(clock -> clock.wrong() instanceof ClockFault.LoseSync, FITS_EVERY_COPY),
+            row(DiskFault.class, DEGRADES_NODES, NEEDS_SPARE_CONNECTIONS, FITS_EVERY_COPY),
+            row(Partition.class, AFFECTS_LINKS, CONFINED_TO_PLACES, FITS_EVERY_COPY)
+                    .when(Partition::clientsOnly, HINDERS_CONNECTING, ALLOWS_SPARSE_HEARTBEATS)
+                    .when(FaultTraits::isolatesRegion, ALLOWS_SPARSE_HEARTBEATS),
+            row(Impair.class).impairs(Impair::impairment),
+            row(ConnectionFailure.class, BLOCKS_CONNECTING, HINDERS_CONNECTING, ALLOWS_SPARSE_HEARTBEATS),
+            row(Load.class, MILD, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS),
+            row(HotKeys.class, MILD, NEEDS_SPARE_CONNECTIONS, NEEDS_SCENARIO),
+            row(Conflict.class, NEEDS_SPARE_CONNECTIONS, ALLOWS_SPARSE_HEARTBEATS),
+            row(SchemaChange.class, ALLOWS_SPARSE_HEARTBEATS),
+            row(Mistake.class, DATA_RECOVERY, HAS_STEPS, ENDS_BY_ITSELF, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS),
+            row(Restore.class, DATA_RECOVERY, ENDS_BY_ITSELF, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS)
+                    .orderedAfter(Restore::decisionNanos),
+            row(RollingRestart.class, ALLOWS_SPARSE_HEARTBEATS),
+            row(Reboot.class, ALLOWS_SPARSE_HEARTBEATS),
+            row(Upgrade.class, HAS_STEPS, ENDS_BY_ITSELF, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS),
+            row(BlueGreen.class, HAS_STEPS, ENDS_BY_ITSELF, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS),
+            row(Operate.class, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS).orderedAfter(Operate::decisionNanos),
+            row(Dns.class, BLOCKS_CONNECTING, HINDERS_CONNECTING, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS),
+            row(RandomFaults.class, AFFECTS_CLOCKS, NEEDS_SPARE_CONNECTIONS));
+
+    private FaultTraits() {}
+
+    /** Returns the delay and the loss that an action adds to links; empty if it adds none. */
+    public static Optional<Impairment> impairment(Action action) {
+        return rowOf(action).map(row -> row.impairmentOf(action));
+    }
+
+    /** Returns the time from the injection of an order to its execution; 0 for other actions. */
+    public static long decisionNanos(Action action) {
+        return rowOf(action).map(row -> row.decisionNanosOf(action)).orElse(0L);
+    }
+
+    static boolean has(Action action, FaultTrait trait) {
+        return rowOf(action).filter(row -> row.has(action, trait)).isPresent();
+    }
+
+    static Optional<Row<?>> rowOf(Action action) {
+        for (Row<?> row : ROWS) {
+            if (row.type.isInstance(action)) {
+                return Optional.of(row);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isolatesRegion(Partition cut) {
+        return cut.other() == null
+                && cut.direction() == Partition.Direction.BOTH
+                && cut.disruption() == Disruption.REGION;
+    }
+
+    private static boolean isMild(Impairment links) {
+        return links.loss() <= MILD_LOSS
+                && links.delay().mean() + links.jitter().mean() <= MILD_DELAY_NANOS;
+    }
+
+    private static <A extends Action> Row<A> row(Class<A> type, FaultTrait... traits) {
+        return new Row<>(type).when(action -> true, traits);
+    }
+
+    /** The traits of one class of action. */
+    static final class Row<A extends Action> {
+        private record Rule<A>(Predicate<A> condition, List<FaultTrait> traits) {}
+
+        private final Class<A> type;
+        private final List<Rule<A>> rules = new ArrayList<>();
+        private Function<A, Impairment> impairment = action -> null;
+        private ToLongFunction<A> decisionNanos = action -> 0;
+
+        private Row(Class<A> type) {
+            this.type = type;
+        }
+
+        /** Adds traits that depend on the fields of the action. */
+        private Row<A> when(Predicate<A> condition, FaultTrait... traits) {
+            rules.add(new Rule<>(condition, List.of(traits)));
+            return this;
+        }
+
+        /** States that the action delays or loses messages, and adds the traits that follow from that. */
+        private Row<A> impairs(Function<A, Impairment> links) {
+            impairment = links;
+            return when(action -> true, AFFECTS_LINKS, SLOWS_REQUESTS, NEEDS_SPARE_CONNECTIONS, HINDERS_CONNECTING)
+                    .when(action -> isMild(links.apply(action)), MILD)
+                    .when(
+                            action -> links.apply(action).loss() == 0
+                                    && !links.apply(action).datagrams(),
+                            FITS_EVERY_COPY);
+        }
+
+        /** States that the action is an order, with its decision time. */
+        private Row<A> orderedAfter(ToLongFunction<A> nanos) {
+            decisionNanos = nanos;
+            return when(action -> true, ORDER);
+        }
+
+        private boolean has(Action action, FaultTrait trait) {
+            return rules.stream()
+                    .anyMatch(rule -> rule.traits.contains(trait) && rule.condition.test(type.cast(action)));
+        }
+
+        private Impairment impairmentOf(Action action) {
+            return impairment.apply(type.cast(action));
+        }
+
+        private long decisionNanosOf(Action action) {
+            return decisionNanos.applyAsLong(type.cast(action));
+        }
+    }
+}
