@@ -122,8 +122,8 @@ final class ImportCommand implements Callable<Integer> {
     @Option(
             names = {"-j", "--jobs"},
             paramLabel = "N",
-            description = "Number of pgbench threads. It matters only with -C. Default: 1.")
-    private List<Integer> threads = List.of(1);
+            description = "Number of pgbench threads. It matters only with -C. Default: one for each client.")
+    private List<Integer> threads = List.of();
 
     @Option(
             names = {"-R", "--rate"},
@@ -209,7 +209,7 @@ final class ImportCommand implements Callable<Integer> {
                 "'" + database + "' looks like a file; give each file its own -f, --schema or --into");
         require(scale >= 1, "-s must be at least 1");
         require(clients >= 1, "-c must be at least 1");
-        int lastThreads = threads.get(threads.size() - 1);
+        int lastThreads = threads.isEmpty() ? ImportOptions.UNSTATED_THREADS : threads.get(threads.size() - 1);
         require(!reconnects || lastThreads >= 1, "-j must be at least 1");
         require(rate == null || rate > 0 && Double.isFinite(rate), "-R must be above 0");
         require(seconds == null || seconds >= 1, "-T must be at least 1");
@@ -253,8 +253,7 @@ final class ImportCommand implements Callable<Integer> {
                 replacesLoad,
                 matched.hasMatchedOption("--max-tries"),
                 reconnects,
-                // The scenario's own clients share no threads.
-                matched.hasMatchedOption("-c") || matched.hasMatchedOption("-j") ? given.threads() : Integer.MAX_VALUE);
+                given.threads());
     }
 
     private List<SqlFile> scripts() throws InvalidScenario {

@@ -14,7 +14,7 @@ import java.util.Map;
  * @param replacesLoad true if {@code clients} and {@code rate} replace the load of a base scenario; false if they describe that load
  * @param replacesAttempts true if {@code maxTries} replaces the attempts of a base scenario
  * @param reconnects {@code -C}: each run of a script opens its own connection
- * @param threads {@code -j}, which matters only with {@code -C}
+ * @param threads {@code -j}, which matters only with {@code -C}; {@link #UNSTATED_THREADS} if it was not given
  */
 public record ImportOptions(
         long scale,
@@ -27,6 +27,9 @@ public record ImportOptions(
         boolean replacesAttempts,
         boolean reconnects,
         int threads) {
+    /** Stands for a missing {@code -j}. Each client then connects on its own, and the scenario has a caveat that says so. */
+    public static final int UNSTATED_THREADS = Integer.MAX_VALUE;
+
     /** Options with a thread for each client. */
     public ImportOptions(
             long scale,

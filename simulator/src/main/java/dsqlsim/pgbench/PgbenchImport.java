@@ -113,6 +113,10 @@ public final class PgbenchImport {
 
     /** A pool with one connection per thread stands for serial connects only if the script is short and has no conflicts. */
     private void checkThreads(String path, ImportedScenario scenario) throws InvalidScenario {
+        if (options.threads() == ImportOptions.UNSTATED_THREADS && options.clients() > 1) {
+            scenario.caveat("with -C and no -j, each client connects on its own, as with -j " + options.clients()
+                    + "; pgbench has one thread by default, which blocks the other clients while it connects");
+        }
         if (options.threads() >= options.clients()) {
             return;
         }

@@ -143,10 +143,18 @@ class ImportCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "-S -C -c 4, 0, '{pool: 1, wait: never, max-age: 0s}'", "-S -C -c 4 -j 2, 0, pool: 2",
-                "-N -C -c 4 -j 8, 0, pool: 4",
-        "-N -c 4 -j 1 -j 2, 0, pool: 4", "-N -C -c 4 -j 2, 2, use -j 4", "-S -C -j 0, 2, -j must be",
-        "-S -C -c 4 --into serverless-secondary, 2, use -j 4", "-N -C --into serverless-secondary, 0, max-age: 0s"
+        "-S -C -c 4 -j 1, 0, '{pool: 1, wait: never, max-age: 0s}'",
+        "-S -C -c 4 -j 2, 0, pool: 2",
+        "-S -C -c 4, 0, pool: 4",
+        "-N -C -c 4, 0, pool: 4",
+        "-N -C -c 4, 0, with -C and no -j",
+        "-N -C -c 4 -j 8, 0, pool: 4",
+        "-N -c 4 -j 1 -j 2, 0, pool: 4",
+        "-N -C -c 4 -j 2, 2, use -j 4",
+        "-S -C -j 0, 2, -j must be",
+        "-S -C -c 4 -j 1 --into serverless-secondary, 2, use -j 4",
+        "-N -C -c 4 --into serverless-secondary, 0, with -C and no -j",
+        "-N -C --into serverless-secondary, 0, max-age: 0s"
     })
     void aThreadOpensOneConnectionAtATime(String options, int status, String expected) {
         assertThat(run((Object[]) ("import pgbench " + options).split(" ", -1))).isEqualTo(status);
@@ -154,14 +162,14 @@ class ImportCommandTest {
     }
 
     @Test
-    void aScriptConnectsOnceOrIsRefused() throws IOException {
+    void aScriptConnectsOnceOrSaysThatItDoesNot() throws IOException {
         String read = "SELECT 1 FROM pgbench_branches WHERE bid = 1";
         Files.writeString(script, (read + ";\n").repeat(3));
         assertThat(run("import", "pgbench", "-f", script, "-C", "-R", 50, "--out", out))
                 .isZero();
         assertThat(out).content().contains("arrivals: 50/s", ":3: SELECT").doesNotContain("autocommit");
         Files.writeString(script, read + ";\n" + read + " FOR UPDATE;");
-        assertThat(run("import", "pgbench", "-f", script, "-C")).isEqualTo(2);
-        assertThat(printed.toString()).contains(script + ":2: with -C");
+        assertThat(run("import", "pgbench", "-f", script, "-C")).isZero();
+        assertThat(printed.toString()).containsIgnoringWhitespaces(":2: with -C, pgbench connects once");
     }
 }

@@ -76,28 +76,30 @@ public final class ScriptTranslator {
             open.start.unsupported("this transaction is not committed; add COMMIT");
         }
         if (options.reconnects()) {
-            keepOneTransaction();
+            mergeReads();
         } else if (transactions.size() > 1) {
             transactions.forEach(
                     each -> each.start.approximated("the transactions of this script run independently of each other"));
         }
     }
 
-    /** With -C, pgbench connects once for each script, and a scenario once for each transaction. */
-    private void keepOneTransaction() {
+    /** With -C, pgbench connects once for each script, and a scenario once for each transaction. Only reads can share one. */
+    private void mergeReads() {
         transactions.removeIf(each -> !each.hasStatement());
-        boolean onlyReads = transactions.stream().allMatch(ImportedTransaction::onlyReads);
+        if (!transactions.stream().allMatch(ImportedTransaction::onlyReads)) {
+            transactions.stream()
+                    .skip(1)
+                    .forEach(
+                            each -> each.start.approximated(
+                                    "with -C, pgbench connects once for each script, but this"
+                                            + " transaction runs independently and connects again; put the script into one BEGIN block"));
+            return;
+        }
         while (transactions.size() > 1) {
             ImportedTransaction next = transactions.remove(1);
-            if (onlyReads) {
-                transactions.get(0).steps.addAll(next.steps);
-                transactions.get(0).isBare = false;
-                next.start.approximated("with -C, the script's reads share one BEGIN block, so that it connects once");
-            } else {
-                next.steps.forEach(each -> each.item()
-                        .unsupported("with -C, pgbench connects once for each script, but a scenario would connect"
-                                + " again for this transaction; put the script into one BEGIN block, or omit -C"));
-            }
+            transactions.get(0).steps.addAll(next.steps);
+            transactions.get(0).isBare = false;
+            next.start.approximated("with -C, the script's reads share one BEGIN block, so that it connects once");
         }
     }
 
