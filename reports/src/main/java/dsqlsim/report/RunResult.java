@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * All that is known of a run once it is over: the content of the result file, format 1, in the order of the file.
@@ -281,6 +282,11 @@ public record RunResult(
     /** Returns an empty builder. */
     public static RunResultBuilder builder() {
         return new RunResultBuilder();
+    }
+
+    /** Returns the answer of {@code run --baseline}; empty if the run had no baseline. */
+    public Optional<BaselineAnswer> baselineAnswer() {
+        return Optional.ofNullable(baseline).map(BaselineOutcome::answer);
     }
 
     /** Returns a builder that holds every component of this record. */

@@ -8,7 +8,7 @@
  * <h2>run</h2>
  *
  * <ul>
- *   <li>Records: {@code RunResult}, {@code RunResultBuilder}, {@code RunInputs}, {@code RunEstimate}, {@code Replications},
+ *   <li>Records: {@code RunResult}, {@code RunResultBuilder}, {@code BaselineAnswer}, {@code RunInputs}, {@code RunEstimate}, {@code Replications},
  *       {@code DerivedMetrics}, {@code WorkloadResult}, {@code WorkloadPeriod}, {@code PoolSize}, {@code Contention},
  *       {@code ScalingResult}, {@code CostEstimate}, {@code SafetyResult}, {@code ExpectationResult}, {@code Requirement},
  *       {@code Timeline}, {@code Exemplar}, {@code OutageWithoutFault}.

@@ -1,5 +1,7 @@
 package dsqlsim.report.internal;
 
+import dsqlsim.report.BaselineAnswer;
+import dsqlsim.report.BaselineAnswer.BaselineVerdict;
 import dsqlsim.report.internal.DiffOutcome.ChangeKind;
 import java.util.List;
 
@@ -9,4 +11,14 @@ import java.util.List;
  * @param change worse if there is any regression, which also sets the exit status
  */
 public record BaselineOutcome(
-        ChangeKind change, double tolerance, List<String> regressions, List<String> improvements) {}
+        ChangeKind change, double tolerance, List<String> regressions, List<String> improvements) {
+    /** Returns the same comparison as a type for users. */
+    public BaselineAnswer answer() {
+        BaselineVerdict verdict = switch (change) {
+            case WORSE -> BaselineVerdict.WORSE;
+            case BETTER -> BaselineVerdict.BETTER;
+            case NOT_MEASURABLE -> BaselineVerdict.NOT_MEASURABLE;
+        };
+        return new BaselineAnswer(verdict, tolerance, regressions, improvements);
+    }
+}

@@ -1,0 +1,25 @@
+package dsqlsim.report;
+
+import java.util.List;
+
+/**
+ * The answer of {@code run --baseline}.
+ *
+ * @param tolerance the relative change that a metric must exceed to count
+ * @param regressions one line for each verdict or metric that became worse
+ * @param improvements one line for each verdict or metric that became better
+ */
+public record BaselineAnswer(
+        BaselineVerdict change, double tolerance, List<String> regressions, List<String> improvements) {
+    /** How a run compares with its baseline. Any regression makes it worse, which also sets the exit status. */
+    public enum BaselineVerdict {
+        WORSE,
+        BETTER,
+        NOT_MEASURABLE
+    }
+
+    public BaselineAnswer {
+        regressions = List.copyOf(regressions);
+        improvements = List.copyOf(improvements);
+    }
+}
