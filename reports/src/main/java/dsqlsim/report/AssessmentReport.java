@@ -19,7 +19,12 @@ public final class AssessmentReport {
 
     /** Returns one self-contained web page without scripts. Its first printed page has the verdict, the matrix and the top findings. */
     public static String html(AssessmentResult result) {
-        ComposedReport document = new AssessmentSections(result).document();
+        return html(result, List.of());
+    }
+
+    /** Returns the web page with warnings below its verdict. A warning has no final full stop. */
+    public static String html(AssessmentResult result, List<String> warnings) {
+        ComposedReport document = new AssessmentSections(result).document(warnings);
         ComposedReport report = document.showing(HtmlReport.SHOWN);
         // Links to an empty section lead to the end of the page.
         List<String> anchors = document.sections().stream()
@@ -38,7 +43,12 @@ public final class AssessmentReport {
 
     /** Returns the document in Markdown, without its pictures. */
     public static String markdown(AssessmentResult result) {
-        return MarkdownReport.render(new AssessmentSections(result).document(), true);
+        return markdown(result, List.of());
+    }
+
+    /** Returns the Markdown document with warnings below its verdict. A warning has no final full stop. */
+    public static String markdown(AssessmentResult result, List<String> warnings) {
+        return MarkdownReport.render(new AssessmentSections(result).document(warnings), true);
     }
 
     /** Returns JUnit XML with a test case for each cell. Only the file's own architecture can fail; other misses are skipped cases. */

@@ -43,11 +43,11 @@ final class AssessmentSections {
         this.recommendation = AssessmentWords.recommendation(result);
     }
 
-    ComposedReport document() {
+    ComposedReport document(List<String> warnings) {
         FirstPage first = new FirstPage(result);
         OptionSections options = new OptionSections(result);
         List<Section> sections = new ArrayList<>(List.of(
-                first.titleBlock(),
+                first.titleBlock(warnings),
                 first.changes(),
                 DrillSections.measured(result),
                 first.problems(false),

@@ -41,7 +41,7 @@ final class FirstPage {
         this.column = result.column(result.own().name());
     }
 
-    Section titleBlock() {
+    Section titleBlock(List<String> warnings) {
         List<String> entries = new ArrayList<>();
         String path = result.scenario().path();
         entries.add("Input: " + (path == null ? result.scenario().name() : path) + " (SHA-256 "
@@ -59,7 +59,10 @@ final class FirstPage {
         boolean measured = result.drills().stream().anyMatch(each -> each.measured() != null);
         entries.add(
                 measured ? "Figures are simulated, unless they are marked as measured" : "All figures are simulated");
-        return new Section("title-block", "", List.of(new ReportText(Tone.SOFT, String.join(". ", entries) + ".")));
+        List<ReportBlock> blocks = new ArrayList<>();
+        warnings.forEach(each -> blocks.add(new ReportText(Tone.STRONG, "Warning: " + each + ".")));
+        blocks.add(new ReportText(Tone.SOFT, String.join(". ", entries) + "."));
+        return new Section("title-block", "", blocks);
     }
 
     Section changes() {

@@ -25,6 +25,7 @@ import dsqlsim.risk.RiskFolder;
 import dsqlsim.risk.RiskStudy;
 import dsqlsim.run.ModelId;
 import dsqlsim.run.Workers;
+import dsqlsim.run.internal.ModelOrigin;
 import dsqlsim.run.internal.scale.ScaleModel;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
@@ -253,8 +254,12 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
                 store,
                 files == null ? request.objectives() : files.result().objectives());
         if (files != null) {
-            store.otherModel(request)
-                    .ifPresent(each -> Output.error(spec.commandLine().getErr(), "warning: " + each + "."));
+            Output.warnOfOrigin(
+                    spec,
+                    new ModelOrigin(files.result().version(), files.result().model()));
+            if (store.hasOtherText(request)) {
+                Output.error(spec.commandLine().getErr(), "warning: The bundled scenario has changed too.");
+            }
             files.result().cells().forEach(each -> printer.cell(each, ""));
         } else {
             if (store != null && store.storedRuns() > 0 && !options.quiet()) {

@@ -5,6 +5,7 @@ import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.report.ResultJson;
+import dsqlsim.run.internal.ModelOrigin;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,10 +57,15 @@ final class AssessmentOutputs {
 
     private static List<DocumentFile> of(Path html, Path markdown, Path junit, Path json) {
         return List.of(
-                new DocumentFile(html, AssessmentReport::html),
-                new DocumentFile(markdown, AssessmentReport::markdown),
+                new DocumentFile(html, result -> AssessmentReport.html(result, warnings(result))),
+                new DocumentFile(markdown, result -> AssessmentReport.markdown(result, warnings(result))),
                 new DocumentFile(junit, AssessmentReport::junit),
                 new DocumentFile(json, ResultJson::text));
+    }
+
+    private static List<String> warnings(AssessmentResult result) {
+        return new ModelOrigin(result.version(), result.model())
+                .warning().stream().toList();
     }
 
     /** Returns true if a second document would not replace the first. {@code /dev/stdout} can lead to a regular file. */

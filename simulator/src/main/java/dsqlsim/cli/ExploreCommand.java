@@ -13,6 +13,7 @@ import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.run.Reproduction;
 import dsqlsim.run.Workers;
+import dsqlsim.run.internal.ModelOrigin;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.yaml.Shape;
@@ -190,11 +191,8 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
                     spec.commandLine().getErr(),
                     "warning: --verify does not repeat the runs that --out already holds. Use a new folder to verify them");
         }
-        if (state.otherModel().isPresent()) {
-            Output.error(
-                    spec.commandLine().getErr(),
-                    "warning: " + state.otherModel().get());
-        } else {
+        Output.warnOfOrigin(spec, new ModelOrigin(state.version(), state.model()));
+        if (state.otherModel().isEmpty()) {
             explore(request, totals, state);
         }
         ExploreOutput output = new ExploreOutput(spec, request, totals, folder, state, !unshrunk, quiet, json);

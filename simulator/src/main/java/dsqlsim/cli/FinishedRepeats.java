@@ -7,6 +7,7 @@ import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SweepResult;
 import dsqlsim.report.internal.SampledRuns;
+import dsqlsim.run.internal.ModelOrigin;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.study.Study;
 import dsqlsim.study.StudyAnswer;
@@ -59,7 +60,7 @@ record FinishedRepeats(Study study, Path folder) {
             SweepResult result = StudyAnswer.of(study, StudyFolder.open(folder, study.plan()), scenario, List.of())
                     .result();
             SweepResult.Point runs = result.points().get(0);
-            Output.error(spec.commandLine().getErr(), "warning: " + StudyFolder.warning(study.plan()));
+            Output.warnOfOrigin(spec, new ModelOrigin(result.version(), result.model()));
             int status = runs.failed() > 0
                     ? Main.INTERNAL_ERROR
                     : runs.violated() > 0 ? RunCommand.VIOLATED : runs.missed() > 0 ? RunCommand.MISSED : 0;

@@ -13,6 +13,7 @@ import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.report.TerminalReport;
 import dsqlsim.run.Reproduction;
+import dsqlsim.run.internal.ModelOrigin;
 import dsqlsim.scenario.Scenario;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -54,6 +55,11 @@ final class Output {
     static void error(PrintWriter err, String message) {
         err.print(Terminal.safe(message) + "\n");
         err.flush();
+    }
+
+    /** Warns on standard error if results are from another version or model. {@code --quiet} does not hide this warning. */
+    static void warnOfOrigin(CommandSpec spec, ModelOrigin origin) {
+        origin.warning().ifPresent(each -> error(spec.commandLine().getErr(), "warning: " + each + "."));
     }
 
     /** A report as the terminal shows it. */

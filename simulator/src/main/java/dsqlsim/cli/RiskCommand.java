@@ -146,9 +146,7 @@ public final class RiskCommand implements Callable<Integer>, DistributedWork {
             Optional<RiskResult> stored = RiskFolder.finishedByAnotherModel(folder, study.plan(fits));
             if (stored.isPresent()) {
                 requireStored(stored.get(), times);
-                Output.error(
-                        spec.commandLine().getErr(),
-                        "warning: " + stored.get().warnings().get(0));
+                Output.warnOfOrigin(spec, RiskFolder.origin(folder));
                 tell(scenario, stored.get(), times);
                 return 0;
             }

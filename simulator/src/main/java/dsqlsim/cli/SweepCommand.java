@@ -9,6 +9,7 @@ import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.report.SweepReport;
 import dsqlsim.report.SweepResult;
 import dsqlsim.report.SweepResult.StudyDesign;
+import dsqlsim.run.internal.ModelOrigin;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.PointDesign;
@@ -144,6 +145,8 @@ public final class SweepCommand implements Callable<Integer> {
         if (state != null) {
             SweepState.begin(state, folder, spec.commandLine().getErr());
         }
+        Output.warnOfOrigin(
+                spec, new ModelOrigin(study.plan().version(), study.plan().model()));
         StudyStore store = studies.work(
                         study,
                         folder,

@@ -7,6 +7,7 @@ import dsqlsim.failure.internal.RunFolder;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.run.ModelId;
 import dsqlsim.run.ProgramVersion;
+import dsqlsim.run.internal.ModelOrigin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ public final class StateFile {
         boolean finished = totals.runs() >= request.runs() || (request.untilFound() && totals.violated() > 0);
         if (otherModel().isPresent() && !finished) {
             throw new IOException(path + " holds " + totals.runs() + " runs of "
-                    + RunFolder.origin(describe(version, model), describe(ProgramVersion.NUMBER, ModelId.current()))
+                    + new ModelOrigin(version, model).differenceFrom(ModelOrigin.current())
                     + ". Use a new folder, or open these results with --runs " + totals.runs());
         }
         return totals;
@@ -94,10 +95,7 @@ public final class StateFile {
 
     /** Returns a warning if those runs are of another version or model. They must then be reported without new runs. */
     public Optional<String> otherModel() {
-        return ProgramVersion.NUMBER.equals(version) && ModelId.current().equals(model)
-                ? Optional.empty()
-                : Optional.of(RunFolder.otherModel(
-                        describe(version, model), describe(ProgramVersion.NUMBER, ModelId.current())));
+        return new ModelOrigin(version, model).warning();
     }
 
     /** Replaces the stored progress. */
@@ -119,10 +117,6 @@ public final class StateFile {
         } catch (IOException e) {
             throw UnwritableOutputException.of(path, e);
         }
-    }
-
-    private static String describe(String version, String model) {
-        return (version == null ? "" : "dsqlsim " + version + " with ") + ModelId.describe(model);
     }
 
     /** Returns a text that is equal for two requests that differ only in their length. */

@@ -8,7 +8,7 @@ import dsqlsim.report.ResultJson.UnreadableResultException;
 import dsqlsim.report.RiskResult;
 import dsqlsim.risk.DesignRisk.FailingSystem;
 import dsqlsim.risk.JudgedFailure.FailureJudge;
-import dsqlsim.run.ModelId;
+import dsqlsim.run.internal.ModelOrigin;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -83,7 +83,7 @@ public final class RiskFolder {
             }
             RiskResult stored = ResultJson.readRisk(Files.readString(folder.resolve(RESULT)));
             List<String> warnings = new ArrayList<>();
-            warnings.add(RunFolder.otherModel("dsqlsim " + model(kept), model(plan)));
+            origin(kept).warning().ifPresent(warnings::add);
             warnings.addAll(stored.warnings());
             return Optional.of(stored.withWarnings(warnings));
         } catch (IOException | UnreadableResultException e) {
@@ -99,8 +99,13 @@ public final class RiskFolder {
         return new RiskFolder(folder).folder.plan(RiskPlan.class);
     }
 
-    private static String model(RiskPlan plan) {
-        return plan.version + " with " + ModelId.describe(plan.model);
+    /** Returns the version and model of the study in a folder, which must have a plan. The type is internal. */
+    public static ModelOrigin origin(Path folder) {
+        return origin(keptPlan(folder).orElseThrow());
+    }
+
+    private static ModelOrigin origin(RiskPlan plan) {
+        return new ModelOrigin(plan.version, plan.model);
     }
 
     private static Optional<String> difference(RiskPlan kept, RiskPlan plan) {
@@ -111,7 +116,7 @@ public final class RiskFolder {
         return isSameModel(kept, plan)
                 ? Optional.empty()
                 : Optional.of("holds no readable " + RESULT + ", and its runs are from "
-                        + RunFolder.origin("dsqlsim " + model(kept), model(plan))
+                        + origin(kept).differenceFrom(origin(plan))
                         + ". A study cannot mix two models or versions; use a new folder");
     }
 

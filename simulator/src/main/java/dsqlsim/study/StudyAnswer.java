@@ -89,9 +89,7 @@ public final class StudyAnswer {
     private SweepResult read() throws IOException {
         StudyPlan plan = study.plan();
         warnings.addAll(base.caveats());
-        if (!Study.isCurrent(plan)) {
-            warnings.add(StudyFolder.warning(plan));
-        }
+        StudyFolder.origin(plan).warning().ifPresent(warnings::add);
         boolean all = (long) study.points() * runs.metrics(0).size() <= DISTRIBUTIONS_MAX;
         boolean any = (long) study.points() * shown.size() <= DISTRIBUTIONS_MAX;
         List<SweepResult.Point> points = new ArrayList<>();

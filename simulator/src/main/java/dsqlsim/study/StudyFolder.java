@@ -5,8 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dsqlsim.failure.internal.RunFolder;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.StudyPlan;
-import dsqlsim.run.ModelId;
-import dsqlsim.run.ProgramVersion;
+import dsqlsim.run.internal.ModelOrigin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +57,7 @@ public final class StudyFolder implements StudyStore {
         List<String> others = differences(kept, plan);
         if (!Objects.equals(kept.model(), plan.model()) || !kept.version().equals(plan.version())) {
             return Optional.of("holds a study from "
-                    + RunFolder.origin(build(kept.version(), kept.model()), build(plan.version(), plan.model()))
+                    + origin(kept).differenceFrom(origin(plan))
                     + ". A study cannot mix two models or versions. The stored runs are unchanged; use a new folder.");
         }
         if (!others.isEmpty()) {
@@ -67,14 +66,13 @@ public final class StudyFolder implements StudyStore {
         return Optional.empty();
     }
 
-    /** Returns the warning for a study that another version or model finished. */
+    /** Returns the warning for a study that another version or model finished; an empty text for a study of this build. */
     public static String warning(StudyPlan kept) {
-        return RunFolder.otherModel(
-                build(kept.version(), kept.model()), build(ProgramVersion.NUMBER, ModelId.current()));
+        return origin(kept).warning().orElse("");
     }
 
-    private static String build(String version, String model) {
-        return "dsqlsim " + version + " with " + ModelId.describe(model);
+    static ModelOrigin origin(StudyPlan plan) {
+        return new ModelOrigin(plan.version(), plan.model());
     }
 
     /** Returns the folder's study if another model has finished the same plan there. Its runs can be read, and none can be added. */

@@ -5,9 +5,8 @@ import dsqlsim.failure.internal.RunFolder;
 import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.ResultJson;
-import dsqlsim.run.ModelId;
-import dsqlsim.run.ProgramVersion;
 import dsqlsim.run.Reproduction;
+import dsqlsim.run.internal.ModelOrigin;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.study.StudyStore;
 import java.io.IOException;
@@ -45,7 +44,7 @@ public final class AssessmentFolder implements StudyStore {
 
         static AssessmentPlan of(AssessmentRequest request) {
             return new AssessmentPlan(
-                    "dsqlsim " + ProgramVersion.NUMBER + " with model " + ModelId.current(),
+                    ModelOrigin.current().describe(),
                     request.scenario().source().sha256(),
                     request.scenario().source().overrides(),
                     request.seed(),
@@ -119,15 +118,11 @@ public final class AssessmentFolder implements StudyStore {
         return opened;
     }
 
-    /** Returns a warning if another version or model finished the assessment in this folder. */
-    public Optional<String> otherModel(AssessmentRequest request) {
-        String current = AssessmentPlan.of(request).model;
+    /** Returns true if the folder was begun with another text of the scenario. Only a bundled scenario can still open it. */
+    public boolean hasOtherText(AssessmentRequest request) {
         return folder.plan(AssessmentPlan.class)
-                .filter(kept -> !current.equals(kept.model))
-                .map(kept -> RunFolder.otherModel(kept.model, current)
-                        + (request.scenario().source().sha256().equals(kept.scenario)
-                                ? ""
-                                : ". The bundled scenario has changed too"));
+                .filter(kept -> !request.scenario().source().sha256().equals(kept.scenario))
+                .isPresent();
     }
 
     /** Returns the content of a file in an assessment's folder; empty if it is missing or damaged. */

@@ -110,17 +110,4 @@ public record RunFolder(Path path, String planFile, String runsFolder) {
             all.add("its " + input + " is " + kept + ", not " + asked);
         }
     }
-
-    /** Returns the warning for finished work of another version or model. Both arguments name a version and a model. */
-    public static String otherModel(String kept, String current) {
-        return "These stored results are from " + origin(kept, current) + ". Use a new folder for current results";
-    }
-
-    /** Describes the build that stored some work. Both arguments have the form {@code dsqlsim VERSION with model ID}. */
-    public static String origin(String kept, String current) {
-        int model = current.indexOf(" with ");
-        return kept.endsWith(current.substring(model))
-                ? "another version: " + kept + ", but this is " + current.substring(0, model) + " with the same model"
-                : "a different model: " + kept + ", but this is " + current;
-    }
 }
