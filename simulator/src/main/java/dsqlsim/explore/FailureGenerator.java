@@ -31,8 +31,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Generates the failures of one system that its objectives cover. Each stays within one failure domain. The kinds take turns, and no
- * target repeats before all have been tried, so that a few tries reach every kind.
+ * Generates the failures of one system that its objectives cover. Each stays within one failure domain. The kinds take turns at
+ * first, so that a few tries reach every kind. No target repeats before all have been tried.
  */
 final class FailureGenerator implements SystemFailures {
     private static final List<String> KINDS = List.of(
@@ -49,6 +49,9 @@ final class FailureGenerator implements SystemFailures {
 
     /** The rows of an assessment that also occur during a surge and during a recovery. */
     private static final List<String> COMBINED = List.of("instance", "zone", "partition", "region");
+
+    /** The seed shuffles the targets after this many turns of the kinds, so that searches with different seeds reach different ones. */
+    private static final int FIXED_TURNS = 2;
 
     private final Scenario system;
     private final Geography places;
@@ -158,10 +161,13 @@ final class FailureGenerator implements SystemFailures {
         return targets;
     }
 
-    @Override
-    public VariedFailure generate(long seed, int number) {
-        KeyedRandom dice = new KeyedRandom(Randomness.key(seed, "objectives"));
-        KeyedRandom pass = dice.of("pass", number / sources.size());
+    private static KeyedRandom dice(long seed) {
+        return new KeyedRandom(Randomness.key(seed, "objectives"));
+    }
+
+    /** Returns the targets in the order of one pass over all of them. */
+    List<TargetedKind> order(long seed, int passNumber) {
+        KeyedRandom pass = dice(seed).of("pass", passNumber);
         List<TargetedKind> order = new ArrayList<>(sources);
         order.sort(Comparator.comparingInt(TargetedKind::rank)
                 .thenComparingLong(each -> pass.of(each.kind).bits(each.target)));
@@ -169,11 +175,20 @@ final class FailureGenerator implements SystemFailures {
         Map<TargetedKind, Integer> turns = new LinkedHashMap<>();
         order.forEach(each -> turns.put(each, taken.merge(each.kind, 1, Integer::sum)));
         // The first two turns are one group, so that a kind reaches both regions before the next priority begins.
-        order.sort(Comparator.comparingInt((TargetedKind each) -> Math.max(2, turns.get(each)))
-                .thenComparingInt(each -> priority(each.kind))
+        List<TargetedKind> rest = new ArrayList<>(order);
+        rest.removeIf(each -> turns.get(each) <= FIXED_TURNS);
+        order.removeIf(each -> turns.get(each) > FIXED_TURNS);
+        order.sort(Comparator.comparingInt((TargetedKind each) -> priority(each.kind))
                 .thenComparing(turns::get));
-        TargetedKind source = order.get(number % order.size());
-        KeyedRandom own = dice.of("try", number);
+        rest.sort(Comparator.comparingLong(each -> pass.of("rest").bits(each.label())));
+        order.addAll(rest);
+        return order;
+    }
+
+    @Override
+    public VariedFailure generate(long seed, int number) {
+        TargetedKind source = order(seed, number / sources.size()).get(number % sources.size());
+        KeyedRandom own = dice(seed).of("try", number);
         VariedFailure failure = source.generator.apply(own);
         return new VariedFailure(
                 source.kind,

@@ -3,6 +3,7 @@ package dsqlsim.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.internal.AssessmentRequest;
+import dsqlsim.explore.FailureGenerator.TargetedKind;
 import dsqlsim.explore.internal.GeneratedFailure;
 import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.scenario.InvalidScenario;
@@ -59,6 +60,22 @@ class FailureGeneratorTest {
     void generatedKindsComeBetweenPlainOutagesAndTheOtherRows() throws InvalidScenario {
         assertThat(limits("{infrastructure: {rto: 2m}, region: {rto: 20m}}").keySet())
                 .containsSubsequence("region", "slow-link", "restart");
+    }
+
+    @Test
+    void twentyBuildsOfFiftyTriesReachNineTargetsInTen() throws InvalidScenario {
+        Library.Text file = Library.open("example-property/src/test/resources/mine.yaml");
+        FailureGenerator generator =
+                new FailureGenerator(ScenarioReader.read(file.path(), file.content(), List.of()), List.of());
+        Set<String> reached = new TreeSet<>();
+        for (int seed = 1; seed <= 20; seed++) {
+            List<TargetedKind> build = generator.order(seed, 0).subList(0, 50);
+            assertThat(build.stream().map(TargetedKind::kind))
+                    .containsAll(
+                            generator.sources().stream().map(TargetedKind::kind).toList());
+            build.forEach(each -> reached.add(each.label()));
+        }
+        assertThat(reached.size()).isGreaterThanOrEqualTo((int) Math.ceil(0.9 * generator.targets().size()));
     }
 
     @Test
