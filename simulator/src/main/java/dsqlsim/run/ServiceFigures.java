@@ -7,6 +7,7 @@ import dsqlsim.fault.Fault;
 import dsqlsim.fault.Impair;
 import dsqlsim.fault.Impair.Impairment;
 import dsqlsim.fault.Partition;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.SystemEvent;
@@ -53,22 +54,31 @@ final class ServiceFigures {
                     .filter(each -> each.id().equals(fault.id()))
                     .findFirst()
                     .orElse(null);
-            String unknown = same == null ? "no control run measured it" : same.rtoUnknown();
+            String unknown = same == null ? "no control run measured it" : whyUnknown(same);
             if (same != null && longest(fault) == null && needsAbsentAlarm(same)) {
                 unknown = "an alarm acted only in the control run";
             }
             ServiceRecovery figures = new ServiceRecovery(
                             strategies,
-                            fault.rtoUnknown() == null ? longest(fault) : null,
+                            whyUnknown(fault) == null ? longest(fault) : null,
                             unknown == null ? longest(same) : null,
                             unknown,
-                            fault.rtoUnknown())
+                            whyUnknown(fault))
                     .reconciled();
             all.add(fault.toBuilder()
                     .detail(fault.findings().withApplication(figures))
                     .build());
         }
         return all;
+    }
+
+    /** Returns the reason why a run gives no recovery time; null if it gives one. A lower bound is none. */
+    private static String whyUnknown(FaultResult fault) {
+        Double seconds = longest(fault);
+        boolean lowerBound = seconds != null && seconds > 0 && !fault.downtime().is(ExtentKind.MEASURED);
+        return fault.rtoUnknown() == null && lowerBound
+                ? "the run ended before the recovery was confirmed"
+                : fault.rtoUnknown();
     }
 
     /** Returns true if an alarm started the recovery of the control run, and none was raised in the run as written. */
