@@ -70,7 +70,12 @@ public record SearchResult(
     /** The tries of one kind of failure at one target. A try that tested nothing does not count. */
     public record TargetCoverage(String kind, String target, long passed, long failed) {}
 
-    /** One cause of misses, with its smallest faults. {@code violated} is true if a safety check failed. */
+    /**
+     * One cause of misses, with its smallest faults.
+     *
+     * @param violated true if a safety check failed
+     * @param otherSeedsScaled true if the other seeds ran in the scale model
+     */
     @JsonPropertyOrder({
         "cause",
         "violated",
@@ -79,7 +84,8 @@ public record SearchResult(
         "details",
         "assumptions",
         "other-seeds",
-        "other-seeds-failed"
+        "other-seeds-failed",
+        "other-seeds-scaled"
     })
     public record SearchFinding(
             String cause,
@@ -90,13 +96,31 @@ public record SearchResult(
             List<String> assumptions,
             @JsonProperty("other-seeds") int otherSeeds,
             @JsonProperty("other-seeds-failed") int otherSeedsFailed,
-            String reproduce) {
+            String reproduce,
+
+            @JsonProperty("other-seeds-scaled") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+            boolean otherSeedsScaled) {
+        /** Creates a finding whose other seeds ran at the real load. */
+        public SearchFinding(
+                String cause,
+                boolean violated,
+                Verdict verdict,
+                List<String> faults,
+                List<String> details,
+                List<String> assumptions,
+                int otherSeeds,
+                int otherSeedsFailed,
+                String reproduce) {
+            this(cause, violated, verdict, faults, details, assumptions, otherSeeds, otherSeedsFailed, reproduce, false);
+        }
+
         /** Returns the explanation, without the cause and the command. */
         public List<String> lines() {
             List<String> lines = new ArrayList<>(details);
             faults.forEach(each -> lines.add("Fault: " + each));
             if (otherSeeds > 0) {
-                lines.add(otherSeedsFailed + " of " + otherSeeds + " other seeds fail too.");
+                lines.add(otherSeedsFailed + " of " + otherSeeds + " other seeds fail too"
+                        + (otherSeedsScaled ? " in the scale model." : "."));
             }
             if (!assumptions.isEmpty()) {
                 lines.add("Assumptions: " + String.join(", ", assumptions) + ".");

@@ -24,7 +24,7 @@ public final class Reproduction {
 
     /** As results name it: the same on every machine, so from the folder of the scenario if its path was absolute. */
     public static String line(Scenario scenario, long seed, boolean checks) {
-        return line("dsqlsim", argument(scenario, path(scenario)), scenario, seed, checks);
+        return line(PROGRAM + "run", argument(scenario, path(scenario)), scenario, seed, checks);
     }
 
     /** Returns the command that runs the scenario of an estimate exactly. */
@@ -37,13 +37,13 @@ public final class Reproduction {
 
     /** Another command on a scenario, as results name it. */
     public static String of(String subcommand, Scenario scenario, long seed) {
-        return PROGRAM + subcommand + line(scenario, seed, true).substring((PROGRAM + "run").length());
+        return line(PROGRAM + subcommand, argument(scenario, path(scenario)), scenario, seed, true);
     }
 
     /** For whoever sits at the terminal: works where he stands, by the name he called the program. */
     public static String line(String command, Scenario scenario, long seed, boolean checks) {
         String argument = argument(scenario, scenario.source().path());
-        return line(quoted(command), argument, scenario, seed, checks);
+        return line(quoted(command) + " run", argument, scenario, seed, checks);
     }
 
     /** A text for the terminal, in which the command that results name works where the user is. */
@@ -73,7 +73,12 @@ public final class Reproduction {
 
     /** The command for a scenario that has no file. It passes the scenario's text on standard input. */
     public static String piped(Scenario scenario, long seed) {
-        return printf(scenario.source().text()) + " | " + line("dsqlsim", STANDARD_INPUT, scenario, seed, true);
+        return piped("run", scenario, seed);
+    }
+
+    /** Does the same for another subcommand. */
+    public static String piped(String subcommand, Scenario scenario, long seed) {
+        return printf(scenario.source().text()) + " | " + line(PROGRAM + subcommand, STANDARD_INPUT, scenario, seed, true);
     }
 
     /** The scenario's path for results: as given, but never absolute. */
@@ -85,7 +90,7 @@ public final class Reproduction {
     }
 
     private static String line(String command, String argument, Scenario scenario, long seed, boolean checks) {
-        return command + " run " + quoted(argument) + " --seed " + seed
+        return command + " " + quoted(argument) + " --seed " + seed
                 + repeated("--set", scenario.source().overrides()) + (checks ? "" : " --no-checks");
     }
 
