@@ -111,7 +111,17 @@ public record SearchResult(
                 int otherSeeds,
                 int otherSeedsFailed,
                 String reproduce) {
-            this(cause, violated, verdict, faults, details, assumptions, otherSeeds, otherSeedsFailed, reproduce, false);
+            this(
+                    cause,
+                    violated,
+                    verdict,
+                    faults,
+                    details,
+                    assumptions,
+                    otherSeeds,
+                    otherSeedsFailed,
+                    reproduce,
+                    false);
         }
 
         /** Returns the explanation, without the cause and the command. */

@@ -15,6 +15,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.restore.Restores;
 import dsqlsim.run.internal.NormalScenario;
+import dsqlsim.run.internal.ScenarioTimers;
 import dsqlsim.run.internal.scale.EstimatedRun;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.trace.Tracer.Labels;
@@ -149,6 +150,7 @@ public final class Experiment {
         pending = new PendingChanges(this, given);
         world.onHostReplaced(places::note);
         faults.schedule(simulation, observer, this::faultsChanged);
+        world.quotas().endStartUpAt(ScenarioTimers.startUpNanos(scenario));
         if (listeners.recorder != null) {
             listeners.recorder.blameOn(new WorkloadSubjects(scenario.workloads(), keyspace, clients));
             if (architecture.family() == Architecture.Family.DSQL) {

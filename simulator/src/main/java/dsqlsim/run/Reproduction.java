@@ -78,7 +78,8 @@ public final class Reproduction {
 
     /** Does the same for another subcommand. */
     public static String piped(String subcommand, Scenario scenario, long seed) {
-        return printf(scenario.source().text()) + " | " + line(PROGRAM + subcommand, STANDARD_INPUT, scenario, seed, true);
+        return printf(scenario.source().text()) + " | "
+                + line(PROGRAM + subcommand, STANDARD_INPUT, scenario, seed, true);
     }
 
     /** The scenario's path for results: as given, but never absolute. */

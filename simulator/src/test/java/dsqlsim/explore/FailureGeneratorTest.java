@@ -75,7 +75,8 @@ class FailureGeneratorTest {
                             generator.sources().stream().map(TargetedKind::kind).toList());
             build.forEach(each -> reached.add(each.label()));
         }
-        assertThat(reached.size()).isGreaterThanOrEqualTo((int) Math.ceil(0.9 * generator.targets().size()));
+        assertThat(reached.size()).isGreaterThanOrEqualTo((int)
+                Math.ceil(0.9 * generator.targets().size()));
     }
 
     @Test

@@ -4,15 +4,21 @@ package dsqlsim.kernel.internal;
 public final class QuotaUse {
     private double number;
     private double burst;
+    private long startUpEndNanos;
+
+    /** Sets the time until which the pools fill for the first time. Until then, the burst allowance counts only if it is exhausted. */
+    public void endStartUpAt(long nanos) {
+        startUpEndNanos = nanos;
+    }
 
     /** Notes the open connections of an endpoint or a server, including the one that is being requested. */
     public void noteConnections(double open, double limit) {
         number = Math.max(number, open / limit);
     }
 
-    /** Notes the rest of a burst allowance before a connection takes its part. */
-    public void noteBurst(double left, double allowance) {
-        if (Double.isFinite(allowance)) {
+    /** Notes the rest of a burst allowance before a connection takes its part. It includes any deficit from the start-up. */
+    public void noteBurst(long nowNanos, double left, double allowance) {
+        if (Double.isFinite(allowance) && (nowNanos >= startUpEndNanos || left <= 1)) {
             burst = Math.max(burst, 1 - (left - 1) / allowance);
         }
     }

@@ -2,6 +2,7 @@ package dsqlsim.run.internal;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.fault.Fault;
 import dsqlsim.ledger.Settings;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.surroundings.MonitorSpec;
@@ -18,7 +19,22 @@ public final class ScenarioTimers {
     /** The health checks that DNS waits for beyond the failure threshold. */
     private static final int EXTRA_PROBES = 4;
 
+    /** Later connections replace others, and do not fill a pool for the first time. */
+    private static final long START_UP_NANOS = 60_000_000_000L;
+
     private ScenarioTimers() {}
+
+    /** Returns the end of the start-up, in which the pools fill and nothing is judged. An expectation can judge any period. */
+    public static long startUpNanos(Scenario scenario) {
+        long end = scenario.expectations().isEmpty() ? START_UP_NANOS : 0;
+        for (Fault each : scenario.faults()) {
+            end = Math.min(end, each.atNanos());
+        }
+        return scenario.around().operations().stream()
+                .filter(each -> each.after() == null)
+                .mapToLong(each -> each.atNanos())
+                .reduce(end, Math::min);
+    }
 
     /** Returns the time after which a lagging secondary region blocks commits; 0 if it never does. */
     public static long lagLimitNanos(Scenario scenario) {

@@ -45,7 +45,7 @@ public final class SessionRouter extends DsqlNode {
         boolean full = serves && layout.known.connections(region) >= config.maxConnections;
         if (serves) {
             world.quotas().noteConnections(layout.known.connections(region) + 1.0, config.maxConnections);
-            world.quotas().noteBurst(connects.available(world.now()), config.connectBurst);
+            world.quotas().noteBurst(world.now(), connects.available(world.now()), config.connectBurst);
         }
         if (full || (serves && !connection.established && !connects.take(world.now(), known))) {
             connection.exceededRate = !full;
