@@ -1,11 +1,14 @@
 package dsqlsim.compare;
 
 import dsqlsim.architecture.Topology;
+import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Operate;
 import dsqlsim.fault.Target;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.internal.OrderTypes;
 import dsqlsim.surroundings.Clusters;
 import dsqlsim.surroundings.Order;
 import dsqlsim.surroundings.Order.ScheduledOrder;
@@ -54,7 +57,9 @@ record StruckScenario(String region, Scenario scenario, List<String> notes) {
                         : written.without(List.of()).facing(faults).answered(orders);
                 Decisions decisions = Decisions.in(scenario, fit.architecture());
                 strikes.add(new StruckScenario(
-                        matters ? struck(faults, topology) : null, decisions.scenario(), decisions.notes()));
+                        matters ? struck(faults, topology) : null,
+                        retyped(written, decisions.scenario()),
+                        decisions.notes()));
             }
         }
         return strikes;
@@ -72,6 +77,18 @@ record StruckScenario(String region, Scenario scenario, List<String> notes) {
     /** A result of its scenario, with the region that it is about. */
     RunResult in(RunResult result) {
         return result.with(result.run().striking(region), result.verdict(), result.replications(), result.warnings());
+    }
+
+    /** A failover within the primary region can leave it after a rotation, or become a failback after an added order. */
+    private static Scenario retyped(Scenario written, Scenario struck) {
+        OrderTypes types = new OrderTypes(written);
+        List<String> local = written.faults().stream()
+                .filter(each -> FaultTrait.ORDER.holdsFor(each)
+                        && each.disruption() == Disruption.INFRASTRUCTURE
+                        && types.of(each) == Disruption.INFRASTRUCTURE)
+                .map(Fault::id)
+                .toList();
+        return new OrderTypes(struck).deriving(each -> local.contains(each.id()));
     }
 
     private static List<Fault> moved(Scenario scenario, Rotation rotation) {

@@ -2,6 +2,7 @@ package dsqlsim.run;
 
 import dsqlsim.fault.Disruption;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.internal.OrderTypes;
 import dsqlsim.surroundings.Order;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,8 @@ final class MeasuredOperations {
                     id = order.action() + "-" + number;
                 }
                 ids.add(id);
-                all.add(new MeasuredOrder(id, order, regional ? Disruption.REGION : Disruption.INFRASTRUCTURE));
+                all.add(new MeasuredOrder(
+                        id, order, regional ? new OrderTypes(scenario).of(order) : Disruption.INFRASTRUCTURE));
             }
         }
         return all;

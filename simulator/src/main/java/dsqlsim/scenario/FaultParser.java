@@ -15,10 +15,12 @@ import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** Reads the elements of {@code faults}. */
 final class FaultParser {
@@ -38,6 +40,9 @@ final class FaultParser {
     private final long durationNanos;
     private final Map<String, Integer> ids = new HashMap<>(); // Looked up, never iterated.
     private final Map<String, Integer> kinds = new HashMap<>(); // Looked up, never iterated.
+
+    /** The ids of the faults without the key {@code disruption}. */
+    final Set<String> untyped = new HashSet<>();
 
     /** {@code scope} includes the shards and partitions that ordered splits add. {@code initial} has the sizes at the start. */
     FaultParser(FaultScope scope, Topology initial, long durationNanos) {
@@ -104,6 +109,9 @@ final class FaultParser {
                 && active / random.mtbfNanos() > COUNT_MAX) {
             fields.reject("expected at most " + COUNT_MAX + " injections, not about " + active / random.mtbfNanos()
                     + "; raise 'mtbf'");
+        }
+        if (!disruptionField.present()) {
+            untyped.add(id);
         }
         String disruption = disruptionField.or(what.action.disruption().label(), Shape.word(DISRUPTIONS));
         return new Fault(

@@ -18,6 +18,7 @@ import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.scenario.Scenario.Isolation;
 import dsqlsim.scenario.Scenario.LinkDelay;
 import dsqlsim.scenario.Scenario.Surroundings;
+import dsqlsim.scenario.internal.OrderTypes;
 import dsqlsim.scenario.internal.ValueOrigin;
 import dsqlsim.surroundings.Datastore.CacheSpec;
 import dsqlsim.surroundings.MonitorSpec;
@@ -121,7 +122,8 @@ final class ScenarioParser {
         Topology sized = size.topology();
         Surroundings around = around(yaml, sized, settings, duration);
         Topology topology = topologyParser.createdBy(around.operations(), sized);
-        List<Fault> faults = faults(faultsField, topology, around, workloads, duration);
+        FaultParser faultParser = faultParser(topology, around, workloads, duration);
+        List<Fault> faults = faultsField.or(List.of(), each -> each.list(faultParser::parse));
         ExpectationParser expectations = new ExpectationParser(topology, workloads, faults);
         Cursor repeat = yaml.optional("repeat", "Number of independent runs. Default: 1.");
         ObjectivesParser objectives = new ObjectivesParser(faults);
@@ -167,6 +169,9 @@ final class ScenarioParser {
                 .imported(yaml.optional("imported", "The findings of `import log`, which `assess` takes into account.")
                         .or(ImportFindings.NONE, ImportFindings::parse))
                 .build();
+        if (!yaml.refused()) {
+            scenario = new OrderTypes(scenario).deriving(each -> faultParser.untyped.contains(each.id()));
+        }
         if (!durationField.present() && stop == 0 && !yaml.refused()) {
             long nanos = defaultDuration(scenario, yaml);
             scenario = scenario.toBuilder()
@@ -291,13 +296,12 @@ final class ScenarioParser {
         return read.stream().filter(Objects::nonNull).toList();
     }
 
-    private static List<Fault> faults(
-            Cursor yaml, Topology topology, Surroundings around, List<WorkloadSpec> workloads, long duration) {
+    private static FaultParser faultParser(
+            Topology topology, Surroundings around, List<WorkloadSpec> workloads, long duration) {
         List<String> names = new ArrayList<>();
         workloads.forEach(each -> names.add(each.name()));
         FaultScope scope = new FaultScope(afterSplits(topology, around), names, Keyspace.names(workloads));
-        FaultParser parser = new FaultParser(scope, topology, duration);
-        return yaml.or(List.of(), each -> each.list(parser::parse));
+        return new FaultParser(scope, topology, duration);
     }
 
     /** Reads {@code cache}. */

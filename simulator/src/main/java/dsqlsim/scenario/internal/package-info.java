@@ -1,2 +1,2 @@
-/** Parts of the scenario language that the importers share. */
+/** Parts of the scenario language that other packages share. */
 package dsqlsim.scenario.internal;

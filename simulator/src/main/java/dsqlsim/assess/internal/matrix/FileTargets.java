@@ -40,6 +40,9 @@ final class FileTargets {
         List<YamlMap> faults = new ArrayList<>();
         faults.add(
                 written.get(own.index()).put("id", fault.id()).put("at", TargetWriter.time(fault.atNanos() + shift)));
+        if (FaultTrait.ORDER.holdsFor(fault)) { // A failback keeps its type without the orders before it.
+            faults.get(0).put("disruption", fault.disruption().label());
+        }
         long last = own.endNanos() + shift;
         if (fault.everyNanos() > 0) {
             faults.get(0).put("count", fault.count());

@@ -1,0 +1,85 @@
+package dsqlsim.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.Verdict;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.scenario.internal.OrderTypes;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A failover or switchover that stays in its region is judged as a failure of infrastructure. */
+class FailoverTypeTest {
+    private static final String GLOBAL = """
+            dsqlsim: 1
+            duration: 60s
+            topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+            workload: [{name: app, region: us-east-1, arrivals: 5/s, transactions: {writes: 1}}]
+            faults: [{id: drill, at: 20s, failover: {to: us-east-1}}]
+            """;
+
+    private static Scenario read(String... overrides) throws InvalidScenario {
+        return ScenarioReader.read("test.yaml", GLOBAL, List.of(overrides));
+    }
+
+    private static Disruption type(String... overrides) throws InvalidScenario {
+        return read(overrides).faults().get(0).disruption();
+    }
+
+    private static String andFault(String fault) {
+        return "faults=[{at: 20s, failover: {to: us-east-1}}, " + fault + "]";
+    }
+
+    @Test
+    void theObjectiveForInfrastructureJudgesItAsAFaultAndAsAnOperation() throws InvalidScenario {
+        String objectives = "objectives={infrastructure: {rto: 1s}, region: {rto: 1h}}";
+        for (Scenario scenario : List.of(
+                read(objectives), read(objectives, "faults=[]", "operations=[{at: 20s, failover: {to: us-east-1}}]"))) {
+            RunResult result = Experiment.run(scenario, scenario.topology().design(), 1, Options.STANDARD);
+            FaultResult failover = result.faults().get(0);
+            assertThat(failover.disruption()).isEqualTo("infrastructure");
+            assertThat(failover.objective().rtoVerdict()).isEqualTo(Verdict.MISSED);
+        }
+    }
+
+    @Test
+    void onlyAnEarlierMoveOfThePrimaryMakesItAFailback() throws InvalidScenario {
+        assertThat(type(andFault("{at: 5s, switchover: {to: us-east-2}}"))).isEqualTo(Disruption.REGION);
+        assertThat(type("operations=[{at: 5s, failover: {to: us-east-2}}]")).isEqualTo(Disruption.REGION);
+        assertThat(
+                        type(
+                                "monitoring=[{name: page, region: us-east-2, watches: us-east-1, action: {failover: {to: us-east-2}}}]"))
+                .isEqualTo(Disruption.REGION);
+
+        assertThat(type(andFault("{at: 30s, switchover: {to: us-east-2}}"))).isEqualTo(Disruption.INFRASTRUCTURE);
+        assertThat(type(andFault("{at: 5s, switchover: {to: us-east-2, decision-time: 30s}}")))
+                .isEqualTo(Disruption.INFRASTRUCTURE);
+        assertThat(type(andFault("{at: 5s, failover: {to: us-east-1}}"))).isEqualTo(Disruption.INFRASTRUCTURE);
+        assertThat(type(andFault("{at: 5s, region-outage: us-east-2}"))).isEqualTo(Disruption.INFRASTRUCTURE);
+    }
+
+    @Test
+    void aStepThatWaitsForTheFailoverDoesNotPrecedeIt() throws InvalidScenario {
+        Scenario scenario = read(
+                "faults=[]",
+                "operations=[{id: first, at: 5s, failover: {to: us-east-1}}, {id: away, after: first, switchover: {to: us-east-2}},"
+                        + " {after: away, switchover: {to: us-east-1}}]");
+        assertThat(scenario.around().operations())
+                .extracting(each -> new OrderTypes(scenario).of(each.order()))
+                .containsExactly(Disruption.INFRASTRUCTURE, Disruption.REGION, Disruption.REGION);
+    }
+
+    @Test
+    void aStatedTypeStaysAndSoDoesTheOnlyObjective() throws InvalidScenario {
+        assertThat(type("faults.drill.disruption=region")).isEqualTo(Disruption.REGION);
+        assertThat(type("objectives={region: {rto: 1m}, zone: {rto: 1s}}")).isEqualTo(Disruption.REGION);
+        assertThat(type("objectives={rto: 1s, region: {rto: 1m}}")).isEqualTo(Disruption.INFRASTRUCTURE);
+        assertThat(type("objectives={zone: {rto: 1s}}")).isEqualTo(Disruption.INFRASTRUCTURE);
+    }
+}
