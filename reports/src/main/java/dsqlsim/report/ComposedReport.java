@@ -338,8 +338,17 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
         }
     }
 
-    /** Shares of 0..1 at equal distances, null where there was no sample; {@code note} says what they come to. */
-    public record ShareLine(String name, List<Double> shares, String note) {}
+    /**
+     * Shares of 0..1 at equal distances, null where there was no sample; {@code note} says what they come to.
+     *
+     * @param late the rate of late requests at the same distances; empty without any
+     */
+    public record ShareLine(String name, List<Double> shares, String note, List<Double> late) {
+        /** A line without late requests. */
+        public ShareLine(String name, List<Double> shares, String note) {
+            this(name, shares, note, List.of());
+        }
+    }
 
     /** The parts of the time for which something lasted, as pairs of shares of all of it. */
     public record Stretches(String name, List<double[]> ends) {}

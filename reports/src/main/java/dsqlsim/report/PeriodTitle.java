@@ -1,8 +1,10 @@
 package dsqlsim.report;
 
 import dsqlsim.report.WorkloadPeriod.PeriodKind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Names an interval between two changes of the faults by what is down in it. */
 final class PeriodTitle {
@@ -20,7 +22,7 @@ final class PeriodTitle {
                 .anyMatch(each -> start(result, each) != start(result, period)
                         && state(result, each).equals(title));
         return ambiguous
-                ? title.replace("After the repair", "Repaired") + " at " + Figures.duration(start(result, period))
+                ? title.replace("After the repair", "Repaired") + ", from " + Figures.duration(start(result, period))
                 : title;
     }
 
@@ -54,14 +56,58 @@ final class PeriodTitle {
                                 .anyMatch(each -> each.at() <= period.from()
                                         && (each.healed() == null || each.healed() > period.from())))
                 .toList();
-        if (active.isEmpty()) {
-            return result.timeline().topology() == null
-                    ? "After the repair"
-                    : TopologyMoment.at(period.to(), result).evicted().stream()
-                            .map(each -> each + " still evicted")
-                            .findFirst()
-                            .orElse("After the repair");
+        return active.isEmpty()
+                ? evicted(result, period.to())
+                        .map(each -> each + " still evicted")
+                        .orElse("After the repair")
+                : state(result, active);
+    }
+
+    /** Names the state of the system between two times, as a lower-case label. */
+    static String between(RunResult result, double from, double to) {
+        List<FaultResult> active = new ArrayList<>();
+        boolean throughout = true;
+        String label = "before the fault" + (result.faults().size() > 1 ? "s" : "");
+        for (FaultResult fault : result.faults()) {
+            List<FaultResult.FaultWindow> begun = StateLane.Windows.of(fault).stream()
+                    .filter(each -> each.at() < to)
+                    .toList();
+            boolean planned = Story.isOperation(fault) || Story.isMaintenance(fault);
+            if (begun.isEmpty()) {
+                label = planned && result.faults().size() == 1 ? "before the " + noun(fault) : label;
+            } else if (Story.isOperation(fault) || begun.stream().noneMatch(each -> end(each) > from)) {
+                label = planned && (!Story.isResponse(fault) || fault.at() <= from)
+                        ? "after the " + noun(fault)
+                        : label.startsWith("after") ? label : "after the repair";
+            } else {
+                active.add(fault);
+                throughout &= begun.stream().anyMatch(each -> each.at() <= from && end(each) >= to);
+            }
         }
+        Optional<String> evicted = evicted(result, (from + to) / 2);
+        if (active.isEmpty()) {
+            return evicted.map(each -> each + " still evicted").orElse(label);
+        }
+        if (evicted.isPresent() && active.stream().allMatch(each -> down(each) == null)) {
+            return evicted.get() + " evicted";
+        }
+        String state = state(result, active);
+        boolean acronym = Character.isUpperCase(state.charAt(1));
+        return (acronym ? state : Character.toLowerCase(state.charAt(0)) + state.substring(1))
+                + (throughout ? "" : " at times");
+    }
+
+    private static double end(FaultResult.FaultWindow window) {
+        return window.healed() == null ? Double.POSITIVE_INFINITY : window.healed();
+    }
+
+    private static Optional<String> evicted(RunResult result, double time) {
+        return result.timeline().topology() == null
+                ? Optional.empty()
+                : TopologyMoment.at(time, result).evicted().stream().findFirst();
+    }
+
+    private static String state(RunResult result, List<FaultResult> active) {
         List<String> nouns = active.stream().map(PeriodTitle::noun).distinct().toList();
         if (active.size() == 1) {
             String down = down(active.get(0));

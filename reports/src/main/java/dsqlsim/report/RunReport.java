@@ -219,8 +219,8 @@ public final class RunReport {
         double length = CoarseTimeline.length(timeline) * timeline.bucket();
         List<ShareLine> curves = timeline.series().stream()
                 .filter(each -> each.name().equals(Availability.series(timeline)))
-                .map(each ->
-                        new ShareLine(each.workload() == null ? "all" : each.workload(), each.values(), whole(each)))
+                .map(each -> new ShareLine(
+                        each.workload() == null ? "all" : each.workload(), each.values(), whole(each), late(each)))
                 .toList();
         List<Stretches> marks = result.faults().stream()
                 .limit(FAULTS_SHOWN)
@@ -236,6 +236,15 @@ public final class RunReport {
         String title = Availability.title(timeline) + FigureOverRuns.firstRun(result) + ", "
                 + Figures.instant(timeline.from()) + " to " + Figures.instant(timeline.from() + length);
         return new Section("availability", title, "", List.of(new SharesOverTime(curves, marks)));
+    }
+
+    private List<Double> late(Series availability) {
+        return result.timeline().series().stream()
+                .filter(each ->
+                        each.name().equals(Series.LATE) && each.workload().equals(availability.workload()))
+                .map(Series::values)
+                .findFirst()
+                .orElse(List.of());
     }
 
     private String whole(Series series) {

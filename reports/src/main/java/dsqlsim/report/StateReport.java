@@ -38,22 +38,11 @@ final class StateReport {
 
     private StateReport() {}
 
-    /** The section of a run: its table of states, and the times that the figures cover. */
+    /** The section of a run: its table, and advice on the size of its sample. */
     static Section of(RunResult result, Summary summary) {
-        List<ReportBlock> blocks = new ArrayList<>(summary.stateTable().split(PageChapters.COLUMNS_MAX));
+        List<ReportBlock> blocks = new ArrayList<>(IntervalTable.blocks(result));
         if (result.run().measured() == null) {
             advice(worst(result), result.replications().count()).ifPresent(blocks::add);
-        }
-        for (Summary.WorkloadStates states : summary.states()) {
-            List<String> times = states.periods().stream()
-                    .skip(1)
-                    .sorted((a, b) -> Double.compare(a.from(), b.from()))
-                    .map(each -> "'" + PeriodTitle.of(result, each) + "' covers " + period(each.from(), each.to()))
-                    .distinct()
-                    .toList();
-            if (!times.isEmpty()) {
-                blocks.add(new ReportText(Tone.SOFT, states.workload() + ": " + String.join("; ", times) + "."));
-            }
         }
         return new Section("states", "Workloads by period", blocks);
     }

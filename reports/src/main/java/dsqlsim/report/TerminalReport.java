@@ -25,6 +25,9 @@ public final class TerminalReport {
     /** The room that a long name leaves for what stands beside it. */
     private static final int BESIDE = 30;
 
+    private static final String LATE_NOTE =
+            "The percentage counts a late request only in an outage or a degradation, or past its deadline.";
+
     private static final int CURVE = 60;
     private static final int CURVE_NAME = 16;
     private static final String LABEL_INDENT = " ".repeat(9);
@@ -202,17 +205,30 @@ public final class TerminalReport {
         TextTable table = new TextTable("lll");
         curves.curves()
                 .forEach(each -> table.row(
-                        clip(Ink.safe(each.name()), CURVE_NAME), sparkline.of(each.shares(), room), each.note()));
+                        clip(Ink.safe(each.name()), CURVE_NAME),
+                        sparkline.of(each.shares(), each.late(), room),
+                        each.note()));
         curves.marks()
                 .forEach(each -> table.row(
                         "", ink.warn(Sparkline.marks(each.ends(), room)), clip(Ink.safe(each.name()), CURVE_NAME + 2)));
         screen.table(table);
+        String symbols = curves.curves().stream()
+                .map(each -> sparkline.of(each.shares(), each.late(), room))
+                .collect(Collectors.joining());
+        if (symbols.chars().anyMatch(each -> each != sparkline.level(1) && each != ' ')) {
+            screen.line("  " + ink.dim(sparkline.legend(symbols)));
+        }
+        if (curves.curves().stream().anyMatch(each -> !each.late().isEmpty())) {
+            screen.wrap(ink.dim(LATE_NOTE), "  ");
+        }
     }
 
     /** A series in one line of text: each place shows the mean of its stretch of time. */
     static final class Sparkline {
         private static final String BLOCKS = "\u2581\u2582\u2583\u2584\u2585\u2586\u2587\u2588";
         private static final String LETTERS = "_.:-=+*#";
+
+        private static final char LATE = '~';
 
         private final String levels;
 
@@ -223,13 +239,36 @@ public final class TerminalReport {
 
         /** Shares of 0..1; a blank where there was no sample. Only a full share reaches the top level. */
         String of(List<Double> shares, int width) {
+            return of(shares, List.of(), width);
+        }
+
+        /** The same, with a mark where the share is full although requests were late. */
+        String of(List<Double> shares, List<Double> late, int width) {
             StringBuilder line = new StringBuilder();
             for (int place = 0; place < width; place++) {
                 int from = edge(shares.size(), place, width);
                 int to = Math.max(edge(shares.size(), place + 1, width), Math.min(shares.size(), from + 1));
-                line.append(level(mean(shares, from, to)));
+                char level = level(mean(shares, from, to));
+                boolean hidden = level == level(1) && late.size() >= to && mean(late, from, to) > 0;
+                line.append(hidden ? LATE : level);
             }
             return line.toString();
+        }
+
+        /** Explains the symbols of some lines. */
+        String legend(String lines) {
+            String partial = levels.substring(1, levels.length() - 1);
+            List<String> parts = new ArrayList<>(List.of(level(1) + " served"));
+            if (lines.indexOf(LATE) >= 0) {
+                parts.add(LATE + " served, but some late");
+            }
+            if (lines.chars().anyMatch(each -> partial.indexOf(each) >= 0)) {
+                parts.add(partial + " partly served");
+            }
+            if (lines.indexOf(level(0)) >= 0) {
+                parts.add(level(0) + " down");
+            }
+            return String.join("   ", parts);
         }
 
         /** The line below: the places between pairs of shares of its length. */

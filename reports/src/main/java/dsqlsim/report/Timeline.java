@@ -58,6 +58,8 @@ public record Timeline(
         public static final String ABORTED = "aborted";
         /** Attempts that failed or whose outcome is unknown, per second, by the time they ended. */
         public static final String FAILED = "failed";
+        /** Late transactions per second, by their start. Only a workload that had any has this series. */
+        public static final String LATE = "late";
         /** Share of the transactions begun in the bucket that succeeded. */
         public static final String AVAILABILITY = "availability";
         /** Share of the bucket's time for which requests were served; late successes do not count. */

@@ -21,6 +21,8 @@ import java.util.Map;
  * @param poolByZone the connections of each zone of an application; empty for external clients, and in the results of phases
  * @param pool null for an unlimited pool, in the results of phases and drills, and in results before 0.7.0
  * @param periods its states in the order of time; empty in the results of phases, and in results before 0.7.0
+ * @param intervals its requests by their start, from the warm-up to the end without a gap; empty in the results of phases, and in results
+ *     before 0.9.0
  */
 @JsonPropertyOrder({
     "name",
@@ -37,7 +39,8 @@ import java.util.Map;
     "outage-without-fault",
     "pool-by-zone",
     "pool",
-    "periods"
+    "periods",
+    "intervals"
 })
 public record WorkloadResult(
         @JsonProperty(required = true) String name,
@@ -65,13 +68,15 @@ public record WorkloadResult(
         Map<String, Integer> poolByZone,
 
         @JsonInclude(JsonInclude.Include.NON_NULL) PoolSize pool,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<WorkloadPeriod> periods) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<WorkloadPeriod> periods,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<WorkloadInterval> intervals) {
 
     public WorkloadResult {
         latency = Frozen.map(latency);
         errors = Frozen.list(errors);
         poolByZone = Frozen.map(poolByZone);
         periods = Frozen.list(periods);
+        intervals = Frozen.list(intervals);
     }
 
     /** Returns this result with the division of its pool. */
@@ -81,15 +86,21 @@ public record WorkloadResult(
 
     /** Returns this result with the size and the division of its pool. */
     public WorkloadResult withPool(PoolSize size, Map<String, Integer> shares) {
-        return with(size, shares, periods);
+        return with(size, shares, periods, intervals);
     }
 
     /** Returns this result with its states. */
     public WorkloadResult withPeriods(List<WorkloadPeriod> states) {
-        return with(pool, poolByZone, states);
+        return with(pool, poolByZone, states, intervals);
     }
 
-    private WorkloadResult with(PoolSize size, Map<String, Integer> shares, List<WorkloadPeriod> states) {
+    /** Returns this result with its intervals. */
+    public WorkloadResult withIntervals(List<WorkloadInterval> rows) {
+        return with(pool, poolByZone, periods, rows);
+    }
+
+    private WorkloadResult with(
+            PoolSize size, Map<String, Integer> shares, List<WorkloadPeriod> states, List<WorkloadInterval> rows) {
         return new WorkloadResult(
                 name,
                 region,
@@ -105,7 +116,44 @@ public record WorkloadResult(
                 outageWithoutFault,
                 shares,
                 size,
-                states);
+                states,
+                rows);
+    }
+
+    /** A result without intervals. */
+    public WorkloadResult(
+            String name,
+            String region,
+            Transactions transactions,
+            Attempts attempts,
+            Double abortRate,
+            Double retryAmplification,
+            Double availability,
+            Double availabilityTime,
+            Double throughput,
+            Map<String, LatencyStats> latency,
+            List<ErrorCount> errors,
+            OutageWithoutFault outageWithoutFault,
+            Map<String, Integer> poolByZone,
+            PoolSize pool,
+            List<WorkloadPeriod> periods) {
+        this(
+                name,
+                region,
+                transactions,
+                attempts,
+                abortRate,
+                retryAmplification,
+                availability,
+                availabilityTime,
+                throughput,
+                latency,
+                errors,
+                outageWithoutFault,
+                poolByZone,
+                pool,
+                periods,
+                null);
     }
 
     /** A result without the size of its pool. */

@@ -10,6 +10,7 @@
  * <ul>
  *   <li>Records: {@code RunResult}, {@code RunResultBuilder}, {@code BaselineAnswer}, {@code RunInputs}, {@code RunEstimate}, {@code Replications},
  *       {@code DerivedMetrics}, {@code WorkloadResult}, {@code WorkloadPeriod}, {@code PoolSize}, {@code Contention},
+ *       {@code WorkloadInterval},
  *       {@code ScalingResult}, {@code CostEstimate}, {@code SafetyResult}, {@code ExpectationResult}, {@code Requirement},
  *       {@code Timeline}, {@code Exemplar}, {@code OutageWithoutFault}.
  *   <li>Records of one fault: {@code FaultResult}, {@code FaultResultBuilder}, {@code FaultDetail}, {@code Downtime}, {@code Degradation},
@@ -19,6 +20,7 @@
  *       {@code AssumedParameters}, {@code ServiceScope}, {@code FaultCost}, {@code PeriodTitle}.
  *       The values are in {@code Summary}, in {@code internal}.
  *   <li>Report: {@code RunReport}, {@code FaultReport}, {@code WorkloadReport}, {@code ContentionReport}, {@code ScalingReport},
+ *       {@code IntervalTable},
  *       {@code StateReport}, {@code StateTable}, {@code StateCards}, {@code ErrorTable}, {@code RunFigures}, {@code ClockFigure},
  *       {@code OutageParts}, {@code MistakeStory}, {@code ServiceRecovery}, {@code SuspectedPart}, {@code VerdictWords}.
  *   <li>Page: {@code HtmlReport}, {@code PageChapters}, {@code ChartData}, {@code CoarseTimeline}, {@code Availability}, {@code TimeAway},

@@ -42,10 +42,10 @@ class TextReportsTest {
         String bare = coloured.replaceAll("\u001b\\[[0-9;]*m", "");
         assertThat(bare.replaceAll("[\u2581-\u2588]", "#")
                         .lines()
-                        .filter(line -> !line.contains("##"))
+                        .filter(line -> !line.contains("##") && !line.contains("# served"))
                         .skip(3))
                 .containsExactlyElementsOf(plain.lines()
-                        .filter(line -> !line.contains("##"))
+                        .filter(line -> !line.contains("##") && !line.contains("# served"))
                         .skip(3)
                         .toList());
     }

@@ -7,6 +7,8 @@ import dsqlsim.measure.internal.counts.FaultWindows;
 import dsqlsim.measure.internal.counts.OpenTransactions;
 import dsqlsim.measure.internal.counts.Period;
 import dsqlsim.measure.internal.counts.Phases;
+import dsqlsim.measure.internal.counts.RequestSlices;
+import dsqlsim.measure.internal.counts.RequestSlices.RequestCounts;
 import dsqlsim.measure.internal.counts.StateSlices;
 import dsqlsim.measure.internal.counts.Tally;
 import dsqlsim.measure.internal.counts.Tally.Scope;
@@ -52,6 +54,7 @@ final class ClientCounts implements Observer {
     private long runEnd;
 
     final StateSlices slices;
+    final RequestSlices requests;
 
     /** Null at the real load. */
     RealUsage realUsage;
@@ -77,7 +80,8 @@ final class ClientCounts implements Observer {
         this.lastFailed = new boolean[plan.workloads().size()][2];
         this.longestUsualNanos = new long[plan.workloads().size()];
         plan.workloads().forEach(each -> tallies.add(new ByPhase<>(phases, Tally::new, Tally::add)));
-        this.slices = new StateSlices(plan, phases);
+        this.requests = new RequestSlices(plan, windows);
+        this.slices = new StateSlices(plan, phases, requests);
     }
 
     @Override
@@ -119,6 +123,7 @@ final class ClientCounts implements Observer {
         if (operation == Operation.COMMIT && !readOnlyCommit) {
             timeline.of(workload).commitAnswered(attempt, now - from, now);
             slices.commitAnswered(workload, from, now);
+            requests.at(countedAt(workload, from, now), workload, now).commits.record(now - from, weight);
         }
     }
 
@@ -141,6 +146,8 @@ final class ClientCounts implements Observer {
         }
         duplicates.ended(attempt);
         slices.ended(attempt);
+        long countedAt = countedAt(workload, attempt.startedAt, attempt.endedAt);
+        requests.at(countedAt, workload, attempt.endedAt).aborts.add(attempt, weight);
         if (attempt.outcome.aborted()) {
             beforeFaults[workload].answered(open.oldest(workload), attempt.endedAt);
         }
@@ -284,7 +291,9 @@ final class ClientCounts implements Observer {
             slices.unserved(workload, offeredAt, weights.of(wanted));
         }
         timeline.of(workload).finished(offeredAt, inTime, weights.of(wanted));
+        RequestCounts counts = count(workload, offeredAt, now, weights.of(wanted), !succeeded, late);
         if (succeeded) {
+            (wanted.readOnly() ? counts.reads : counts.writes).record(nanos, weight);
             for (int phase : phases.timedAt(offeredAt)) {
                 of(workload, phase).record(Operation.TRANSACTION, nanos, weight);
             }
@@ -305,6 +314,7 @@ final class ClientCounts implements Observer {
                 of(workload, phase).overdue += copies * weight;
             }
         }
+        count(workload, offeredAt, now, weight, false, late);
         if (overdue) {
             byTime.finished(workload, offeredAt, false, weight);
             timeline.of(workload).finished(offeredAt, false, weight);
@@ -312,6 +322,22 @@ final class ClientCounts implements Observer {
         if (now - offeredAt > inFlightNanos(workload) && !isOvertaken(workload, offeredAt, now)) {
             slices.unserved(workload, offeredAt, weight);
         }
+    }
+
+    /** Counts a request that is over, or open at the end of the run. Returns the counts of its slice. */
+    private RequestCounts count(int workload, long offeredAt, long now, int weight, boolean failed, boolean late) {
+        long at = countedAt(workload, offeredAt, now);
+        if (late) {
+            timeline.of(workload).late(at, offeredAt, weight);
+        }
+        RequestCounts counts = requests.at(at, workload, now);
+        counts.count((long) weight * weights.copies(offeredAt), failed, late);
+        return counts;
+    }
+
+    /** A request, attempt or commit counts at its start, or at the fault that overtook it. */
+    private long countedAt(int workload, long start, long now) {
+        return start >= plan.warmupNanos() && isOvertaken(workload, start, now) ? windows.next(start + 1) : start;
     }
 
     /** Returns the age up to which an open transaction is in flight, and not late. */

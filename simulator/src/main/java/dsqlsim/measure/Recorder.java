@@ -368,6 +368,7 @@ public final class Recorder implements Observer {
 
     /** Notes an event that may explain what requests wait for. Events before the first fault explain no outage. */
     private void explains(String type, long now) {
+        clients.requests.happened(type, now);
         if (router.hasSeenFault()) {
             router.waits.happened(type, now);
             blockers.happened(type, now);

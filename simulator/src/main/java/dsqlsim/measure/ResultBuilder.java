@@ -25,6 +25,7 @@ import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.ScalingResult;
 import dsqlsim.report.SettledState;
 import dsqlsim.report.Timeline;
+import dsqlsim.report.WorkloadPeriod;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadResult.Aborts;
 import dsqlsim.report.WorkloadResult.Attempts;
@@ -146,11 +147,14 @@ public final class ResultBuilder {
                 .toList();
     }
 
-    /** Adds its states to each workload. */
+    /** Adds its states and intervals to each workload. */
     public List<WorkloadResult> withPeriods(List<WorkloadResult> workloads) {
         SettledStates states = new SettledStates(recorder);
         List<WorkloadResult> all = new ArrayList<>();
-        workloads.forEach(each -> all.add(each.withPeriods(states.periods(all.size()))));
+        for (WorkloadResult each : workloads) {
+            List<WorkloadPeriod> periods = states.periods(all.size());
+            all.add(each.withPeriods(periods).withIntervals(WorkloadIntervals.of(recorder, all.size(), periods)));
+        }
         return all;
     }
 

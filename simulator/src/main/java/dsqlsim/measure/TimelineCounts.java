@@ -50,6 +50,9 @@ final class TimelineCounts {
         }
         system.advance(end);
         all.addAll(system.series(filled));
+        for (WorkloadOverTime each : workloads) {
+            all.addAll(each.lateSeries(filled));
+        }
         List<Heatmap> heat = Arrays.stream(workloads)
                 .map(each -> each.heatmap(end))
                 .filter(Objects::nonNull)

@@ -54,6 +54,7 @@ public final class StateSlices {
 
     private final MeasurePlan plan;
     private final Phases phases;
+    private final RequestSlices requests;
     private final int[] open;
     private final long[] lastWriteNanos;
     private final long[] writesSince;
@@ -63,7 +64,8 @@ public final class StateSlices {
     private boolean disturbed;
     private boolean reduced;
 
-    public StateSlices(MeasurePlan plan, Phases phases) {
+    public StateSlices(MeasurePlan plan, Phases phases, RequestSlices requests) {
+        this.requests = requests;
         this.plan = plan;
         this.phases = phases;
         open = new int[plan.workloads().size()];
@@ -81,6 +83,7 @@ public final class StateSlices {
 
     public void loadChanged(boolean isReduced, long now) {
         reduced = isReduced;
+        requests.loadChanged(isReduced, now);
         begin(now, now);
     }
 
@@ -170,6 +173,7 @@ public final class StateSlices {
             current.to = now;
         }
         boolean warm = now >= plan.warmupNanos();
+        requests.cut(now);
         current = new TimeSlice(now, origin, warm && !reduced, open.length);
         all.add(current);
         long age = (now - origin) / SECOND_NANOS;

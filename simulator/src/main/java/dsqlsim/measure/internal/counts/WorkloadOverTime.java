@@ -24,6 +24,7 @@ public final class WorkloadOverTime {
     private final int[] committed;
     private final int[] aborted;
     private final int[] failed;
+    private final int[] late;
     private final QuantilesOverTime commits;
     private final QuantilesOverTime transactions;
     private final HeatOverTime heat;
@@ -41,11 +42,12 @@ public final class WorkloadOverTime {
         this.committed = new int[buckets];
         this.aborted = new int[buckets];
         this.failed = new int[buckets];
+        this.late = new int[buckets];
         this.commits = new QuantilesOverTime(bucketNanos, buckets);
         this.transactions = new QuantilesOverTime(bucketNanos, buckets);
         this.heat = new HeatOverTime(bucketNanos, buckets);
         this.copiedHeat = new CopiedCounts(heat::add);
-        this.counters = List.of(offered, finished, inTime, committed, aborted, failed);
+        this.counters = List.of(offered, finished, inTime, committed, aborted, failed, late);
     }
 
     public void offered(long now, int weight) {
@@ -58,6 +60,10 @@ public final class WorkloadOverTime {
         if (succeededInTime) {
             count(inTime, offeredAt, offeredAt, weight);
         }
+    }
+
+    public void late(long at, long offeredAt, int weight) {
+        count(late, at, offeredAt, weight);
     }
 
     public void succeeded(long nanos, long now, int weight) {
@@ -93,6 +99,11 @@ public final class WorkloadOverTime {
                 latency("commit-latency-p50", commits.p50, filled),
                 latency("commit-latency-p99", commits.p99, filled),
                 new Series(Series.AVAILABILITY_TIME, name, SHARE, availabilityByTime));
+    }
+
+    /** Returns the series of late requests, after {@link #series}; empty without any. */
+    public List<Series> lateSeries(int filled) {
+        return Arrays.stream(late).anyMatch(each -> each > 0) ? List.of(rate(Series.LATE, late, filled)) : List.of();
     }
 
     /** How the latencies of transactions were spread; null without any. */

@@ -30,6 +30,17 @@ public final class DowntimePeriods {
     }
 
     public static List<UsersAway> of(RunOutages run, Predicate<SeriesId> counted) {
+        return collect(run, counted).merged();
+    }
+
+    /** Returns the periods in which a workload had no service, without its degradations. */
+    public static List<UsersAway> withoutService(RunOutages run, int workload) {
+        DowntimePeriods periods = collect(run, each -> each.workload() == workload);
+        periods.parts.removeIf(each -> !each.down);
+        return periods.merged();
+    }
+
+    private static DowntimePeriods collect(RunOutages run, Predicate<SeriesId> counted) {
         DowntimePeriods periods = new DowntimePeriods(run);
         for (MeasuredSeries region : run.origins()) {
             if (counted.test(region.id())) {
@@ -39,7 +50,7 @@ public final class DowntimePeriods {
                     .filter(each -> counted.test(each.id()))
                     .forEach(each -> periods.add(each, run.transactionsOf(each.id())));
         }
-        return periods.merged();
+        return periods;
     }
 
     private void add(MeasuredSeries series, List<MeasuredSeries> types) {

@@ -1,0 +1,242 @@
+package dsqlsim.report;
+
+import dsqlsim.report.ComposedReport.ReportBlock;
+import dsqlsim.report.ComposedReport.ReportText;
+import dsqlsim.report.ComposedReport.Section;
+import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.ReportTable.TableOf;
+import dsqlsim.report.SettledState.StateFigures;
+import dsqlsim.report.WorkloadInterval.IntervalService;
+import dsqlsim.report.WorkloadResult.LatencyStats;
+import dsqlsim.report.internal.Summary.WorkloadStates;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** The table that covers a run: the requests of each workload by their start. If it is too wide, its latencies are a second table. */
+final class IntervalTable {
+    private static final int COLUMNS = 100;
+    private static final int INDENT = 2;
+
+    /** A blank line of the terminal. */
+    private static final ReportText GAP = new ReportText("").only(ComposedReport.Importance.BRIEF);
+
+    /** Results before 0.9.0 have one latency for reads and writes. */
+    private static final String TRANSACTION = "transaction";
+
+    /** A row without an interval names the workload of the rows below it. */
+    private record IntervalRow(String title, String state, WorkloadInterval interval) {}
+
+    private final RunResult result;
+    private final List<IntervalRow> rows = new ArrayList<>();
+
+    /** True if each workload has one row, which then has its name. */
+    private final boolean whole;
+
+    private IntervalTable(RunResult result) {
+        this.result = result;
+        whole = result.workloads().stream().allMatch(each -> each.intervals().size() <= 1);
+        for (WorkloadResult workload : result.workloads()) {
+            List<WorkloadInterval> intervals = workload.intervals();
+            if (whole) {
+                rows.add(new IntervalRow(
+                        workload.name(), "", intervals.isEmpty() ? wholeRun(workload) : intervals.get(0)));
+                continue;
+            }
+            if (result.workloads().size() > 1) {
+                rows.add(new IntervalRow(workload.name(), "", null));
+            }
+            for (int i = 0; i < intervals.size(); i++) {
+                WorkloadInterval each = intervals.get(i);
+                boolean settles = i + 1 < intervals.size()
+                        && state(intervals.get(i + 1)).equals(state(each))
+                        && workload.periods().stream()
+                                .anyMatch(period -> period.from() == each.to()
+                                        && period.status().isSteady());
+                rows.add(new IntervalRow(
+                        span(each.from(), each.to()), state(each) + (settles ? ", settling" : ""), each));
+            }
+        }
+    }
+
+    /** Returns the table with its titles, and the lines on connections and pooled abort rates. */
+    static List<ReportBlock> blocks(RunResult result) {
+        return result.workloads().isEmpty() ? List.of() : new IntervalTable(result).blocks();
+    }
+
+    /** Returns the same as plain text, without a final line feed. */
+    static String text(RunResult result) {
+        Section section = new Section(SummaryScreen.SECTIONS.get(0), "", blocks(result));
+        return TerminalReport.render(new ComposedReport(null, List.of(section)), false, COLUMNS)
+                .strip();
+    }
+
+    private List<ReportBlock> blocks() {
+        String title = (whole
+                        ? "Requests from "
+                                + span(result.run().warmup(), result.run().simulated())
+                        : "Requests"
+                                + (result.workloads().size() == 1
+                                        ? " of " + result.workloads().get(0).name()
+                                        : "") + " by their start")
+                + FigureOverRuns.firstRun(result);
+        String latency = "Latency of commits, and of whole transactions that succeeded";
+        List<ReportBlock> blocks = new ArrayList<>(List.of(new ReportText(Tone.SOFT, title)));
+        ReportTable single = latencies(counts(names(true))).table(title);
+        if (fits(single)) {
+            blocks.add(single);
+        } else {
+            ReportTable second = latencies(names(true)).table(latency);
+            blocks.add(counts(names(true)).table(title));
+            blocks.addAll(List.of(GAP, new ReportText(Tone.SOFT, latency)));
+            blocks.add(fits(second) ? second : latencies(names(false)).table(latency));
+        }
+        List<ReportBlock> notes = new ArrayList<>();
+        StateTable.states(result).forEach(each -> notes.addAll(notes(each)));
+        if (!notes.isEmpty()) {
+            blocks.add(GAP);
+            blocks.addAll(notes);
+        }
+        return blocks;
+    }
+
+    private TableOf<IntervalRow> names(boolean withState) {
+        TableOf<IntervalRow> table = new TableOf<>(rows)
+                .name(
+                        whole ? "Workload" : "Period",
+                        IntervalRow::title,
+                        each -> each.interval == null ? Tone.STRONG : Tone.PLAIN);
+        return withState && rows.stream().anyMatch(each -> !each.state.isEmpty())
+                ? table.name(
+                        "State",
+                        IntervalRow::state,
+                        each -> each.interval == null || each.interval.service() == IntervalService.SERVED
+                                ? Tone.PLAIN
+                                : Tone.UNSURE)
+                : table;
+    }
+
+    private TableOf<IntervalRow> counts(TableOf<IntervalRow> table) {
+        column(table, "Requests", each -> Figures.count(each.requests()));
+        column(table, "Failed", each -> Figures.count(each.failed()));
+        column(table, "Late", each -> each.late() == null ? Figures.NONE : Figures.count(each.late()));
+        column(table, "Abort rate (95 % CI)", IntervalTable::abortRate);
+        return table;
+    }
+
+    private TableOf<IntervalRow> latencies(TableOf<IntervalRow> table) {
+        for (String key :
+                List.of(WorkloadInterval.COMMIT, WorkloadInterval.READ, WorkloadInterval.WRITE, TRANSACTION)) {
+            String name = Story.capitalized(key.replace("-" + TRANSACTION, ""));
+            Function<WorkloadInterval, LatencyStats> stats =
+                    each -> each.latency().getOrDefault(key, LatencyStats.NONE);
+            column(
+                    table,
+                    name + " mean",
+                    each -> Figures.duration(stats.apply(each).mean()));
+            column(
+                    table,
+                    name + " p99",
+                    each -> Figures.duration(stats.apply(each).p99()));
+        }
+        return table;
+    }
+
+    /** Adds a column, unless no row has a figure for it. */
+    private void column(TableOf<IntervalRow> table, String title, Function<WorkloadInterval, String> cell) {
+        if (rows.stream()
+                .anyMatch(each ->
+                        each.interval != null && !cell.apply(each.interval).equals(Figures.NONE))) {
+            table.figure(title, each -> each.interval == null ? "" : cell.apply(each.interval));
+        }
+    }
+
+    private static boolean fits(ReportTable table) {
+        int width = -2;
+        for (int i = 0; i < table.columns().size(); i++) {
+            int widest = table.columns().get(i).title().length();
+            for (List<ReportText> row : table.rows()) {
+                widest = Math.max(widest, row.get(i).phrases().get(0).text().length());
+            }
+            width += widest + 2;
+        }
+        return width <= COLUMNS - INDENT;
+    }
+
+    /** Two times that differ keep enough digits to show it. */
+    private static String span(double from, double to) {
+        double scale = to - from < 0.1 ? 1000 : 10;
+        return Figures.instant(Math.round(from * scale) / scale) + " to "
+                + Figures.instant(Math.round(to * scale) / scale);
+    }
+
+    private String state(WorkloadInterval interval) {
+        return switch (interval.service()) {
+            case OUTAGE -> "outage";
+            case DEGRADED -> "degraded";
+            case INTERMITTENT -> "repeated outages";
+            case SERVED -> result.faults().isEmpty() ? "" : PeriodTitle.between(result, interval.from(), interval.to());
+        };
+    }
+
+    private static String abortRate(WorkloadInterval interval) {
+        List<Double> ends = interval.abortRateInterval();
+        return interval.abortRate() == null
+                ? Figures.NONE
+                : StateReport.withInterval(new StateFigures(
+                        interval.attempts(), interval.abortRate(), null, null, null, null, ends, null));
+    }
+
+    /** A result before 0.9.0 has only the totals of a workload. */
+    private WorkloadInterval wholeRun(WorkloadResult workload) {
+        WorkloadResult.Transactions counts = workload.transactions();
+        return new WorkloadInterval(
+                result.run().warmup(),
+                result.run().simulated(),
+                IntervalService.SERVED,
+                counts.offered(),
+                counts.gaveUp(),
+                counts.late(),
+                workload.attempts().committed() + workload.attempts().aborted().total(),
+                workload.abortRate(),
+                List.of(),
+                workload.latency());
+    }
+
+    /** These figures are those of the settled states, without any outage or backlog. */
+    private List<ReportBlock> notes(WorkloadStates states) {
+        List<ReportBlock> notes = new ArrayList<>();
+        String name = result.workloads().size() > 1 ? " by " + states.workload() : "";
+        WorkloadPeriod before = states.periods().get(0);
+        WorkloadPeriod most = before;
+        List<String> pooled = new ArrayList<>();
+        for (WorkloadPeriod each : states.periods()) {
+            most = connections(each) > connections(most) ? each : most;
+            if (StateCards.isPooled(result, each) && each.figures().abortRate() != null) {
+                pooled.add(label(each) + " " + StateTable.abortRate(each));
+            }
+        }
+        if (connections(most) > 0) {
+            String text = "Connections needed" + name + ": " + Figures.count(connections(most))
+                    + (states.pool() == null ? "" : " of " + Figures.count(states.pool()));
+            if (connections(most) > connections(before) && connections(before) > 0) {
+                text += " (" + label(most) + "); " + Figures.count(connections(before)) + " " + label(before);
+            }
+            notes.add(new ReportText(
+                    states.pool() != null && connections(most) > states.pool() ? Tone.BAD : Tone.PLAIN, text + "."));
+        }
+        if (!pooled.isEmpty()) {
+            notes.add(new ReportText("Abort rate" + name.replace(" by ", " of ") + ", runs pooled (95 % CI): "
+                    + String.join("; ", pooled) + "."));
+        }
+        return notes;
+    }
+
+    private String label(WorkloadPeriod period) {
+        return PeriodTitle.between(result, period.from(), period.to());
+    }
+
+    private static long connections(WorkloadPeriod period) {
+        return (long) Math.ceil(StateReport.orZero(period.figures().connections()));
+    }
+}

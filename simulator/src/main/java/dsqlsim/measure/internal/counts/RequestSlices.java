@@ -1,0 +1,169 @@
+package dsqlsim.measure.internal.counts;
+
+import dsqlsim.event.EventTypes;
+import dsqlsim.measure.MeasurePlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Counts every request after the warm-up in slices of time, which {@code WorkloadIntervals} joins into rows. The slices have the bounds of
+ * the {@link StateSlices}. Further bounds are the changes of the system, and the thirds of a run without faults.
+ */
+public final class RequestSlices {
+    /** The slices that each fault may add. Beyond them, the number of slices is logarithmic in the length of the run. */
+    private static final int SLICES_PER_FAULT = 256;
+
+    /** A slice beyond that allowance lasts at least the age of the run divided by this. */
+    private static final int AGE_PER_SLICE = 64;
+
+    /** The events after which latency or capacity can differ. */
+    private static final Set<String> CHANGES = Set.of(
+            EventTypes.EVICTION_DECIDED,
+            EventTypes.READMITTED,
+            EventTypes.PART_DRAINED,
+            EventTypes.PART_RETURNED,
+            EventTypes.REPLICA_REPLACED,
+            EventTypes.REPLICA_ADDED,
+            EventTypes.SPLIT_DONE,
+            EventTypes.WRITER_PROMOTED,
+            EventTypes.STANDBY_PROMOTED,
+            EventTypes.AGENT_PROMOTED,
+            EventTypes.STANDBY_READY,
+            EventTypes.CLIENTS_REPOINTED,
+            EventTypes.REROUTED,
+            EventTypes.TRAFFIC_SWITCHED,
+            EventTypes.SCALED_UP);
+
+    /** The requests of one workload. In an estimate, they have the weights of the real load. */
+    public static final class RequestCounts {
+        public long requests;
+        public long failed;
+        public long late;
+        public final AbortBatches aborts = new AbortBatches();
+        public final Latency commits = new Latency();
+        /** The latencies of whole transactions that succeeded. */
+        public final Latency reads = new Latency();
+
+        public final Latency writes = new Latency();
+
+        public void count(long weight, boolean hasFailed, boolean isLate) {
+            requests += weight;
+            failed += hasFailed ? weight : 0;
+            late += isLate ? weight : 0;
+        }
+
+        /** Adds other counts, and returns these. */
+        public RequestCounts add(RequestCounts other) {
+            requests += other.requests;
+            failed += other.failed;
+            late += other.late;
+            aborts.add(other.aborts);
+            commits.add(other.commits);
+            reads.add(other.reads);
+            writes.add(other.writes);
+            return this;
+        }
+    }
+
+    /** The requests that start between {@link #from} and the next slice. */
+    public static final class RequestSlice {
+        public final long from;
+        /** True if it begins with a change of the system, or with a third of the run. */
+        public boolean followsChange;
+
+        private final RequestCounts[] counts;
+
+        private RequestSlice(long from, int workloads) {
+            this.from = from;
+            this.counts = new RequestCounts[workloads];
+        }
+
+        public RequestCounts of(int workload) {
+            if (counts[workload] == null) {
+                counts[workload] = new RequestCounts();
+            }
+            return counts[workload];
+        }
+    }
+
+    public final List<RequestSlice> all = new ArrayList<>();
+
+    private final MeasurePlan plan;
+    private final FaultWindows windows;
+    private final RequestSlice warmup;
+    private final long thirdNanos;
+    private long nextThirdNanos;
+    private int allowance = SLICES_PER_FAULT;
+    private long faultsSeen;
+    /** True while the load is reduced. One sample then stands for a longer time, which no bound may divide. */
+    private boolean reduced;
+
+    public RequestSlices(MeasurePlan plan, FaultWindows windows) {
+        this.plan = plan;
+        this.windows = windows;
+        warmup = new RequestSlice(0, plan.workloads().size());
+        all.add(new RequestSlice(plan.warmupNanos(), plan.workloads().size()));
+        thirdNanos = (plan.durationNanos() - plan.warmupNanos()) / 3 + 1;
+        nextThirdNanos = plan.faults().isEmpty() && plan.timed() ? plan.warmupNanos() + thirdNanos : FaultWindows.NEVER;
+    }
+
+    public void happened(String type, long now) {
+        if (CHANGES.contains(type)) {
+            passThirds(now);
+            changed(now);
+        }
+    }
+
+    void loadChanged(boolean isReduced, long now) {
+        passThirds(now);
+        reduced = isReduced;
+    }
+
+    /** Begins a slice, unless there are too many. */
+    void cut(long now) {
+        if (windows.last(now) == now) {
+            long faults = windows.injections().stream()
+                    .mapToInt(each -> each.fault())
+                    .distinct()
+                    .count();
+            allowance = faults > faultsSeen ? SLICES_PER_FAULT : allowance;
+            faultsSeen = faults;
+        }
+        long length = now - last().from;
+        if (length > 0 && (allowance > 0 || length >= now / AGE_PER_SLICE)) {
+            allowance--;
+            all.add(new RequestSlice(now, plan.workloads().size()));
+        }
+    }
+
+    /** Returns a workload's counts at an earlier time, for something that ends now. */
+    public RequestCounts at(long time, int workload, long now) {
+        passThirds(now);
+        if (time < plan.warmupNanos()) {
+            return warmup.of(workload);
+        }
+        int index = all.size() - 1;
+        while (all.get(index).from > time) {
+            index--;
+        }
+        return all.get(index).of(workload);
+    }
+
+    private void passThirds(long now) {
+        for (; nextThirdNanos <= now; nextThirdNanos += thirdNanos) {
+            changed(nextThirdNanos);
+        }
+    }
+
+    private void changed(long time) {
+        if (!reduced) {
+            cut(time);
+            last().followsChange |= last().from == time;
+        }
+    }
+
+    private RequestSlice last() {
+        return all.get(all.size() - 1);
+    }
+}
