@@ -73,6 +73,22 @@ class PgbenchImportTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            * FROM shop WHERE id >= :a ORDER BY id LIMIT 5                      | shop(a..a + 4)
+            * FROM shop WHERE :a >= id ORDER BY id DESC LIMIT 3 OFFSET 2        | shop(a - 4..a)
+            * FROM shop WHERE id >= :a FETCH FIRST 2 ROWS ONLY                  | shop(a..a + 1)
+            * FROM item WHERE shop = :a AND n >= :b ORDER BY shop, n LIMIT 3    | item(a, b..b + 2)
+            * FROM shop WHERE id >= :a ORDER BY name LIMIT 5                    | none
+            * FROM shop WHERE id <= :a ORDER BY id LIMIT 5                      | none
+            * FROM shop WHERE id >= :a LIMIT ALL                                | none
+            * FROM shop WHERE id >= :a LIMIT 5000000                            | none
+            count(*) FROM shop WHERE id >= :a LIMIT 5                           | none
+            """)
+    void aPageReadsItsRowsFromTheBound(String query, String rows) throws InvalidScenario {
+        assertThat(steps(ofStatement("SELECT " + query))).startsWith("- read: " + rows);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             UPDATE shop SET name = 'x; y' WHERE id = :a                        | EXACT        | - update: shop(a)
             update public.SHOP s set "Total" = 1 ~~~~ where (':a' = s.id)      | EXACT        | - update: shop(a)

@@ -74,7 +74,40 @@ final class KeyConditions {
                                 lower.get(), upperBounds.get(column).get())));
             }
         });
-        otherConditions |= !lowerBounds.keySet().equals(upperBounds.keySet());
+    }
+
+    /**
+     * Completes the only bound on the last column of a key to the range of a page of rows. The earlier columns must have one value each.
+     * Returns true if it did.
+     */
+    boolean addPage(RowPage page) {
+        for (UniqueKey key : candidates()) {
+            String column = key.columns().get(key.columns().size() - 1);
+            boolean ascending = lowerBounds.containsKey(column);
+            List<String> prefix = key.columns().subList(0, key.columns().size() - 1);
+            if (ascending != upperBounds.containsKey(column)
+                    && wholeKey().isEmpty()
+                    && prefix.stream().allMatch(each -> isEquated(each) && values.get(each).size() == 1)
+                    && page.follows(column, ascending, prefix, this::keyColumn)) {
+                try {
+                    var bound = (ascending ? lowerBounds : upperBounds).get(column).get();
+                    var rest = RowAccess.plus(page.rows(this::value), -1);
+                    KeySpan span = ascending
+                            ? variables.range(bound, call(Builtin.ADD, bound, rest))
+                            : variables.range(call(Builtin.SUBTRACT, bound, rest), bound);
+                    if (span.count() > RowPage.ROWS_MAX) {
+                        return false;
+                    }
+                    values.put(column, List.of(span));
+                    lowerBounds.remove(column);
+                    upperBounds.remove(column);
+                    return true;
+                } catch (UnsupportedSql e) {
+                    return false; // The bound or the limit is no known integer, so the rows stay unknown.
+                }
+            }
+        }
+        return false;
     }
 
     /** Returns a key whose columns all have values. The key that the scripts already use is preferred. */
@@ -137,7 +170,7 @@ final class KeyConditions {
 
     /** Returns true if the clause has conditions besides those on the columns of a key. */
     boolean filtersFurther(UniqueKey key) {
-        return otherConditions || !obstacles.isEmpty() || !key.columns().containsAll(values.keySet());
+        return otherConditions || !lowerBounds.keySet().equals(upperBounds.keySet()) || !obstacles.isEmpty() || !key.columns().containsAll(values.keySet());
     }
 
     RowAccess access(String verb, UniqueKey key) {

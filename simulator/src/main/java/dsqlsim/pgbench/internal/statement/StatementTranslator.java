@@ -204,6 +204,10 @@ public final class StatementTranslator {
                 continue;
             }
             KeyConditions known = conditions(table, conditions);
+            boolean paged = sources.size() == 1 && RowPage.of(select).filter(known::addPage).isPresent();
+            if (paged && select.getOrderByElements() == null) {
+                item.approximated("LIMIT without ORDER BY is assumed to read the rows next to the bound");
+            }
             Optional<UnsupportedSql> obstacle = known.obstacle();
             if (obstacle.isPresent() && obstacle.get().query != null) {
                 throw obstacle.get();
@@ -219,7 +223,7 @@ public final class StatementTranslator {
                 }
                 if (sources.size() == 1) {
                     subject = access;
-                    if (known.filtersFurther(key.get()) || (select.getLimit() != null && !access.isSingleRow())) {
+                    if (known.filtersFurther(key.get()) || (select.getLimit() != null && !paged && !access.isSingleRow())) {
                         item.approximated(ASSUMED_TRUE);
                     }
                 }
