@@ -27,7 +27,7 @@ final class ServerlessLimit {
                 .filter(range -> topology.design().family() == Family.AURORA
                         && !RdsDeployment.of(topology.design().name(), usual::text)
                                 .isRds())
-                .map(range -> range.connections(usual, true))
+                .map(range -> range.connections(usual))
                 .filter(limit -> limit < usual.number(LIMIT))
                 .map(limit -> usual.withDefault(LIMIT, Long.toString(Math.max(1, limit.longValue()))))
                 .orElse(usual);

@@ -29,11 +29,22 @@ memory:
   x: 32
   source: Aurora and RDS user guides, hardware specifications of instance classes (not checked for each family)
 
-# The default of max_connections is the memory divided by 'bytes'. AWS first subtracts an unpublished reserve, so this is an upper bound.
+# The default of max_connections in PostgreSQL is the memory divided by 'bytes'. AWS first subtracts an unpublished reserve, so this is an upper bound.
 connections:
   bytes: 9531392
   most: 5000
   source: RDS user guide, maximum number of database connections (read in quotation)
+
+# The default of max_connections in Aurora MySQL grows by a step with each doubling of the memory above some bytes. The larger result applies.
+# Rounding to whole steps reproduces AWS's tables, and is inferred for the capacities between their rows.
+mysql-connections:
+  small-bytes: 805306368
+  small-step: 45
+  large-bytes: 8187281408
+  large-step: 1000
+  acu-gib: 2
+  serverless-least: 90
+  source: Aurora user guide, maximum connections to an Aurora MySQL DB instance, and for Aurora Serverless v2
 
 # The lock settings of Aurora MySQL. Each field is the value of the parameter engine.FIELD.
 innodb:

@@ -1,5 +1,6 @@
 package dsqlsim.infrastructure.internal;
 
+import com.google.common.math.DoubleMath;
 import dsqlsim.infrastructure.internal.SystemSketch.SketchedSetting;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Preset;
@@ -17,6 +18,8 @@ import java.util.Optional;
 /** Translates instance classes into capacity and prices. The model has one size, so it takes the writer's and the total price. */
 final class InstanceSizes {
     private static final String SERVERLESS = "db.serverless";
+    private static final String MYSQL = "mysql-connections";
+    private static final double GIB = 1 << 30;
 
     private static final double ACU_PER_PROCESSOR =
             Double.parseDouble(Ledger.find(AcuRange.PER_PROCESSOR).orElseThrow().awsSingle());
@@ -24,12 +27,14 @@ final class InstanceSizes {
     private final SystemSketch sketch;
     private final CloudResource primary;
     private final boolean ioOptimized;
+    private final boolean auroraMysql;
 
     InstanceSizes(SystemSketch sketch) {
         this.sketch = sketch;
         primary = sketch.firstCluster();
         ioOptimized =
                 !RdsDatabases.isRds(primary) && primary.get("storage_type").is("aurora-iopt1");
+        auroraMysql = primary.get("engine").is("aurora-mysql") || primary.get("engine").is("aurora");
     }
 
     /**
@@ -71,8 +76,8 @@ final class InstanceSizes {
         } else {
             InstanceClass.of(classOf(writer))
                     .memoryGib()
-                    .map(each -> each * (1 << 30) / RdsFacts.number("connections", "bytes"))
-                    .filter(each -> each < RdsFacts.number("connections", "most"))
+                    .map(each -> auroraMysql ? mysqlConnections(each) : postgresConnections(each))
+                    .filter(each -> auroraMysql || each < RdsFacts.number("connections", "most"))
                     .ifPresent(each -> limitConnections(writer, each, "the writer's memory"));
             sketch.set("engine.capacity", processors(writer, primary), writer);
             price(writer, billed, simulated);
@@ -111,6 +116,19 @@ final class InstanceSizes {
                         "a failover promotes this instance, which has " + processors(each, cluster)
                                 + " of the writer's " + needed
                                 + " processors, but the model keeps the writer's capacity"));
+    }
+
+    private static double postgresConnections(double memoryGib) {
+        return memoryGib * GIB / RdsFacts.number("connections", "bytes");
+    }
+
+    private static double mysqlConnections(double memoryGib) {
+        double limit = RdsFacts.number(MYSQL, "small-step");
+        for (String size : List.of("small", "large")) {
+            double doublings = DoubleMath.log2(memoryGib * GIB / RdsFacts.number(MYSQL, size + "-bytes"));
+            limit = Math.max(limit, Math.rint(doublings) * RdsFacts.number(MYSQL, size + "-step"));
+        }
+        return limit;
     }
 
     /** A parameter group can change the limit, so a value in the user's scenario is kept. */
@@ -193,13 +211,11 @@ final class InstanceSizes {
             }
         }
         sketch.set(AcuRange.SETTING, YamlScalar.number(least) + ".." + YamlScalar.number(acusMax(primary)), primary);
-        AcuRange range = new AcuRange(least, acusMax(primary));
-        Settings defaults = Settings.of(Preset.AWS, false, Map.of());
-        double most = RdsFacts.number("connections", "most");
-        // A scenario defaults to the limit of PostgreSQL, so MySQL needs its own wherever that is reduced.
-        if (range.connections(defaults, true) < most) {
-            double limit = range.connections(defaults, primary.get("engine").is("aurora-postgresql"));
-            limitConnections(writer, Math.min(most, limit), "the capacity range");
+        double limit = auroraMysql
+                ? Math.max(RdsFacts.number(MYSQL, "serverless-least"), mysqlConnections(acusMax(primary) * RdsFacts.number(MYSQL, "acu-gib")))
+                : new AcuRange(least, acusMax(primary)).connections(Settings.of(Preset.AWS, false, Map.of()));
+        if (auroraMysql || limit < RdsFacts.number("connections", "most")) {
+            limitConnections(writer, limit, "the capacity range");
         }
         if (instances.size() > 1
                 && instances.stream()

@@ -32,6 +32,12 @@ public record AcuRange(double min, double max) {
         return settings.overridden(SETTING) ? parse(settings.text(SETTING)) : Optional.empty();
     }
 
+    /** Returns true if a scenario's range starts at 0 ACU, so that an idle instance would pause. */
+    public static boolean startsAtZero(Settings settings) {
+        return of(settings).isPresent()
+                && Quantity.number(settings.text(SETTING).split("[.][.]", -1)[0].trim()).orElse(-1) == 0;
+    }
+
     /** Returns the promotion tier of a reader, counted from 0, for a value of {@code aurora.reader-tiers}. */
     public static int tier(String tiers, int reader, int readers) {
         return switch (tiers) {
@@ -55,10 +61,10 @@ public record AcuRange(double min, double max) {
         return cpuNanos / 1e9 * settings.number(PER_PROCESSOR);
     }
 
-    /** Returns the connections that this range allows, before the limit of all instance sizes. It can be infinite. */
-    public double connections(Settings settings, boolean postgres) {
+    /** Returns the connections that this range allows PostgreSQL, before the limit of all instance sizes. It can be infinite. */
+    public double connections(Settings settings) {
         double byMemory = Math.ceil(max * settings.number("aurora.acu-connections"));
-        return postgres && min <= SMALLEST
+        return min <= SMALLEST
                 ? Math.min(byMemory, settings.number("aurora.acu-connections-cap"))
                 : byMemory;
     }
