@@ -149,12 +149,13 @@ public final class ClientMessages {
             this.what = what;
         }
 
-        /** With autocommit, the statement travels with BEGIN and the server commits by itself. */
+        /** The first statement can travel with BEGIN. With autocommit, the server also commits by itself. */
         @Override
         protected final boolean implicit() {
             return attempt != null
-                    && attempt.autocommit
-                    && (what == ClientRequest.STATEMENT || what == ClientRequest.COMMIT);
+                    && (what == ClientRequest.STATEMENT
+                            ? attempt.autocommit || (attempt.beginsWithStatement && statement == 0)
+                            : attempt.autocommit && what == ClientRequest.COMMIT);
         }
 
         @Override
@@ -224,10 +225,10 @@ public final class ClientMessages {
             outcome = null;
         }
 
-        /** With autocommit, only the final answer crosses the network. */
+        /** With autocommit, only the final answer crosses the network. A BEGIN that came with a statement has no answer of its own. */
         @Override
         protected final boolean implicit() {
-            return what <= ANSWERED && attempt.autocommit;
+            return (what <= ANSWERED && attempt.autocommit) || (what == BEGAN && attempt.beginsWithStatement);
         }
 
         /** True if it answers this statement. */

@@ -7,6 +7,7 @@ import dsqlsim.workload.RetrySpec.ExponentialBackoff;
 import dsqlsim.workload.RetrySpec.Jitter;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
+import dsqlsim.workload.internal.PoolOrigin;
 import dsqlsim.workload.internal.PoolRepair;
 import dsqlsim.workload.internal.PoolRepair.ConnectBackoff;
 import dsqlsim.workload.internal.PoolRepair.OnBroken;
@@ -48,6 +49,9 @@ record ClientPreset(
 
     /** Released scenarios rely on the wait limit of these pools overriding the setting {@code connections.wait}. */
     private static final List<String> OWN_WAIT = List.of("hikaricp", "dsql-ruby-pg");
+
+    /** The presets whose driver is pgJDBC, which sends BEGIN with the first statement. */
+    private static final List<String> PGJDBC = List.of("hikaricp", "dsql-jdbc");
 
     /** The limits on a driver's wait for a silent server. */
     record DriverTimers(long connectNanos, long deadAfterNanos) {}
@@ -184,11 +188,12 @@ record ClientPreset(
             pool = each.pool == null ? pool : each.pool;
             keepsWait = each.pool == null ? keepsWait : OWN_WAIT.contains(each.name);
         }
-        ConnectionsSpec connections = connections(chosen.get(chosen.size() - 1).driver, pool, usual.connections());
+        ClientPreset last = chosen.get(chosen.size() - 1);
+        ConnectionsSpec connections = connections(last.driver, pool, usual.connections());
         if (statesWait && !keepsWait) {
             connections = connections.waitingFor(usual.connections().waitNanos());
         }
-        return new ClientSpec(chosen.stream().map(ClientPreset::id).toList(), retry, connections);
+        return new ClientSpec(chosen.stream().map(ClientPreset::id).toList(), retry, connections, PoolOrigin.of(PoolOrigin.PoolSource.STATED, connections.pool()), PGJDBC.contains(last.name));
     }
 
     private static ClientPreset named(Cursor yaml) {

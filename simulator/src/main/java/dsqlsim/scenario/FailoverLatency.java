@@ -104,8 +104,10 @@ final class FailoverLatency {
     private double databaseNanos(int statements, int writes, double roundTrip) {
         boolean dsql = family == Family.DSQL;
         String server = dsql ? "query-processor." : "engine.";
-        int roundTrips = workload.autocommit() && statements == 1 ? 1 : statements + 2;
-        double nanos = roundTrips * (roundTrip + mean(server + "statement-time"))
+        int requests = workload.autocommit() && statements == 1 ? 1 : statements + 2;
+        boolean savesRoundTrip = requests > 2 && workload.client().beginsWithStatement();
+        double nanos = requests * (roundTrip + mean(server + "statement-time"))
+                - (savesRoundTrip ? roundTrip : 0)
                 + Math.min(statements, writes) * mean(server + "write-time")
                 + writes * mean(server + "row-time");
         if (dsql) {

@@ -30,6 +30,8 @@ import java.util.Map;
 
 /** Reads the elements of {@code workload}. */
 final class WorkloadParser {
+    private static final String WITH_STATEMENT = "with-statement";
+
     private final Topology topology;
     private final RoutingParser routing;
     private final ApplicationParser applications;
@@ -90,6 +92,10 @@ final class WorkloadParser {
                         "autocommit",
                         "Sends transactions of one statement without BEGIN and COMMIT, in one round trip. Default: false.")
                 .or(false, Shape.SWITCH);
+        String begin = fields.optional(
+                        "begin",
+                        "Sends BEGIN in a round trip of its own (separate), or with the first statement. Default: with-statement for hikaricp and dsql-jdbc, and otherwise separate.")
+                .or(client.beginsWithStatement() ? WITH_STATEMENT : "separate", Shape.word(List.of("separate", WITH_STATEMENT)));
         RetrySpec retry = fields.optional("retry", "The retry policy for attempts that do not commit, or 'none'.")
                 .or(client.retry(), each -> RetryParser.parse(each, client.retry()));
         long timeout = fields.optional(
@@ -129,7 +135,7 @@ final class WorkloadParser {
                                 routing.spec(),
                                 known,
                                 autocommit,
-                                new ClientSpec(client.libraries(), client.retry(), client.connections(), origin),
+                                new ClientSpec(client.libraries(), client.retry(), client.connections(), origin, begin.equals(WITH_STATEMENT)),
                                 zone,
                                 application),
                         null);

@@ -65,6 +65,8 @@ public final class Attempt {
 
     /** True if the client sends its only statement without BEGIN and COMMIT, so that the attempt takes one round trip. */
     public boolean autocommit;
+    /** True if the client sends BEGIN together with its first statement, which saves a round trip. False with {@link #autocommit}. */
+    public boolean beginsWithStatement;
     /** True for a pool's test of an idle connection. It sends only BEGIN, and observers never see it. */
     public boolean validation;
     /** True if a read-only instance refused it. The database sets it; see {@link #isReadOnlyError}. */

@@ -9,13 +9,19 @@ import java.util.List;
  *
  * @param libraries each as {@code name@version}; empty for the default client
  * @param poolOrigin the source of the workload's pool size; not a part of the supported API
+ * @param beginsWithStatement whether BEGIN is sent with the first statement. The workload's key {@code begin} has been applied.
  */
-public record ClientSpec(List<String> libraries, RetrySpec retry, ConnectionsSpec connections, PoolOrigin poolOrigin) {
+public record ClientSpec(List<String> libraries, RetrySpec retry, ConnectionsSpec connections, PoolOrigin poolOrigin, boolean beginsWithStatement) {
     /** The client of a workload that names no library. */
     public static final ClientSpec DEFAULT = new ClientSpec(List.of(), RetrySpec.DEFAULT, ConnectionsSpec.DEFAULT);
 
     public ClientSpec {
         libraries = List.copyOf(libraries);
+    }
+
+    /** A client that waits for the answer to BEGIN. */
+    public ClientSpec(List<String> libraries, RetrySpec retry, ConnectionsSpec connections, PoolOrigin poolOrigin) {
+        this(libraries, retry, connections, poolOrigin, false);
     }
 
     /** A client whose workload states its pool size. */

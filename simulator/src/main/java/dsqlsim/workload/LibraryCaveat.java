@@ -24,6 +24,10 @@ enum LibraryCaveat {
             "dsql-node-postgres"),
     RECONNECT_DELAY(
             "waits up to 20 s before it reconnects after repeated errors, which is not modelled.", "dsql-postgres-js"),
+    PIPELINING(
+            "can pipeline up to 100 statements on one connection, which is not modelled."
+                    + " Requests waited for the simulated pool, and real ones may wait less.",
+            "dsql-postgres-js"),
     PARALLEL_REFILL(
             "reconnects with a separate backoff for each connection. The simulated pool shares one, and can recover later.",
             "dsql-python",

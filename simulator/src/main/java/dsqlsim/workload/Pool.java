@@ -134,10 +134,8 @@ final class Pool {
         } else {
             router.failed(slot.connection.endpoint, at.now());
         }
-        stale.released(slot);
-        stale.caveat(
-                LibraryCaveat.OPTIONAL_RETRY,
-                outcome == Outcome.ABORTED_OCC_DATA || outcome == Outcome.ABORTED_OCC_CATALOG);
+        stale.released(slot, outcome);
+        stale.caveat(LibraryCaveat.PIPELINING, size >= limit() && waiting.size() > 0);
         stale.caveat(LibraryCaveat.TEST_ON_RELEASE, size >= limit() && idle.size() == 0);
         slot.idleSince = at.now();
         slot.transaction = null;

@@ -2,6 +2,7 @@ package dsqlsim.workload;
 
 import dsqlsim.event.EventTypes;
 import dsqlsim.txn.Attempt;
+import dsqlsim.txn.Outcome;
 import dsqlsim.workload.PoolSlots.Slot;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -45,7 +46,8 @@ final class StaleConnections {
     }
 
     /** An attempt has ended with an answer. */
-    void released(Slot slot) {
+    void released(Slot slot, Outcome outcome) {
+        caveat(LibraryCaveat.OPTIONAL_RETRY, outcome == Outcome.ABORTED_OCC_DATA || outcome == Outcome.ABORTED_OCC_CATALOG);
         if (slot.connection.refusedWrite) {
             slot.connection.refusedWrite = false;
             readOnlyNow += slot.readOnly ? 0 : 1;

@@ -21,6 +21,9 @@ final class Transaction extends Chain.ChainLink<Transaction> {
     /** A broken connection fails without a round trip. This delay lets time advance in a closed loop. */
     private static final long LOCAL_ERROR_NANOS = 1_000_000L;
 
+    /** The value of {@link #next} while the client works before it sends BEGIN. */
+    private static final int BEGIN = -1;
+
     private final Workload workload;
     private final ClientSide at;
     private final Event timer = new TimeLimit();
@@ -93,6 +96,7 @@ final class Transaction extends Chain.ChainLink<Transaction> {
         attempt.endpoint = pool.endpoint();
         attempt.autocommit =
                 at.spec().autocommit() && plan.statements == 1 && plan.workNanos == 0 && plan.pauseBefore(0) == 0;
+        attempt.beginsWithStatement = at.spec().client().beginsWithStatement() && !attempt.autocommit && plan.statements > 0;
         at.observer().started(attempt);
         if (at.bug() == PlantedBug.TIMEOUT_INCLUDES_THE_WAIT) {
             startTimer(at.spec().timeoutNanos(), workload.timeouts());
@@ -165,10 +169,9 @@ final class Transaction extends Chain.ChainLink<Transaction> {
         }
         attempt.endpoint = connection().endpoint;
         attempt.beganAt = at.now();
-        askedAt = at.now();
         connection().attempt = attempt;
         at.observer().sent(attempt);
-        at.gateway().begin(connection());
+        sendAfter(attempt.beginsWithStatement ? plan.pauseBefore(0) : 0, BEGIN);
     }
 
     void began() {
@@ -176,23 +179,35 @@ final class Transaction extends Chain.ChainLink<Transaction> {
             begin();
             return;
         }
-        at.observer().answered(attempt, Operation.BEGIN, askedAt, at.now());
-        proceed(0);
+        if (attempt.beginsWithStatement) {
+            // The client does not wait for BEGIN, so the whole round trip counts for the statement.
+            at.observer().answered(attempt, Operation.BEGIN, at.now(), at.now());
+            at.gateway().statement(connection(), 0);
+        } else {
+            at.observer().answered(attempt, Operation.BEGIN, askedAt, at.now());
+            proceed(0);
+        }
     }
 
     /** Sends a statement, or COMMIT after the last one, as soon as the client's own work before it is done. */
     private void proceed(int statement) {
+        sendAfter(statement < plan.statements ? plan.pauseBefore(statement) : plan.workNanos, statement);
+    }
+
+    private void sendAfter(long workNanos, int statement) {
         next = statement;
-        long work = statement < plan.statements ? plan.pauseBefore(statement) : plan.workNanos;
-        if (work > 0) {
-            at.simulation().after(work, pause);
+        if (workNanos > 0) {
+            at.simulation().after(workNanos, pause);
         } else {
             sendNext();
         }
     }
 
     private void sendNext() {
-        if (next < plan.statements) {
+        if (next == BEGIN) {
+            askedAt = at.now();
+            at.gateway().begin(connection());
+        } else if (next < plan.statements) {
             statement(next);
         } else {
             commit();

@@ -209,7 +209,11 @@ final class ProxySession implements Client {
     public void began(Connection connection, Attempt attempt) {
         if (connection == backend && attempt == held) {
             held = null;
-            step(attempt, () -> front.client.began(front, attempt));
+            if (attempt.beginsWithStatement) {
+                front.client.began(front, attempt);
+            } else {
+                step(attempt, () -> front.client.began(front, attempt));
+            }
         }
     }
 

@@ -71,7 +71,7 @@ final class DrillGateway implements Gateway {
     @Override
     public void begin(Connection connection) {
         Attempt attempt = connection.attempt;
-        if (attempt.autocommit) {
+        if (attempt.autocommit || attempt.beginsWithStatement) {
             answerLocally(connection, () -> connection.client.began(connection, attempt));
         } else {
             send(connection, attempt.validation ? WireRequest.VALIDATE : WireRequest.BEGIN, 0);
@@ -176,6 +176,9 @@ final class DrillGateway implements Gateway {
             attempt.start = simulation.now();
             connection.client.began(connection, attempt);
         } else if (attempt.commitSentAt < 0) {
+            if (attempt.beginsWithStatement && link.statement == 0) {
+                attempt.start = simulation.now();
+            }
             connection.client.answered(connection, attempt, link.statement);
         } else {
             attempt.answered = attempt.plan.accesses();
