@@ -301,6 +301,11 @@ public abstract class Instance extends Node implements LockingDatabase {
         session.die(world.nominalDelay(this, session.peer));
     }
 
+    /** True if a request for a new connection gets no answer, not even a refusal. */
+    protected boolean ignoresConnections() {
+        return isSilent();
+    }
+
     /** Its host, back again, knows nothing of the connection: the client's next packet to it is answered with a reset. */
     final void reset(SqlSession session) {
         if (isSilent()) {

@@ -44,7 +44,7 @@ public final class SqlGateway extends SessionGateway {
 
     private void connect(Connection connection, Instance to, boolean reading, int retries) {
         ClientSite site = site(connection);
-        connection.reachesHost = () -> DeadConnection.answers(world, site, to);
+        connection.reachesHost = () -> !to.ignoresConnections() && DeadConnection.answers(world, site, to);
         long waitNanos = directory.retryAfterNanos(to, retries);
         if (waitNanos > 0) {
             world.simulation().after(waitNanos, new Event.Deferred(RETRY_KIND, () -> {
@@ -54,7 +54,7 @@ public final class SqlGateway extends SessionGateway {
             }));
         } else if (to.up()) {
             world.send(site, to, new SqlConnect(connection, site, reading, injections));
-        } else if (!to.isSilent()) {
+        } else if (!to.ignoresConnections()) {
             refuseAfter(connection, 2 * world.nominalDelay(site, to));
         }
     }
@@ -80,12 +80,13 @@ public final class SqlGateway extends SessionGateway {
     private void open(Connection connection, ClientEnd end) {
         ClientSite site = site(connection);
         Instance to = target(connection, end.reading);
-        if (to != null && to.up() && !to.isSilent()) {
+        if (to != null && to.up() && !to.ignoresConnections()) {
             long readyAt = world.now() + site.handshake(connection, to);
             world.send(site, to, new SqlOpen(connection, connection.attempt, end, site, injections), readyAt);
         } else {
-            long after =
-                    to == null ? AT_ONCE : to.isSilent() ? to.silence(connection) : 2 * world.nominalDelay(site, to);
+            long after = to == null
+                    ? AT_ONCE
+                    : to.ignoresConnections() ? to.silence(connection) : 2 * world.nominalDelay(site, to);
             world.simulation().after(after, new ConnectionRefused(connection, connection.attempt, site.id));
         }
     }

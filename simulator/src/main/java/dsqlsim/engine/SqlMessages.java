@@ -63,7 +63,7 @@ public final class SqlMessages {
 
         @Override
         protected void deliver() {
-            if (to.isSilent()) {
+            if (to.ignoresConnections()) {
                 return; // The client's connect timeout ends the attempt.
             }
             boolean refused = injections.refuses(connection.id, connection.servingRegion); // A fault began in transit.

@@ -1,8 +1,12 @@
 package dsqlsim.run;
 
 import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.ledger.Ledger;
+import dsqlsim.ledger.Settings;
+import dsqlsim.ledger.internal.AcuRange;
 import dsqlsim.report.Figures;
 import dsqlsim.report.internal.ConnectionLimit;
+import dsqlsim.report.internal.RdsDeployment;
 import dsqlsim.txn.internal.Deadline;
 import dsqlsim.txn.internal.Deadline.DeadlineKind;
 import dsqlsim.txn.internal.Deadline.DeadlineSource;
@@ -10,9 +14,10 @@ import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Names the connection limits that a run has reached, or that a longer run would reach. */
+/** Names the connection limits that a run has reached, or that a longer run would reach, and connection behaviour that it omits. */
 record ConnectionWarnings(Experiment run) {
     private static final String MAX_AGE = "router.connection-max-age";
+    private static final String RATE = "router.connect-rate";
 
     List<String> all() {
         List<String> warnings = new ArrayList<>();
@@ -27,6 +32,9 @@ record ConnectionWarnings(Experiment run) {
         if (dsql) {
             addBurstAllowance(warnings);
             addMaxAge(warnings);
+            addRaisedRate(warnings);
+        } else if (run.architecture.family() == Family.AURORA) {
+            addPause(warnings);
         }
         return warnings;
     }
@@ -62,6 +70,27 @@ record ConnectionWarnings(Experiment run) {
             warnings.add(String.join(", ", names) + ": the client keeps connections longer than the server does ("
                     + stated(MAX_AGE) + "). A real driver can fail the next statement on a closed connection,"
                     + " which this run omits. Set a shorter connections.max-age.");
+        }
+    }
+
+    /** The keyword {@code unlimited} switches the quota off on purpose, and gets no warning. */
+    private void addRaisedRate(List<String> warnings) {
+        Settings settings = run.stated().settings();
+        String quota = Ledger.find(RATE).orElseThrow().awsSingle();
+        double rate = settings.number(RATE);
+        if (settings.overridden(RATE)
+                && Double.isFinite(rate)
+                && rate > settings.with(RATE, quota).number(RATE)) {
+            warnings.add(stated(RATE) + " exceeds DSQL's quota of " + quota + ", which AWS does not raise.");
+        }
+    }
+
+    private void addPause(List<String> warnings) {
+        Settings settings = run.stated().settings();
+        if (AcuRange.startsAtZero(settings)
+                && !RdsDeployment.of(run.architecture.name(), settings::text).isRds()) {
+            warnings.add(stated(AcuRange.SETTING) + " lets an idle instance pause, which is not modelled."
+                    + " The first connection after a pause can take over 15 s.");
         }
     }
 

@@ -193,7 +193,12 @@ record ClientPreset(
         if (statesWait && !keepsWait) {
             connections = connections.waitingFor(usual.connections().waitNanos());
         }
-        return new ClientSpec(chosen.stream().map(ClientPreset::id).toList(), retry, connections, PoolOrigin.of(PoolOrigin.PoolSource.STATED, connections.pool()), PGJDBC.contains(last.name));
+        return new ClientSpec(
+                chosen.stream().map(ClientPreset::id).toList(),
+                retry,
+                connections,
+                PoolOrigin.of(PoolOrigin.PoolSource.STATED, connections.pool()),
+                PGJDBC.contains(last.name));
     }
 
     private static ClientPreset named(Cursor yaml) {

@@ -95,7 +95,9 @@ final class WorkloadParser {
         String begin = fields.optional(
                         "begin",
                         "Sends BEGIN in a round trip of its own (separate), or with the first statement. Default: with-statement for hikaricp and dsql-jdbc, and otherwise separate.")
-                .or(client.beginsWithStatement() ? WITH_STATEMENT : "separate", Shape.word(List.of("separate", WITH_STATEMENT)));
+                .or(
+                        client.beginsWithStatement() ? WITH_STATEMENT : "separate",
+                        Shape.word(List.of("separate", WITH_STATEMENT)));
         RetrySpec retry = fields.optional("retry", "The retry policy for attempts that do not commit, or 'none'.")
                 .or(client.retry(), each -> RetryParser.parse(each, client.retry()));
         long timeout = fields.optional(
@@ -135,7 +137,12 @@ final class WorkloadParser {
                                 routing.spec(),
                                 known,
                                 autocommit,
-                                new ClientSpec(client.libraries(), client.retry(), client.connections(), origin, begin.equals(WITH_STATEMENT)),
+                                new ClientSpec(
+                                        client.libraries(),
+                                        client.retry(),
+                                        client.connections(),
+                                        origin,
+                                        begin.equals(WITH_STATEMENT)),
                                 zone,
                                 application),
                         null);

@@ -11,7 +11,12 @@ import java.util.List;
  * @param poolOrigin the source of the workload's pool size; not a part of the supported API
  * @param beginsWithStatement whether BEGIN is sent with the first statement. The workload's key {@code begin} has been applied.
  */
-public record ClientSpec(List<String> libraries, RetrySpec retry, ConnectionsSpec connections, PoolOrigin poolOrigin, boolean beginsWithStatement) {
+public record ClientSpec(
+        List<String> libraries,
+        RetrySpec retry,
+        ConnectionsSpec connections,
+        PoolOrigin poolOrigin,
+        boolean beginsWithStatement) {
     /** The client of a workload that names no library. */
     public static final ClientSpec DEFAULT = new ClientSpec(List.of(), RetrySpec.DEFAULT, ConnectionsSpec.DEFAULT);
 

@@ -47,7 +47,9 @@ final class StaleConnections {
 
     /** An attempt has ended with an answer. */
     void released(Slot slot, Outcome outcome) {
-        caveat(LibraryCaveat.OPTIONAL_RETRY, outcome == Outcome.ABORTED_OCC_DATA || outcome == Outcome.ABORTED_OCC_CATALOG);
+        caveat(
+                LibraryCaveat.OPTIONAL_RETRY,
+                outcome == Outcome.ABORTED_OCC_DATA || outcome == Outcome.ABORTED_OCC_CATALOG);
         if (slot.connection.refusedWrite) {
             slot.connection.refusedWrite = false;
             readOnlyNow += slot.readOnly ? 0 : 1;

@@ -96,7 +96,8 @@ final class Transaction extends Chain.ChainLink<Transaction> {
         attempt.endpoint = pool.endpoint();
         attempt.autocommit =
                 at.spec().autocommit() && plan.statements == 1 && plan.workNanos == 0 && plan.pauseBefore(0) == 0;
-        attempt.beginsWithStatement = at.spec().client().beginsWithStatement() && !attempt.autocommit && plan.statements > 0;
+        attempt.beginsWithStatement =
+                at.spec().client().beginsWithStatement() && !attempt.autocommit && plan.statements > 0;
         at.observer().started(attempt);
         if (at.bug() == PlantedBug.TIMEOUT_INCLUDES_THE_WAIT) {
             startTimer(at.spec().timeoutNanos(), workload.timeouts());

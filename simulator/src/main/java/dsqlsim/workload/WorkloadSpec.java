@@ -299,7 +299,8 @@ public record WorkloadSpec(
 
     /** Returns the same workload with another pool size. */
     public WorkloadSpec withPool(int size, PoolOrigin origin) {
-        ClientSpec itsClient = new ClientSpec(client.libraries(), client.retry(), client.connections(), origin, client.beginsWithStatement());
+        ClientSpec itsClient = new ClientSpec(
+                client.libraries(), client.retry(), client.connections(), origin, client.beginsWithStatement());
         return new WorkloadSpec(
                 name,
                 region,

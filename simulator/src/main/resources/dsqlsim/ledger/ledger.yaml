@@ -184,12 +184,12 @@ clock.drift-bound:
   documented: <clock-bound>
 
 clock.sync-interval:
-  note: Interval between clock synchronisations.
+  note: Interval at which chrony synchronises the clock. ClockBound reads chrony's state more often.
   duration: 1s
   or: never
   ideal: never
   plausible: 1s to 16s
-  documented: <clock-bound>, which polls once a second
+  inferred: "chrony's polling interval depends on its configuration, and DSQL's is unpublished. <clock-bound> 2.0.3 reads chrony every 100 ms"
 
 clock.free-running-after:
   note: Time without synchronisation after which the clock status is free-running. The error bound still holds.
@@ -204,8 +204,8 @@ clock.void-after:
   duration: 1000s
   or: never
   ideal: never
-  plausible: 10s to 1000s
-  documented: <clock-bound>
+  plausible: 5s to 1000s
+  documented: "<clock-bound> 2.0, for a lost time source. If chronyd itself stops answering, the bound is unusable after 5 s"
 
 clock.disruption:
   note: Error of a disrupted clock, in either direction. Nodes must not rely on a disrupted clock.
@@ -231,11 +231,11 @@ router.connect-time:
   measured: <seoul>
 
 router.connect-rate:
-  note: Sustained rate of new connections. It refills the burst allowance.
+  note: Sustained rate of new connections. It refills the burst allowance. AWS does not raise this quota.
   rate: 100/s
   or: unlimited
   ideal: unlimited
-  plausible: 10/s to 1000/s
+  plausible: 10/s to 100/s
   documented: <quotas>
 
 router.connect-burst:
@@ -1554,15 +1554,15 @@ aurora.planned-dns-update:
   note: Time until DNS returns the new writer after a manual failover or a blue/green switchover. If a scenario sets only aurora.dns-update, that value applies.
   distribution: uniform(4s, 10s)
   ideal: 0ms
-  plausible: 0.5s to 20s
+  plausible: 0s to 20s
   idle-up-to: 12s
-  inferred: "fitted to five manual failovers of 10 s to 16 s in total (zatoima.github.io); <blue-green-series> also saw about 10 s"
+  inferred: "fitted to five manual failovers of 10 s to 16 s in total (zatoima.github.io); <blue-green-series> also saw about 10 s. Six drills of another user took 1.4 to 2.3 s, which leaves no time for DNS"
 
 aurora.dns-ttl:
   note: Time for which a client caches a DNS answer.
   duration: 5s
   ideal: 0ms
-  plausible: 1s to 60s
+  plausible: 0s to 60s
   documented: <aurora-guide>, cluster endpoints
 
 aurora.dns-cache-age:
@@ -1598,17 +1598,17 @@ rds.multi-az-instance:
 
 rds.promotion-time:
   note: Time for the standby of an RDS Multi-AZ instance to recover and accept connections. It grows with the write load. If a scenario sets only aurora.promotion-time, that value applies.
-  distribution: lognormal(p50 24s, p99 110s)
+  distribution: lognormal(p50 16s, p99 110s)
   ideal: 0ms
   plausible: 6s to 120s
-  inferred: "fitted to whole failovers of small databases: 21 to 62 s in five public reports, and 13 and 14 s in <rds-drills>. Seven event logs show 14 to 30 s until the restart. The tail covers the typical 60 to 120 s of <rds-guide>"
+  inferred: "fitted to whole failovers of small databases: eleven public reports have a median of 21 s. Seven event logs show 14 to 30 s until the restart. The tail covers the typical 60 to 120 s of <rds-guide>"
 
 rds.dns-update:
-  note: Time until DNS returns the promoted standby of an RDS Multi-AZ instance. If a scenario sets only aurora.dns-update, that value applies.
-  distribution: uniform(3s, 8s)
+  note: Time from the end of its recovery until DNS returns the promoted standby of an RDS Multi-AZ instance. If a scenario sets only aurora.dns-update, that value applies.
+  distribution: uniform(0s, 2s)
   ideal: 0ms
-  plausible: 1s to 20s
-  inferred: "<rds-drills>: it fits into a whole failover of 13 s"
+  plausible: 0s to 20s
+  inferred: "in six public drills, clients were back within 3 s of the restart, so DNS changes during the recovery"
 
 rds.old-primary:
   note: With 'silent', the crashed or replaced primary of an RDS instance answers nothing, so connections hang until the client gives up. With 'resets', it closes them.
@@ -1710,6 +1710,11 @@ aurora-global.fence-wait:
   ideal: 0ms
   plausible: 0s to 10s
   inferred: "<game-day>: the roles changed 4 s after the fence, and none of 20,764 commits was lost. AWS guarantees neither"
+
+aurora-global.old-primary:
+  note: With 'silent', a primary that a failover has fenced ignores new connections until its region is rebuilt, so clients wait for their connect timeout. With 'refuses', it refuses them at once.
+  choice: silent, refuses
+  inferred: "one report only: a connection attempt timed out after each of two failovers of a healthy database, once after 136 s. That it lasts until the rebuild is assumed"
 
 aurora-global.switchover-time:
   note: Time that the service needs for a switchover, excluding the lag and the promotion.
@@ -1961,15 +1966,15 @@ cost.least-read:
 
 cost.compute-per-statement:
   note: Billed compute time of a statement. One second is one DPU.
-  duration: 2.74ms
+  duration: 1ms
   plausible: 0.5ms to 10ms
-  inferred: "fitted to two examples in <dsql-billing>: 3 ms to read 5 rows, 8 ms to read 100"
+  measured: "two users saw 1.1 ms for a read by primary key, in CloudWatch and in EXPLAIN. An example in <dsql-billing> has 3 ms for 5 rows"
 
 cost.compute-per-row-read:
   note: Billed compute time of each row read.
   duration: 52.6us
   plausible: 10us to 200us
-  inferred: fitted to the same examples as cost.compute-per-statement
+  inferred: "the difference between two examples in <dsql-billing>: 3 ms to read 5 rows, 8 ms to read 100"
 
 cost.compute-per-commit:
   note: Billed compute time of a commit that writes.

@@ -244,12 +244,28 @@ class ImportedWeaknessesTest {
 
     /** The rows of AWS's tables. A size is an instance class, or the maximum of a serverless range. */
     @ParameterizedTest
-    @CsvSource({"db.t3.small, 45", "db.t4g.medium, 90", "db.r6g.large, 1000", "db.r5.4xlarge, 4000", "db.r5.12xlarge, 6000",
-        "db.r5.24xlarge, 7000", "1, 90", "4, 135", "8, 1000", "16, 2000", "64, 4000", "192, 6000", "256, 6000"})
+    @CsvSource({
+        "db.t3.small, 45",
+        "db.t4g.medium, 90",
+        "db.r6g.large, 1000",
+        "db.r5.4xlarge, 4000",
+        "db.r5.12xlarge, 6000",
+        "db.r5.24xlarge, 7000",
+        "1, 90",
+        "4, 135",
+        "8, 1000",
+        "16, 2000",
+        "64, 4000",
+        "192, 6000",
+        "256, 6000"
+    })
     void auroraMysqlHasItsOwnConnectionLimits(String size, String limit) throws IOException {
         String range = ", 'serverlessv2_scaling_configuration': [{'min_capacity': 0.5, 'max_capacity': " + size + "}]";
         String cluster = size.startsWith("db.") ? primary(size, "8.0", "") : primary("db.serverless", "8.0", range);
-        assertThat(terraform(cluster.replace("postgresql", "mysql")).scenario().settings().text("engine.max-connections"))
+        assertThat(terraform(cluster.replace("postgresql", "mysql"))
+                        .scenario()
+                        .settings()
+                        .text("engine.max-connections"))
                 .isEqualTo(limit);
     }
 

@@ -35,7 +35,14 @@ class BeginWithStatementTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {DSQL + " | ''", "aurora-global | ''", "aurora-global | aurora.driver: proxy", "active-active-lww | ''"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                DSQL + " | ''",
+                "aurora-global | ''",
+                "aurora-global | aurora.driver: proxy",
+                "active-active-lww | ''"
+            })
     void pgJdbcSavesOneRoundTrip(String architecture, String settings) {
         String keys = "client: hikaricp, connections: {validation-timeout: never}, transactions: {reads: 1, writes: 1}";
         assertThat(median(architecture, "transaction", keys + ", begin: separate", settings)

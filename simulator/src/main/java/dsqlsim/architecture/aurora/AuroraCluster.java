@@ -22,6 +22,9 @@ final class AuroraCluster {
     ReplicationServer server;
 
     ReplicationAgent agent;
+    /** True from the end of a failover's fence until this region is rebuilt. */
+    boolean ignoresConnections;
+
     private boolean rebuilding;
     private boolean offline;
 

@@ -82,6 +82,7 @@ final class AuroraConfig {
     final TimerSetting failoverTime;
     final Distribution fenceTime;
     final long fenceWait;
+    final boolean silentAfterFence;
     final TimerSetting switchoverTime;
     final Distribution completionTime;
     final long switchoverTimeout;
@@ -158,6 +159,7 @@ final class AuroraConfig {
         regionalEndpoints = settings.text("aurora-global.endpoint").equals("regional");
         failoverTime = settings.timer("aurora-global.failover-time");
         fenceTime = settings.distribution("aurora-global.fence-time");
+        silentAfterFence = settings.text("aurora-global.old-primary").equals("silent");
         fenceWait = settings.nanos("aurora-global.fence-wait");
         switchoverTime = settings.timer("aurora-global.switchover-time");
         completionTime = settings.distribution("aurora-global.completion-time");

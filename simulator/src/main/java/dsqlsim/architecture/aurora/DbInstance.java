@@ -310,6 +310,11 @@ final class DbInstance extends Instance implements LogWriter.Owner {
                 || (state == InstanceState.RECOVERING && !ordered && cluster.control.writer() != this);
     }
 
+    @Override
+    protected boolean ignoresConnections() {
+        return cluster.ignoresConnections || super.ignoresConnections();
+    }
+
     void announceReboot() {
         rebooting = up();
     }

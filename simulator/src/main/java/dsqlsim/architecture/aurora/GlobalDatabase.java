@@ -223,6 +223,7 @@ final class GlobalDatabase {
         }
         follows[here.region] = order;
         boolean wrote = here.control.primary();
+        boolean fenced = here.control.closing().underWay() && !takeover.planned();
         here.control.becomeSecondary();
         here.primaryChanged();
         here.server.stop();
@@ -237,6 +238,7 @@ final class GlobalDatabase {
                 happened(EventTypes.SNAPSHOT_KEPT, here);
             }
             rebuild(here);
+            here.ignoresConnections |= fenced && config.silentAfterFence;
         }
     }
 
@@ -263,6 +265,7 @@ final class GlobalDatabase {
         cluster.volume.copy(primary.volume);
         cluster.instances.forEach(DbInstance::reread);
         cluster.rebuilding(false);
+        cluster.ignoresConnections = false;
         cluster.agent.follow(primary.server);
         happened(EventTypes.REBUILT, cluster);
     }

@@ -34,7 +34,8 @@ final class InstanceSizes {
         primary = sketch.firstCluster();
         ioOptimized =
                 !RdsDatabases.isRds(primary) && primary.get("storage_type").is("aurora-iopt1");
-        auroraMysql = primary.get("engine").is("aurora-mysql") || primary.get("engine").is("aurora");
+        auroraMysql = primary.get("engine").is("aurora-mysql")
+                || primary.get("engine").is("aurora");
     }
 
     /**
@@ -212,7 +213,9 @@ final class InstanceSizes {
         }
         sketch.set(AcuRange.SETTING, YamlScalar.number(least) + ".." + YamlScalar.number(acusMax(primary)), primary);
         double limit = auroraMysql
-                ? Math.max(RdsFacts.number(MYSQL, "serverless-least"), mysqlConnections(acusMax(primary) * RdsFacts.number(MYSQL, "acu-gib")))
+                ? Math.max(
+                        RdsFacts.number(MYSQL, "serverless-least"),
+                        mysqlConnections(acusMax(primary) * RdsFacts.number(MYSQL, "acu-gib")))
                 : new AcuRange(least, acusMax(primary)).connections(Settings.of(Preset.AWS, false, Map.of()));
         if (auroraMysql || limit < RdsFacts.number("connections", "most")) {
             limitConnections(writer, limit, "the capacity range");

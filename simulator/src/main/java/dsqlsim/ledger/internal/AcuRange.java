@@ -35,7 +35,9 @@ public record AcuRange(double min, double max) {
     /** Returns true if a scenario's range starts at 0 ACU, so that an idle instance would pause. */
     public static boolean startsAtZero(Settings settings) {
         return of(settings).isPresent()
-                && Quantity.number(settings.text(SETTING).split("[.][.]", -1)[0].trim()).orElse(-1) == 0;
+                && Quantity.number(settings.text(SETTING).split("[.][.]", -1)[0].trim())
+                                .orElse(-1)
+                        == 0;
     }
 
     /** Returns the promotion tier of a reader, counted from 0, for a value of {@code aurora.reader-tiers}. */
@@ -64,9 +66,7 @@ public record AcuRange(double min, double max) {
     /** Returns the connections that this range allows PostgreSQL, before the limit of all instance sizes. It can be infinite. */
     public double connections(Settings settings) {
         double byMemory = Math.ceil(max * settings.number("aurora.acu-connections"));
-        return min <= SMALLEST
-                ? Math.min(byMemory, settings.number("aurora.acu-connections-cap"))
-                : byMemory;
+        return min <= SMALLEST ? Math.min(byMemory, settings.number("aurora.acu-connections-cap")) : byMemory;
     }
 
     public double clamp(double acu) {

@@ -49,6 +49,40 @@ class FieldCasesTest {
                 .orElseThrow();
     }
 
+    private static final String OLD_ADDRESS = """
+            topology: {architecture: aurora-global, regions: [us-west-2, us-east-1]}
+            duration: 4m
+            settings: {aurora-global.failover-time: 20s}
+            workload:
+              - {name: app, clients: {count: 1, think: 1s}, transactions: {inserts: 1}, retry: none,
+                 connections: {pool: 1, max-age: 0s, connect-timeout: 127s}}
+            faults: [{id: drill, at: 20s, failover: {to: us-east-1, decision-time: 0s}}]
+            """;
+
+    private static double oldAddressRto(String... overrides) {
+        return Ran.of(OLD_ADDRESS, overrides).rto("drill", "us-west-2", "write");
+    }
+
+    @Test
+    void aFencedGlobalPrimaryIgnoresConnectionsUntilItIsRebuilt() {
+        assertThat(oldAddressRto()).isBetween(127.0, 130.0);
+        assertThat(oldAddressRto("aurora-global.old-primary=refuses")).isLessThan(30);
+        assertThat(oldAddressRto("aurora-global.rebuild-time=40s")).isBetween(40.0, 70.0);
+    }
+
+    @Test
+    void onlyTheFenceOfAFailoverSilencesAGlobalPrimary() {
+        for (String faults : List.of(
+                "faults=[{id: drill, at: 20s, switchover: {to: us-east-1, decision-time: 0s}}]",
+                "faults=[{id: cut, at: 10s, for: 60s, partition: {between: [[us-west-2], [us-east-1]]}},"
+                        + " {id: drill, at: 20s, failover: {to: us-east-1, decision-time: 0s}}]")) {
+            assertThat(Ran.of(OLD_ADDRESS, faults).result().workloads())
+                    .isEqualTo(Ran.of(OLD_ADDRESS, faults, "aurora-global.old-primary=refuses")
+                            .result()
+                            .workloads());
+        }
+    }
+
     @Test
     void aPoolThatKeepsReadOnlyConnectionsFailsWritesWith25006() {
         Ran ran = meets(DEMOTED, KEEP);

@@ -141,7 +141,9 @@ final class JdbcWire implements DrillGateway.Wire, AutoCloseable {
             DrillSql.SqlBatch batch = sql.batch();
             switch (request) {
                 case BEGIN -> batch.begin();
-                case STATEMENT -> (attempt.beginsWithStatement && statement == 0 ? batch.begin() : batch).statement(attempt, statement);
+                case STATEMENT ->
+                    (attempt.beginsWithStatement && statement == 0 ? batch.begin() : batch)
+                            .statement(attempt, statement);
                 case COMMIT -> batch.add("COMMIT");
                 case AUTOCOMMIT -> batch.begin().statement(attempt, 0).add("COMMIT");
                 default -> batch.add("SELECT 1");

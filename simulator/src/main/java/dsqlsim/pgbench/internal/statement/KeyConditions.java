@@ -87,10 +87,13 @@ final class KeyConditions {
             List<String> prefix = key.columns().subList(0, key.columns().size() - 1);
             if (ascending != upperBounds.containsKey(column)
                     && wholeKey().isEmpty()
-                    && prefix.stream().allMatch(each -> isEquated(each) && values.get(each).size() == 1)
+                    && prefix.stream()
+                            .allMatch(
+                                    each -> isEquated(each) && values.get(each).size() == 1)
                     && page.follows(column, ascending, prefix, this::keyColumn)) {
                 try {
-                    var bound = (ascending ? lowerBounds : upperBounds).get(column).get();
+                    var bound =
+                            (ascending ? lowerBounds : upperBounds).get(column).get();
                     var rest = RowAccess.plus(page.rows(this::value), -1);
                     KeySpan span = ascending
                             ? variables.range(bound, call(Builtin.ADD, bound, rest))
@@ -170,7 +173,10 @@ final class KeyConditions {
 
     /** Returns true if the clause has conditions besides those on the columns of a key. */
     boolean filtersFurther(UniqueKey key) {
-        return otherConditions || !lowerBounds.keySet().equals(upperBounds.keySet()) || !obstacles.isEmpty() || !key.columns().containsAll(values.keySet());
+        return otherConditions
+                || !lowerBounds.keySet().equals(upperBounds.keySet())
+                || !obstacles.isEmpty()
+                || !key.columns().containsAll(values.keySet());
     }
 
     RowAccess access(String verb, UniqueKey key) {

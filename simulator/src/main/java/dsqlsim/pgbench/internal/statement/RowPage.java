@@ -30,7 +30,10 @@ record RowPage(PlainSelect select, Expression limit) {
     dsqlsim.expression.Expression rows(Function<Expression, dsqlsim.expression.Expression> value) {
         return select.getOffset() == null
                 ? value.apply(limit)
-                : ScriptVariables.call(Builtin.ADD, value.apply(limit), value.apply(select.getOffset().getOffset()));
+                : ScriptVariables.call(
+                        Builtin.ADD,
+                        value.apply(limit),
+                        value.apply(select.getOffset().getOffset()));
     }
 
     /** Returns true if the scan can follow a column in this direction. The {@code constant} columns do not affect the order. */

@@ -204,7 +204,8 @@ public final class StatementTranslator {
                 continue;
             }
             KeyConditions known = conditions(table, conditions);
-            boolean paged = sources.size() == 1 && RowPage.of(select).filter(known::addPage).isPresent();
+            boolean paged = sources.size() == 1
+                    && RowPage.of(select).filter(known::addPage).isPresent();
             if (paged && select.getOrderByElements() == null) {
                 item.approximated("LIMIT without ORDER BY is assumed to read the rows next to the bound");
             }
@@ -223,7 +224,8 @@ public final class StatementTranslator {
                 }
                 if (sources.size() == 1) {
                     subject = access;
-                    if (known.filtersFurther(key.get()) || (select.getLimit() != null && !paged && !access.isSingleRow())) {
+                    if (known.filtersFurther(key.get())
+                            || (select.getLimit() != null && !paged && !access.isSingleRow())) {
                         item.approximated(ASSUMED_TRUE);
                     }
                 }
