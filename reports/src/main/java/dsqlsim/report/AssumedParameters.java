@@ -3,11 +3,16 @@ package dsqlsim.report;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.internal.AssumedWaits;
 import dsqlsim.report.internal.OutageCause;
+import dsqlsim.report.internal.RecoverySteps;
+import dsqlsim.report.internal.TimelineLine;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Set;
 import java.util.List;
 import java.util.Optional;
 
-/** Names the unpublished parameters that the headline's figure waited for, and says if a PASS rests on one. */
+/** Names the unpublished parameters that a run waited for, with their plausible ranges. */
 final class AssumedParameters {
     /** A wait with a smaller share of the figure is not mentioned. */
     private static final double MINOR_SHARE = 0.05;
@@ -17,35 +22,48 @@ final class AssumedParameters {
 
     private AssumedParameters() {}
 
-    /** Returns the summary's statement on the assumed parameters; none if the figure waited for none. */
-    static List<String> lines(RunResult result) {
+    /** Returns the summary's statement on the assumed timers of its headline and its timeline; none if the run waited for none. */
+    static List<String> lines(RunResult result, List<TimelineLine> timeline) {
+        Set<String> settings = new LinkedHashSet<>();
+        mentioned(ofHeadline(result)).forEach(each -> settings.add(each.setting()));
+        timeline.forEach(each -> settings.addAll(each.timers()));
+        settings.removeIf(each -> !AssumedWaits.isAssumed(result, each));
         List<String> sentences = new ArrayList<>();
-        Optional<String> first = first(result, ofHeadline(result));
-        first.or(() -> Story.certainty(result)).ifPresent(sentences::add);
+        if (!settings.isEmpty()) {
+            sentences.add("Not published: " + Story.listed(settings.stream().map(each -> ranged(result, each)).toList()) + ".");
+        }
         List<FaultResult> faults = new ArrayList<>(result.faults());
         WorstOutage.explained(result).ifPresent(each -> faults.add(0, each.fault()));
         if (faults.stream().noneMatch(WorstOutage::missesRto)) {
             faults.stream()
                     .filter(AssumedWaits::passesRto)
                     .map(each -> measuredLimit(result, each)
-                            .or(() -> guess(result, each))
+                            .or(() -> beyondObjective(result, each))
                             .orElse(""))
                     .filter(each -> !each.isEmpty())
                     .findFirst()
                     .ifPresent(sentences::add);
         }
-        first.flatMap(any -> WorstOutage.explained(result))
+        WorstOutage.explained(result)
                 .flatMap(worst -> Story.range(result, worst.fault()))
                 // The full report also lists every parameter that the range varies.
                 .ifPresent(range -> sentences.add(Gist.split(range).get(0)));
-        List<String> further = mentioned(ofHeadline(result)).stream()
-                .filter(each -> sentences.stream().noneMatch(said -> said.contains(each.setting())))
-                .map(each -> value(result, each) + " (" + effect(ofHeadline(result), each) + ")")
-                .toList();
-        if (!further.isEmpty()) {
-            sentences.add("Also assumed: " + String.join("; ", further) + ".");
-        }
         return sentences.isEmpty() ? List.of() : List.of(String.join(" ", sentences));
+    }
+
+    /** Returns a parameter with its value, its plausible range, and the timer that is coupled with it. */
+    private static String ranged(RunResult result, String setting) {
+        return value(result, setting)
+                + RecoverySteps.of(result)
+                        .timer(setting)
+                        .filter(each -> each.plausible() != null)
+                        .map(each -> " (plausible: " + each.plausible()
+                                + (each.coupled() == null ? "" : "; coupled with " + each.coupled()) + ")")
+                        .or(() -> ofHeadline(result).waits().stream()
+                                .filter(each -> each.setting().equals(setting) && isPlacement(each))
+                                .map(each -> " (" + each.step() + ")")
+                                .findFirst())
+                        .orElse("");
     }
 
     /** Returns the waits of the outage that the summary explains, or else of the pause in its headline. */
@@ -60,7 +78,7 @@ final class AssumedParameters {
     static Optional<String> first(RunResult result, AssumedWaits figure) {
         return mentioned(figure).stream()
                 .findFirst()
-                .map(each -> value(result, each) + " is assumed, not published (" + effect(figure, each) + ").");
+                .map(each -> value(result, each.setting()) + " is assumed, not published (" + effect(figure, each) + ").");
     }
 
     /** Returns true if the summary's assumptions name the setting that an outage waited for. */
@@ -102,40 +120,33 @@ final class AssumedParameters {
         return isPlacement(wait) ? wait.step() : wait.step() + " is " + percent + " % of " + figure.subject();
     }
 
-    private static String value(RunResult result, ParameterWait wait) {
-        return wait.setting() + " = "
+    private static String value(RunResult result, String setting) {
+        return setting + " = "
                 + result.assumptions().stream()
-                        .filter(each -> each.id().equals(wait.setting()))
+                        .filter(each -> each.id().equals(setting))
                         .findFirst()
                         .orElseThrow()
                         .value();
     }
 
-    /** Returns the sentences on a PASS whose objective leaves less time than a parameter can plausibly take. */
-    private static Optional<String> guess(RunResult result, FaultResult fault) {
+    /** Returns the sentences on a PASS that waited for a timer whose plausible range exceeds the objective. */
+    private static Optional<String> beyondObjective(RunResult result, FaultResult fault) {
         AssumedWaits figure = WorstOutage.of(result, List.of(fault))
                 .filter(each -> each.seconds() > 0)
                 .map(each -> AssumedWaits.of(result, each.time()))
                 .orElseGet(() -> AssumedWaits.of(result, fault));
+        double objective = fault.objective().rto();
         // A pause within the latency margin is no outage, however small the objective is.
-        double objective = Math.max(
-                fault.objective().rto(),
-                fault.objective().within() == null ? 0 : fault.objective().within());
-        return figure.exceeding(objective)
-                .filter(each -> figure.seconds() <= objective)
-                .map(wait -> {
-                    boolean named = mentioned(ofHeadline(result)).stream()
-                            .limit(1)
-                            .anyMatch(each -> each.setting().equals(wait.setting()));
-                    return "The PASS" + of(result, fault) + " rests on "
-                            + (named ? "this guess" : "the assumed " + value(result, wait))
-                            + ": the objective leaves " + Figures.duration(figure.leftFor(wait, objective))
-                            + " for it, but it could take " + Figures.duration(wait.longest()) + " (plausible: "
-                            + wait.plausible() + ")."
-                            + (fault.rto().stream().allMatch(each -> each.range() == null)
-                                    ? " To measure the limit, use --ranges."
-                                    : "");
-                });
+        double limit = Math.max(objective, Objects.requireNonNullElse(fault.objective().within(), 0.0));
+        return figure.waits().stream()
+                .map(each -> RecoverySteps.of(result).timer(each.setting()).orElse(null))
+                .filter(each -> each != null && each.high() != null && each.high() > limit)
+                .findFirst()
+                .map(timer -> "The plausible range of " + timer.setting() + " exceeds the RTO objective" + of(result, fault)
+                        + " (" + Figures.duration(objective) + ")."
+                        + (fault.rto().stream().allMatch(each -> each.range() == null)
+                                ? " To measure its effect, use --ranges."
+                                : ""));
     }
 
     private static Optional<String> measuredLimit(RunResult result, FaultResult fault) {

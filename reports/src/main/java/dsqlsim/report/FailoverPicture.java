@@ -1,6 +1,5 @@
 package dsqlsim.report;
 
-import dsqlsim.report.FailoverSteps.FailoverStep;
 import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.Timeline.SystemMap.PlacedRegion;
 import dsqlsim.report.TopologyPicture.ClientArrow;
@@ -152,9 +151,7 @@ final class FailoverPicture {
                             ? ""
                             : "<ul class=\"marks\"><li>An arrow leads from the region of a workload's clients to the endpoint that they use.</li></ul>");
         }
-        List<List<FailoverStep>> rows =
-                FailoverSteps.of(result, fault, scenes.get(2).moment.at());
-        html.append(sequence(rows.get(0), true)).append(consequence()).append(sequence(rows.get(1), false));
+        html.append(consequence());
         return html.length() == 0 ? "" : "<div class=\"failover\">" + html + "</div>";
     }
 
@@ -183,23 +180,6 @@ final class FailoverPicture {
             }
         }
         return arrows.values().stream().limit(ROUTES_SHOWN).toList();
-    }
-
-    private String sequence(List<FailoverStep> steps, boolean sinceFault) {
-        StringBuilder html = new StringBuilder();
-        for (FailoverStep each : steps) {
-            String time = sinceFault && each.at() > fault.at()
-                    ? "+" + Figures.duration(each.at() - fault.at())
-                    : "at " + Figures.instant(Math.round(each.at() * 10) / 10.0);
-            html.append("<li class=\"" + each.tone().style() + "\"><b>" + time + "</b> "
-                    + unbroken(Svg.escaped(each.text())) + "</li>");
-        }
-        return steps.size() < 2 ? "" : "<ol class=\"sequence\">" + html + "</ol>";
-    }
-
-    /** Keeps the name of a region or zone on one line. */
-    private static String unbroken(String markup) {
-        return markup.replaceAll("\\b[a-z]{2}-[a-z]{4,9}-[0-9][a-z]?\\b", "<span>$0</span>");
     }
 
     /** Explains slower commits if an eviction has left only one region and the witness; empty otherwise. */

@@ -5,6 +5,7 @@ import dsqlsim.report.FaultDetail.FailingLoad;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
+import dsqlsim.report.internal.AssumedWaits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,15 +14,6 @@ import java.util.Optional;
 
 /** The outcome of a run in a few sentences: downtime, data loss and safety violations. */
 public final class Gist {
-    /** Beside an outage, a slowdown is reported only if the p95 latency reaches this. */
-    private static final double SLOW_SECONDS = 0.9;
-
-    /** Without an outage, an abort rate from this share on is part of the outcome. */
-    private static final double NOTABLE_ABORT_RATE = 0.01;
-
-    /** A smaller slowdown is not reported. */
-    private static final double SLOWDOWN_MIN = 1.5;
-
     /** An outage that outlasts the creation of a cluster by this much has another cause. */
     private static final double RECONNECT_SECONDS = 10;
 
@@ -46,7 +38,7 @@ public final class Gist {
                     + OutageWithoutFault.sentence(result)
                     + untested
                     + overwrittenWithoutFault(result, true)
-                    + violation(result);
+                    + SafetyWords.violations(result);
         }
         String outcome = result.faults().isEmpty() ? withoutFaults(result) : outage(result);
         return normalOperation(result)
@@ -54,7 +46,7 @@ public final class Gist {
                 + outcome
                 + ScalingReport.catchUp(result)
                 + loss(result)
-                + violation(result)
+                + SafetyWords.violations(result)
                 + RunCaveats.of(result)
                 + VerdictDoubt.sentence(result);
     }
@@ -153,18 +145,6 @@ public final class Gist {
         return List.of(text.split("(?<=\\.) (?=[A-Z0-9])"));
     }
 
-    /** The first safety violation, whether or not the scenario expected it. */
-    private static String violation(RunResult result) {
-        return result.safety().stream()
-                .filter(check -> check.verdict() == SafetyVerdict.VIOLATED)
-                .findFirst()
-                .map(check -> " "
-                        + (check.effect() == null
-                                ? "The safety check " + check.check() + " was violated."
-                                : check.effect()))
-                .orElse("");
-    }
-
     private static String withoutFaults(RunResult result) {
         long offered = RunFigures.sum(result, each -> each.transactions().offered());
         if (offered == 0) {
@@ -184,7 +164,9 @@ public final class Gist {
                         ? ""
                         : ", and " + Figures.share((double) aborted / (aborted + committed), aborted + committed)
                                 + " of attempts aborted")
-                + FigureOverRuns.firstRun(result) + "." + unfinished + " No fault was injected.";
+                + FigureOverRuns.firstRun(result) + "."
+                + (late(result) == 0 ? "" : " " + Figures.count(late(result)) + were(late(result)) + " late.")
+                + unfinished + " No fault was injected.";
     }
 
     private static String outage(RunResult result) {
@@ -208,18 +190,8 @@ public final class Gist {
         if (sentences.isEmpty()) {
             String none =
                     normalOperation(result).isEmpty() ? "There was no outage" : "No fault caused a further outage";
-            return degraded(result)
-                            .orElseGet(() -> slowest(result)
-                                    .map(time -> none + ", but " + slowdown(result, time))
-                                    .orElse(none + "."))
-                    + Story.takeover(result)
-                    + aborts(result)
-                    + schemaConflicts(result);
+            return degraded(result).orElse(none + ".") + unserved(result) + pause(result) + schemaConflicts(result);
         }
-        slowest(result)
-                .filter(time -> time.slower().since() >= SLOW_SECONDS
-                        && worst.flatMap(WorstOutage::degraded).isEmpty())
-                .ifPresent(time -> sentences.add("Outside the outage, " + slowdown(result, time)));
         return String.join(" ", sentences);
     }
 
@@ -230,22 +202,36 @@ public final class Gist {
         return several && outage.degraded().isPresent() ? Story.title(outage.fault()) + ": " : "";
     }
 
-    private static String aborts(RunResult result) {
-        Double rate =
-                FigureOverRuns.highest(result, "abort-rate", result.metrics().get("abort-rate"));
-        if (rate == null || rate < NOTABLE_ABORT_RATE) {
-            return "";
-        }
-        SettledState state = StateReport.worst(result);
-        Optional<SettledState.StateChange> change = StateReport.rated(state);
-        if (change.isEmpty() || state.status() != SettledState.SettledStatus.SETTLED) {
-            return " " + Figures.coarseShare(rate) + " of attempts aborted.";
-        }
-        return change.get().abortTrend() == 0
+    /** Returns a space and a sentence on the failed and the late requests. Older files do not count the late ones. */
+    private static String unserved(RunResult result) {
+        long offered = RunFigures.sum(result, each -> each.transactions().offered());
+        long failed = RunFigures.sum(result, each -> each.transactions().gaveUp());
+        long late = late(result);
+        boolean counted = result.workloads().stream().allMatch(each -> each.transactions().late() != null);
+        return offered == 0
                 ? ""
-                : " The abort rate went from "
-                        + StateReport.abortRates(state).orElseThrow().replace("->", "to")
-                        + StateReport.runs(result, state) + ".";
+                : " Of " + Figures.counted(offered, "request") + FigureOverRuns.firstRun(result) + ", "
+                        + (failed == 0 ? "none" : Figures.count(failed)) + " failed"
+                        + (!counted ? "" : late == 0 ? " and none was late" : " and " + Figures.count(late) + were(late) + " late")
+                        + ".";
+    }
+
+    private static long late(RunResult result) {
+        return RunFigures.sum(result, each -> Objects.requireNonNullElse(each.transactions().late(), 0L));
+    }
+
+    private static String were(long count) {
+        return count == 1 ? " was" : " were";
+    }
+
+    /** Returns a space and a sentence on the longest failover; empty without one. Under a light load, a first commit can come late. */
+    private static String pause(RunResult result) {
+        return AssumedWaits.longestFailover(result.failoverGaps())
+                .map(each -> (each.pause() != null || each.gap() < 1
+                                ? " The longest pause of commits for a new leader was "
+                                : " A new leader's first commit came after ")
+                        + Figures.duration(AssumedWaits.length(each)) + FigureOverRuns.firstRun(result) + ".")
+                .orElse("");
     }
 
     /** A schema change causes errors but seldom an outage, so the errors are the outcome. */
@@ -272,23 +258,5 @@ public final class Gist {
                 .max(Comparator.comparingDouble(WorstOutage::seconds))
                 .map(each -> each.sentence() + " This is within the tolerated share and does not count as an outage"
                         + FigureOverRuns.firstRun(result) + ".");
-    }
-
-    /** The operation with the highest p95 latency among those that a fault slowed down. */
-    private static Optional<RecoveryTime> slowest(RunResult result) {
-        List<RecoveryTime> times = new ArrayList<>();
-        result.faults()
-                .forEach(fault -> times.addAll(fault.workloadRto().isEmpty() ? fault.rto() : fault.workloadRto()));
-        return times.stream()
-                .filter(time -> time.slower().since() != null
-                        && time.slower().before() != null
-                        && time.slower().since() >= SLOWDOWN_MIN * time.slower().before())
-                .max(Comparator.comparingDouble(time -> time.slower().since()));
-    }
-
-    private static String slowdown(RunResult result, RecoveryTime time) {
-        return "p95 latency of " + Story.plural(time.operation()) + " in " + time.region() + " rose from "
-                + Figures.duration(time.slower().before()) + " to "
-                + Figures.duration(time.slower().since()) + FigureOverRuns.firstRun(result) + ".";
     }
 }

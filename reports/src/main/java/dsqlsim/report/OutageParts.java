@@ -5,6 +5,7 @@ import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The parts of a recovery time, as text and as a bar. */
@@ -32,6 +33,14 @@ public final class OutageParts {
                 .entrySet().stream()
                         .map(part -> label(part.getKey(), time) + " " + Figures.duration(part.getValue()))
                         .collect(Collectors.joining(" + "));
+    }
+
+    /** Returns the longest phase, such as {@code detection, 2.9 s of 3.7 s}; empty if the phases are not known. */
+    static Optional<String> longest(RecoveryTime time) {
+        return Outages.parts(time).entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(each -> label(each.getKey(), time) + ", " + Figures.duration(each.getValue()) + " of "
+                        + Figures.duration(total(time)) + (time.seconds() == null ? " so far" : ""));
     }
 
     /** Returns the phases of an outage that did not end; none for any other. */

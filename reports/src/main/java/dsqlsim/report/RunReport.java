@@ -5,6 +5,8 @@ import static dsqlsim.report.ComposedReport.Importance.FULL;
 
 import dsqlsim.report.ComposedReport.CommandToRepeat;
 import dsqlsim.report.ComposedReport.KeyFigures;
+import dsqlsim.report.ComposedReport.Importance;
+import dsqlsim.report.ComposedReport.Phrase;
 import dsqlsim.report.ComposedReport.Points;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportHead;
@@ -63,6 +65,7 @@ public final class RunReport {
                 List.of(
                         new Section("inputs", "System and load", SummaryScreen.blocks(report.summary.inputs())),
                         report.answer(requirements),
+                        EventTimeline.section(result, report.summary.timeline()),
                         StateReport.of(result, report.summary),
                         new Section("cause", "", report.explanation()),
                         report.errors(),
@@ -84,7 +87,7 @@ public final class RunReport {
         return new Summarizer(result).summary(requirements);
     }
 
-    /** Returns the summary alone. For one fault and one workload, it fits a screen of 40 lines and 100 columns. */
+    /** Returns the summary alone, for the terminal. */
     public static ComposedReport brief(RunResult result, List<Requirement> requirements) {
         RunReport report = new RunReport(result, requirements);
         List<ReportBlock> strip = new ArrayList<>();
@@ -93,7 +96,7 @@ public final class RunReport {
             strip.add(new ReportText(Tone.SOFT, availability.title()));
             strip.addAll(availability.blocks());
         }
-        return new SummaryScreen(result, report.summary, report.replications()).fitted(strip, report.again());
+        return new SummaryScreen(result, report.summary).compose(strip, report.replications(), report.again());
     }
 
     private ReportHead head() {
@@ -118,26 +121,24 @@ public final class RunReport {
             blocks.add(each.isMet() ? name.then(Tone.GOOD, "PASS") : name.then(Tone.BAD, "FAIL"));
             blocks.add(evidence(each.unmet()));
         }
-        List<ReportText> explanation = explanation();
-        WorstOutage.explained(result).ifPresent(worst -> {
-            int index = summary.cause().indexOf(Summarizer.phases(worst));
-            if (index >= 0) {
-                explanation.set(index, breakdown(worst));
-            }
-        });
-        explanation.forEach(each -> blocks.add(each.only(FULL)));
+        explanation().forEach(each -> blocks.add(each.only(FULL)));
         return new Section("answer", "", blocks);
     }
 
     private static ReportText breakdown(WorstOutage worst) {
-        return ReportText.drawn(
-                Summarizer.phases(worst),
-                "<span class=\"breakdown\">" + Summarizer.phasesTitle(worst)
-                        + OutageParts.bar(worst.time(), OutageParts.total(worst.time())) + "</span>");
+        String title = (worst.time().seconds() == null ? "Downtime so far" : "RTO breakdown") + worst.run() + ": ";
+        String bar = OutageParts.bar(worst.time(), OutageParts.total(worst.time()));
+        Phrase phases = new Phrase(
+                title + OutageParts.sum(worst.time()) + ".", Tone.PLAIN, "<span class=\"breakdown\">" + title + bar + "</span>");
+        return new ReportText(Importance.FIRST, List.of(new Phrase("Phases", Tone.STRONG, ""), phases));
     }
 
+    /** Returns the summary's statements, with all phases of the outage after its cause. */
     private List<ReportText> explanation() {
         List<ReportText> blocks = new ArrayList<>(SummaryScreen.blocks(summary.explanation()));
+        WorstOutage.explained(result)
+                .filter(worst -> OutageParts.total(worst.time()) > 0 && !worst.fault().kind().equals("delete"))
+                .ifPresent(worst -> blocks.add(summary.cause().size(), breakdown(worst)));
         summary.warnings()
                 .forEach(each -> blocks.add(new ReportText(Tone.UNSURE, SummaryScreen.WARNING).then(Tone.PLAIN, each)));
         return blocks;

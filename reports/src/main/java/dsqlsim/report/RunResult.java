@@ -670,7 +670,8 @@ public record RunResult(
      * @param at seconds
      * @param type such as {@code leader-elected}; {@code fault-injected} and {@code fault-healed} carry the fault's id
      * @param subject what outside of the database it is about: a workload, an endpoint, an alarm, a cluster
-     * @param detail more of it, in words
+     * @param detail more of it, in words; for the event of a random fault or a rolling restart, its target
+     * @param timers the settings that it waited for, whose values are in the timeline's {@code steps}; empty before 0.9.0
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record SystemEvent(
@@ -681,7 +682,18 @@ public record RunResult(
             Long epoch,
             String fault,
             String subject,
-            String detail) {
+            String detail,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> timers) {
+        public SystemEvent {
+            timers = Frozen.list(timers);
+        }
+
+        /** An event without timers. */
+        public SystemEvent(
+                double at, String type, Integer shard, String node, Long epoch, String fault, String subject, String detail) {
+            this(at, type, shard, node, epoch, fault, subject, detail, List.of());
+        }
+
         /** An event inside the database. */
         public SystemEvent(double at, String type, Integer shard, String node, Long epoch, String fault) {
             this(at, type, shard, node, epoch, fault, null, null);

@@ -66,38 +66,19 @@ final class ServiceScope {
                         .anyMatch(each -> load.region().equals(each.crossesFrom())));
     }
 
-    /** Returns a line for each workload whose clients crossed a cut, or moved to another region after a fault. */
-    static List<String> routing(RunResult result) {
+    /** Returns a sentence for each workload whose clients crossed a link that was cut for the database. */
+    static List<String> crossings(RunResult result) {
         List<String> lines = new ArrayList<>();
-        double firstFault =
-                result.faults().stream().mapToDouble(FaultResult::at).reduce(Double.MAX_VALUE, Math::min);
         for (WorkloadResult load : result.workloads()) {
-            List<ClientRoute> routes = routes(result, load);
-            List<String> usual = routes.stream()
-                    .filter(each -> each.from() < firstFault)
-                    .map(ClientRoute::region)
-                    .toList();
-            routes.stream()
+            routes(result, load).stream()
                     .filter(each -> each.crossesFrom() != null)
                     .findFirst()
-                    .or(() -> routes.stream()
-                            .filter(each -> !usual.isEmpty() && !usual.contains(each.region()))
-                            .findFirst())
-                    .ifPresent(each -> lines.add(routing(load, each, FigureOverRuns.firstRun(result))));
+                    .ifPresent(each -> lines.add("Clients of " + load.name() + " still crossed the cut between "
+                            + (each.crossesFrom().equals(load.region())
+                                    ? "regions. To cut them too, use 'between' with 'clients: true'."
+                                    : "zones. To cut them too, set 'application'.")));
         }
         return lines;
-    }
-
-    private static String routing(WorkloadResult load, ClientRoute route, String run) {
-        if (route.crossesFrom() != null && !route.crossesFrom().equals(load.region())) {
-            return "Clients of " + load.name()
-                    + " still crossed the cut between zones. To cut them too, set 'application'.";
-        }
-        return "Clients in " + load.region() + " (workload " + load.name() + ") were served by " + route.region()
-                + " from " + Figures.duration(route.from()) + run
-                + (route.crossesFrom() == null
-                        ? "."
-                        : ", across the cut. To cut them too, use 'between' with 'clients: true'.");
     }
 
     static boolean isOutageOfPlace(FaultResult fault) {

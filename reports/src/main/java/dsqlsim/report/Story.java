@@ -432,17 +432,6 @@ public final class Story {
         return Optional.of("Leader changes: " + gaps.size() + "." + unserved + longest(gaps));
     }
 
-    /** Returns a sentence on the longest failover, for a headline without an outage. It begins with a space, or is empty. */
-    static String takeover(RunResult result) {
-        return AssumedWaits.longestFailover(result.failoverGaps())
-                .map(each -> " A standby took over, and "
-                        + (each.pause() != null || each.gap() < LATER_SECONDS
-                                ? "commits paused for "
-                                : "its first commit came after ")
-                        + Figures.duration(AssumedWaits.length(each)) + FigureOverRuns.firstRun(result) + ".")
-                .orElse("");
-    }
-
     private static String longest(List<FailoverGap> gaps) {
         return gaps.stream()
                 .filter(gap -> gap.gap() != null)

@@ -12,6 +12,7 @@ import dsqlsim.report.internal.StudySummary;
 import dsqlsim.report.internal.Summary;
 import dsqlsim.report.internal.Summary.SummaryLine;
 import dsqlsim.report.internal.Summary.WorkloadStates;
+import dsqlsim.report.internal.TimelineLine;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +34,7 @@ final class Summarizer {
         Ruling ruling = Judge.of(result, requirements);
         List<WorkloadStates> states = StateTable.states(result);
         boolean tested = !result.faults().isEmpty() && !WorstOutage.hadNoEffect(result, result.faults());
+        List<TimelineLine> timeline = EventTimeline.of(result);
         StudySummary runs = result.replications().summary();
         return new Summary(
                 ruling.status(),
@@ -46,9 +48,10 @@ final class Summarizer {
                 measures(requirements),
                 states,
                 StateTable.of(result, states, false),
+                timeline,
                 WorstOutage.explained(result).map(this::cause).orElse(List.of()),
-                findings(states),
-                assumed(),
+                findings(),
+                assumed(timeline),
                 result.warnings().stream().filter(each -> !isAssumption(each)).toList(),
                 RunCaveats.unjudged(result));
     }
@@ -210,89 +213,36 @@ final class Summarizer {
         return new Headline(label, term, value, note, status.tone(), "", status);
     }
 
-    /** Names one of several faults at the start of a line. */
-    private String occasion(FaultResult fault) {
-        return Story.capitalized(PeriodTitle.described(fault)) + ": ";
-    }
-
     private List<String> cause(WorstOutage outage) {
         if (outage.fault().kind().equals("delete")) {
             return List.of("The scenario deletes the cluster.");
         }
-        List<String> lines = new ArrayList<>();
+        List<String> sentences = new ArrayList<>();
         if (outage.cause().isPresent()) {
             boolean assumed = AssumedParameters.namesWait(result, outage.time());
             OutageCause cause =
                     assumed ? OutageCause.withoutSetting(result, outage.time()) : OutageCause.of(result, outage.time());
-            lines.add((hasSeveralFaults() ? occasion(outage.fault()) + cause.clause() : cause.title())
-                    + (assumed ? PoolNotes.refusals(result, outage.time()) : "") + "."
-                    + (WorstOutage.missesRto(outage.fault()) ? " To test remedies, run 'dsqlsim assess'." : ""));
+            sentences.add((hasSeveralFaults()
+                            ? Story.capitalized(PeriodTitle.described(outage.fault())) + ": " + cause.clause()
+                            : cause.title())
+                    + (assumed ? PoolNotes.refusals(result, outage.time()) : "") + ".");
         }
-        if (!OutageParts.sum(outage.time()).isEmpty()) {
-            lines.add(phases(outage));
+        OutageParts.longest(outage.time()).ifPresent(each -> sentences.add("Longest phase" + outage.run() + ": " + each + "."));
+        if (outage.cause().isPresent() && WorstOutage.missesRto(outage.fault())) {
+            sentences.add("To test remedies, run 'dsqlsim assess'.");
         }
-        outage.pending().ifPresent(lines::add);
-        return lines;
+        return sentences.isEmpty() ? List.of() : List.of(String.join(" ", sentences));
     }
 
-    static String phasesTitle(WorstOutage outage) {
-        return (outage.time().seconds() == null ? "Downtime so far" : "RTO breakdown") + outage.run() + ": ";
-    }
-
-    static String phases(WorstOutage outage) {
-        return phasesTitle(outage) + OutageParts.sum(outage.time()) + ".";
-    }
-
-    private List<SummaryLine> findings(List<WorkloadStates> states) {
+    private List<SummaryLine> findings() {
         List<SummaryLine> lines = new ArrayList<>();
         String end = FigureOverRuns.firstRun(result) + ".";
-        Story.violations(result)
-                .forEach(check -> check.evidence().stream()
-                        .limit(1)
-                        .forEach(each -> add(lines, "Safety", check.check() + ": " + each)));
+        add(lines, "Safety", SafetyWords.kept(result));
         if (!Story.incidents(result).isEmpty()) {
             add(lines, "Safety", "Anomalies without a client error: " + Story.incidents(result) + end);
         }
         MistakeStory.of(result).forEach(each -> add(lines, "Restore", each));
         ServiceScope.of(result).forEach(each -> add(lines, "Recovery", each));
-        if (result.workloads().size() > 1
-                && result.faults().stream()
-                        .anyMatch(each -> each.downtime().seconds() > 0
-                                && !each.workloadRto().isEmpty())) {
-            add(
-                    lines,
-                    "Downtime",
-                    String.join(
-                                    "; ",
-                                    result.workloads().stream()
-                                            .map(this::downtimeOf)
-                                            .toList())
-                            + end);
-        }
-        ServiceScope.routing(result).forEach(each -> add(lines, "Routing", each));
-        for (FaultResult fault : result.faults()) {
-            String cost = FaultCost.of(result, fault, states);
-            add(
-                    lines,
-                    "Impact",
-                    cost.isEmpty()
-                            ? ""
-                            : hasSeveralFaults()
-                                    ? occasion(fault) + Character.toLowerCase(cost.charAt(0)) + cost.substring(1)
-                                    : cost);
-        }
-        evictions().forEach((region, state) -> add(lines, "Eviction", region + state + end));
-        SuspectedPart.degraded(result).stream()
-                .filter(each -> each.removed != null)
-                .limit(1)
-                .forEach(each -> add(
-                        lines,
-                        "Degraded",
-                        each.name
-                                + (each.isDrained()
-                                        ? " was drained" + at(each.removed)
-                                        : " was evicted for its poor health")
-                                + end));
         lines.addAll(ContentionReport.findings(result));
         List<String> errors = ErrorTable.errors(result).stream()
                 .filter(each -> each.transactions() > 0)
@@ -307,50 +257,9 @@ final class Summarizer {
         return lines;
     }
 
-    /** Returns the name of a workload with its longest RTO. */
-    private String downtimeOf(WorkloadResult workload) {
-        List<Extent> all = new ArrayList<>();
-        for (FaultResult fault : result.faults()) {
-            List<Extent> own = fault.workloadRto().stream()
-                    .filter(each -> workload.name().equals(each.workload()))
-                    .map(each -> FigureOverRuns.extent(fault, each))
-                    .toList();
-            all.addAll(own.isEmpty() && WorstOutage.isUnknown(fault) ? List.of(Extent.of(0, false)) : own);
-        }
-        // A few requests can all fail without proving an outage.
-        boolean failed = workload.periods().stream()
-                .anyMatch(each -> Double.valueOf(0).equals(each.figures().served()));
-        return workload.name() + ": "
-                + all.stream()
-                        .reduce(Extent::worse)
-                        .filter(each -> each.seconds() > 0 || !failed)
-                        .map(Extent::text)
-                        .orElse("unknown");
-    }
-
-    /** Returns the last eviction of each region. A repair is complete only when the evicted regions are back. */
-    private Map<String, String> evictions() {
-        Map<String, String> regions = new LinkedHashMap<>();
-        String open = ", and was still evicted when the run ended";
-        for (RunResult.SystemEvent event : result.events()) {
-            if (event.type().equals(EventTypes.READMITTED)) {
-                regions.computeIfPresent(
-                        TopologyMoment.region(event),
-                        (region, text) -> text.replace(open, ", and was readmitted" + at(event)));
-            } else if (event.type().equals(EventTypes.EVICTION_DECIDED)) {
-                regions.put(TopologyMoment.region(event), " was evicted" + at(event) + open);
-            }
-        }
-        return regions;
-    }
-
-    private static String at(RunResult.SystemEvent event) {
-        return " at " + Figures.duration(event.at());
-    }
-
-    private List<String> assumed() {
-        List<String> lines = new ArrayList<>();
-        lines.addAll(AssumedParameters.lines(result));
+    private List<String> assumed(List<TimelineLine> timeline) {
+        List<String> lines = new ArrayList<>(AssumedParameters.lines(result, timeline));
+        lines.addAll(ServiceScope.crossings(result));
         if (ServiceScope.coversOnlyDatabase(result)) {
             lines.add("Application servers are assumed to survive. Set 'application' to model them.");
         }

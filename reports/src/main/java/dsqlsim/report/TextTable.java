@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 final class TextTable {
     private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");
     private static final Pattern WHOLE = Pattern.compile("(\u001b\\[[0-9;]*m)([^\u001b]*)(\u001b\\[0m)");
+    /** A cell can wrap where a line can, but within square brackets only after a semicolon. */
+    private static final Pattern GAP = Pattern.compile("(?<=;) |(?![^\\[]*\\])" + Screen.GAP.pattern());
     /** Less room than this is not worth a column of text. */
     private static final int NARROWEST = 20;
 
@@ -110,7 +112,7 @@ final class TextTable {
         }
         List<String> lines = new ArrayList<>();
         String line = "";
-        for (String word : keepUnits ? Screen.GAP.split(cell, -1) : cell.split(" ", -1)) {
+        for (String word : keepUnits ? GAP.split(cell, -1) : cell.split(" ", -1)) {
             if (!line.isEmpty() && width(line) + 1 + width(word) > width) {
                 lines.add(line);
                 line = word;

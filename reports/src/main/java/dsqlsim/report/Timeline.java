@@ -3,6 +3,7 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dsqlsim.report.internal.ClientRoute;
+import dsqlsim.report.internal.RecoverySteps;
 import java.util.List;
 
 /**
@@ -12,17 +13,24 @@ import java.util.List;
  * @param from start of the first bucket in seconds
  * @param heatmaps how latencies were spread over time, one for each workload
  * @param topology where everything is; null in files of older versions
+ * @param steps the timers and the pending steps of recoveries; null for a drill, and before 0.9.0. The type is not API.
  */
 public record Timeline(
         @JsonProperty(required = true) double bucket,
         @JsonProperty(required = true) double from,
         @JsonProperty(required = true) List<Series> series,
         List<Heatmap> heatmaps,
-        @JsonInclude(JsonInclude.Include.NON_NULL) SystemMap topology) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) SystemMap topology,
+        @JsonInclude(JsonInclude.Include.NON_NULL) RecoverySteps steps) {
 
     public Timeline {
         series = Frozen.list(series);
         heatmaps = Frozen.list(heatmaps);
+    }
+
+    /** Creates a timeline without the steps of recoveries. */
+    public Timeline(double bucket, double from, List<Series> series, List<Heatmap> heatmaps, SystemMap topology) {
+        this(bucket, from, series, heatmaps, topology, null);
     }
 
     /** Series and nothing else. */
@@ -32,7 +40,7 @@ public record Timeline(
 
     /** The same, with the places. */
     public Timeline with(SystemMap places) {
-        return new Timeline(bucket, from, series, heatmaps, places);
+        return new Timeline(bucket, from, series, heatmaps, places, steps);
     }
 
     /**

@@ -30,17 +30,16 @@ final class VerdictDoubt {
         boolean certain = missed.stream()
                 .anyMatch(each -> each.objective().rpoVerdict() == Verdict.MISSED || otherVerdicts(each) == 0);
         for (FaultResult fault : missed.isEmpty() ? result.faults() : missed) {
-            long others = otherVerdicts(fault);
-            if (others > 0 && !certain) {
-                return " This run was " + (missed.isEmpty() ? "lucky" : "unlucky") + ": about " + others + " in " + RUNS
-                        + " would " + (missed.isEmpty() ? "miss" : "meet") + " the RTO"
+            if (otherVerdicts(fault) > 0 && !certain) {
+                return " This run may have been " + (missed.isEmpty() ? "lucky" : "unlucky")
+                        + ": its recovery timers are random, and their spread includes the RTO objective"
                         + (result.faults().stream()
                                                 .filter(each -> each.objective() != null)
                                                 .count()
                                         > 1
                                 ? " of " + fault.id()
                                 : "")
-                        + ", because recovery times vary. Check with --repeat " + RUNS + ".";
+                        + ". Check with --repeat " + RUNS + ".";
             }
         }
         return "";

@@ -51,24 +51,10 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
                 .or(() -> known);
     }
 
-    /** Returns what was still to come when the run ended during this outage; empty if the outage ended, or if that is not known. */
-    Optional<String> pending() {
-        if (OutageParts.soFar(time).isEmpty()
-                || !fault.rto().contains(time)
-                || result.run().measured() != null) {
-            return Optional.empty();
-        }
-        List<String> clauses = fault.findings().questions().pending().stream()
-                .limit(2)
-                .map(PendingChange::clause)
-                .toList();
-        if (clauses.isEmpty()) {
-            return RecoveryPhase.lastsWithFault(
-                            OutageCause.of(result, time).phase().id())
-                    ? Optional.of("No recovery step is pending.")
-                    : Optional.empty();
-        }
-        return Optional.of("Pending: " + String.join("; ", clauses) + ".");
+    /** Returns true if this outage was open when the run ended, in a phase that only the end of a fault can end. */
+    boolean waitsForRepair() {
+        return !OutageParts.soFar(time).isEmpty()
+                && RecoveryPhase.lastsWithFault(OutageCause.of(result, time).phase().id());
     }
 
     /** True if a fault's RTO is unknown, and one of its outages had lasted longer than this one when the run ended. */
@@ -305,7 +291,7 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
         String what = degraded()
                 .map(each -> time.recovered() ? each.sentence(Extent.of(seconds, true)) : each.sentence())
                 .orElseGet(() -> Story.capitalized(subject()) + " " + course() + "." + queue());
-        return what + hung() + shared();
+        return what + shared();
     }
 
     private String course() {
@@ -348,13 +334,6 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
                 && RunFigures.sum(result, each -> each.transactions().gaveUp()) == 0;
         double failed = onlyQueued ? 0 : downtime().failed() / downtime().unserved();
         return failed >= MOSTLY ? "failed" : failed <= 1 - MOSTLY ? "stalled" : "failed or stalled";
-    }
-
-    private String hung() {
-        Downtime downtime = downtime();
-        return downtime == null || downtime.hungClients() == 0
-                ? ""
-                : " " + downtime.hungClients() + " of " + Figures.counted(downtime.clients(), "client") + " hung.";
     }
 
     private String shared() {

@@ -17,7 +17,8 @@
  *       {@code OutageEvidence}, {@code OpenQuestions}, {@code RpoExposure}, {@code MistakeResult}, {@code SettledState},
  *       {@code ParameterWait}, {@code WaitMargin}.
  *   <li>Summary: {@code Summarizer}, {@code SummaryScreen}, {@code Gist}, {@code RunCaveats}, {@code VerdictDoubt},
- *       {@code AssumedParameters}, {@code ServiceScope}, {@code FaultCost}, {@code PeriodTitle}.
+ *       {@code AssumedParameters}, {@code ServiceScope}, {@code PeriodTitle}, {@code SafetyWords}, {@code EventTimeline},
+ *       {@code MeasuredEvents}, {@code TimelineEntry}.
  *       The values are in {@code Summary}, in {@code internal}.
  *   <li>Report: {@code RunReport}, {@code FaultReport}, {@code WorkloadReport}, {@code ContentionReport}, {@code ScalingReport},
  *       {@code IntervalTable},
@@ -25,7 +26,7 @@
  *       {@code OutageParts}, {@code MistakeStory}, {@code ServiceRecovery}, {@code SuspectedPart}, {@code VerdictWords}.
  *   <li>Page: {@code HtmlReport}, {@code PageChapters}, {@code ChartData}, {@code CoarseTimeline}, {@code Availability}, {@code TimeAway},
  *       {@code StateLane}.
- *   <li>Pictures: {@code FailoverPicture}, {@code FailoverSteps}, {@code TopologyPicture}, {@code TopologyMoment}, {@code TimelinePicture},
+ *   <li>Pictures: {@code FailoverPicture}, {@code TopologyPicture}, {@code TopologyMoment}, {@code TimelinePicture},
  *       {@code ReplicationStrip}, {@code SpaceTimePicture}, {@code MermaidSequence}, {@code AnswerPicture}.
  * </ul>
  *

@@ -128,6 +128,12 @@ public final class FaultSchedule {
             healing = choose(system).moved(places).begin(system);
         }
 
+        /** Returns the target of an injection that has begun. For a random fault, the text starts with the kind. */
+        public String target(Action ofFault) {
+            return (ofFault instanceof RandomFaults ? RandomFaults.RandomKinds.nameOf(chosen) + ", " : "")
+                    + chosen.moved(places).describe();
+        }
+
         private Action choose(RunningSystem system) {
             if (chosen == null) {
                 chosen = targeting.choose(system, places);

@@ -8,7 +8,10 @@ import dsqlsim.fault.FaultSchedule.Occurrence;
 import dsqlsim.fault.Faults;
 import dsqlsim.fault.MaintenanceAction;
 import dsqlsim.fault.Operate;
+import dsqlsim.fault.Action;
+import dsqlsim.fault.RandomFaults;
 import dsqlsim.fault.Roles;
+import dsqlsim.fault.RollingRestart;
 import dsqlsim.fault.RunningSystem;
 import dsqlsim.fault.SchemaChange;
 import dsqlsim.fault.Target;
@@ -48,6 +51,9 @@ final class FaultTimeline {
     private final PriorityQueue<Long> changes = new PriorityQueue<>();
 
     private final List<Occurrence> active = new ArrayList<>();
+
+    /** The injections that have begun, of the faults that choose a target for each. */
+    final List<Occurrence> targeted = new ArrayList<>();
 
     /** Maps the places of faults to those of the simulated nodes; null until the database moves to another region. */
     private UnaryOperator<Target> places;
@@ -163,6 +169,10 @@ final class FaultTimeline {
             each.begin(system);
         } else {
             each.begin(system, places);
+        }
+        Action stated = scenario.faults().get(each.fault).action();
+        if (stated instanceof RandomFaults || stated instanceof RollingRestart) {
+            targeted.add(each);
         }
         aimed[each.fault] |= system.aimed();
         hit[each.fault] |= system.hit();

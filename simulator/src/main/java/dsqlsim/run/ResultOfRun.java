@@ -131,7 +131,7 @@ final class ResultOfRun implements Names {
                 workloads,
                 measures::value,
                 () -> builder.withSettledStates(faults, this::pool),
-                () -> RunResult.builder()
+                () -> new EventTimers(of).addTo(pending, RunResult.builder()
                         .scenario(source())
                         .run(summary())
                         .verdict(verdict)
@@ -155,7 +155,7 @@ final class ResultOfRun implements Names {
                         .warnings(warnings(faults, measures))
                         .contention(builder.contention())
                         .scaling(builder.scaling())
-                        .build());
+                        .build()));
         trial.quotas = of.world.quotas();
         return trial;
     }

@@ -110,12 +110,16 @@ public record AssumedWaits(double seconds, String subject, List<ParameterWait> w
                 .toList();
     }
 
+    /** Returns true for a model parameter that no source gives, and that the user did not set. */
+    public static boolean isAssumed(RunResult result, String setting) {
+        return result.assumptions().stream()
+                .filter(each -> each.id().equals(setting))
+                .anyMatch(each -> each.assumed() || (each.confidence().equals("inferred") && !each.overridden()));
+    }
+
     private static List<ParameterWait> assumed(RunResult result, List<ParameterWait> waits) {
         return waits.stream()
-                .filter(wait -> result.assumptions().stream()
-                        .filter(each -> each.id().equals(wait.setting()))
-                        .anyMatch(
-                                each -> each.assumed() || (each.confidence().equals("inferred") && !each.overridden())))
+                .filter(wait -> isAssumed(result, wait.setting()))
                 .sorted(Comparator.comparingDouble(each -> each.slack() - each.seconds()))
                 .toList();
     }

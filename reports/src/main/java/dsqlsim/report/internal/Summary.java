@@ -1,6 +1,7 @@
 package dsqlsim.report.internal;
 
 import dsqlsim.report.Extent;
+import dsqlsim.report.Figures;
 import dsqlsim.report.Headline;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.ReportTable;
@@ -21,7 +22,8 @@ import java.util.List;
  * @param cost dollars a month; null if unknown
  * @param measures RTO, RPO, safety checks, failed transactions and expectations
  * @param stateTable the {@code states}, with a column for each period
- * @param cause sentences on the cause of the longest outage, its phases and the pending steps
+ * @param timeline what happened, in order; with replications, in the first run
+ * @param cause the cause of the longest outage with its longest phase, as one statement; empty without an outage
  * @param findings other facts that can change a decision, such as hot rows
  * @param unjudged the sentences of the headline on general limits that were exceeded but not judged; empty without any
  */
@@ -37,6 +39,7 @@ public record Summary(
         List<Headline> measures,
         List<WorkloadStates> states,
         ReportTable stateTable,
+        List<TimelineLine> timeline,
         List<String> cause,
         List<SummaryLine> findings,
         List<String> assumed,
@@ -62,9 +65,10 @@ public record Summary(
         return lines;
     }
 
-    /** Returns the headline, the explanation and the warnings as lines of plain text. */
+    /** Returns the headline, the timeline, the explanation and the warnings as lines of plain text. */
     public String text() {
         List<String> lines = new ArrayList<>(List.of(headline));
+        timeline.forEach(each -> lines.add("At " + Figures.moment(each.at()) + ": " + each.text()));
         if (!cause.isEmpty()) {
             lines.add("Cause: " + String.join(" ", cause));
         }

@@ -66,6 +66,11 @@ public final class TimerLog {
         return nanos;
     }
 
+    /** Returns all timers, in the order of their start. */
+    public List<StartedTimer> started() {
+        return started;
+    }
+
     /** Returns the timers of some settings that were due in an interval, the longest first. Only the last one of each setting counts. */
     public List<StartedTimer> dueIn(long fromNanos, long toNanos, Predicate<String> ids) {
         Map<String, StartedTimer> last = new LinkedHashMap<>();
@@ -90,6 +95,11 @@ public final class TimerLog {
         if (!repeated && own.size() < KEPT_MAX) {
             own.add(new StepWait(setting, step, shard, fromNanos, toNanos));
         }
+    }
+
+    /** Returns the waits for one setting, in the order in which they were logged. */
+    public List<StepWait> waitsFor(String setting) {
+        return waits.getOrDefault(setting, List.of());
     }
 
     /** Returns the waits that overlap an interval, the longest overlap first. */

@@ -3,15 +3,20 @@ package dsqlsim.measure.internal.counts;
 import dsqlsim.event.EventTypes;
 import dsqlsim.txn.Observer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The events of a run that are worth a line: leaders lost and elected, regions evicted, clients moved, alarms raised, faults
  * injected and healed.
  */
 public final class NotedEvents implements Observer {
-    /** The first so many are kept, and the steps of restores, which come late in long runs. The rest are counted. */
+    /** All events are kept up to this number. */
     public static final int KEPT_MAX = 10_000;
+
+    /** Each type keeps at least this many, so that a frequent type displaces no other. The remaining events are only counted. */
+    private static final int KEPT_OF_TYPE = 1_000;
 
     /**
      * One of them.
@@ -24,6 +29,7 @@ public final class NotedEvents implements Observer {
             long at, String type, int node, int shard, long epoch, int fault, String subject, String detail) {}
 
     private final List<Mark> marks = new ArrayList<>();
+    private final Map<String, Long> countByType = new HashMap<>(); // Looked up, never iterated.
     private long dropped;
 
     public List<Mark> all() {
@@ -55,7 +61,7 @@ public final class NotedEvents implements Observer {
     }
 
     private void add(Mark mark) {
-        if (marks.size() < KEPT_MAX || OutageMarks.RESTORE_STEPS.contains(mark.type())) {
+        if (countByType.merge(mark.type(), 1L, Long::sum) <= KEPT_OF_TYPE || marks.size() < KEPT_MAX) {
             marks.add(mark);
         } else {
             dropped++;
