@@ -7,10 +7,10 @@ import dsqlsim.report.internal.RecoverySteps;
 import dsqlsim.report.internal.TimelineLine;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
-import java.util.Objects;
-import java.util.Set;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Names the unpublished parameters that a run waited for, with their plausible ranges. */
 final class AssumedParameters {
@@ -30,7 +30,9 @@ final class AssumedParameters {
         settings.removeIf(each -> !AssumedWaits.isAssumed(result, each));
         List<String> sentences = new ArrayList<>();
         if (!settings.isEmpty()) {
-            sentences.add("Not published: " + Story.listed(settings.stream().map(each -> ranged(result, each)).toList()) + ".");
+            sentences.add("Not published: "
+                    + Story.listed(
+                            settings.stream().map(each -> ranged(result, each)).toList()) + ".");
         }
         List<FaultResult> faults = new ArrayList<>(result.faults());
         WorstOutage.explained(result).ifPresent(each -> faults.add(0, each.fault()));
@@ -78,7 +80,8 @@ final class AssumedParameters {
     static Optional<String> first(RunResult result, AssumedWaits figure) {
         return mentioned(figure).stream()
                 .findFirst()
-                .map(each -> value(result, each.setting()) + " is assumed, not published (" + effect(figure, each) + ").");
+                .map(each ->
+                        value(result, each.setting()) + " is assumed, not published (" + effect(figure, each) + ").");
     }
 
     /** Returns true if the summary's assumptions name the setting that an outage waited for. */
@@ -137,16 +140,18 @@ final class AssumedParameters {
                 .orElseGet(() -> AssumedWaits.of(result, fault));
         double objective = fault.objective().rto();
         // A pause within the latency margin is no outage, however small the objective is.
-        double limit = Math.max(objective, Objects.requireNonNullElse(fault.objective().within(), 0.0));
+        double limit =
+                Math.max(objective, Objects.requireNonNullElse(fault.objective().within(), 0.0));
         return figure.waits().stream()
                 .map(each -> RecoverySteps.of(result).timer(each.setting()).orElse(null))
                 .filter(each -> each != null && each.high() != null && each.high() > limit)
                 .findFirst()
-                .map(timer -> "The plausible range of " + timer.setting() + " exceeds the RTO objective" + of(result, fault)
-                        + " (" + Figures.duration(objective) + ")."
-                        + (fault.rto().stream().allMatch(each -> each.range() == null)
-                                ? " To measure its effect, use --ranges."
-                                : ""));
+                .map(timer ->
+                        "The plausible range of " + timer.setting() + " exceeds the RTO objective" + of(result, fault)
+                                + " (" + Figures.duration(objective) + ")."
+                                + (fault.rto().stream().allMatch(each -> each.range() == null)
+                                        ? " To measure its effect, use --ranges."
+                                        : ""));
     }
 
     private static Optional<String> measuredLimit(RunResult result, FaultResult fault) {

@@ -57,7 +57,12 @@ final class EventTimeline {
             table.figure("Elapsed", each -> each.since() == null ? "" : "+" + Figures.duration(each.since()));
         }
         String title = "What happened" + FigureOverRuns.firstRun(result);
-        return new Section(SECTION, title, "", List.of(table.prose("Event", TimelineLine::text, TimelineLine::tone).table(title)));
+        return new Section(
+                SECTION,
+                title,
+                "",
+                List.of(table.prose("Event", TimelineLine::text, TimelineLine::tone)
+                        .table(title)));
     }
 
     /** Returns a time of the run, to a tenth of a second. */
@@ -80,7 +85,8 @@ final class EventTimeline {
             } else if (event.fault() != null) {
                 fault(event).ifPresent(entries::add);
             } else {
-                entries.add(new TimelineEntry(event.at(), event.type(), EventPhrases.of(event), Tone.PLAIN, event.timers(), 1));
+                entries.add(new TimelineEntry(
+                        event.at(), event.type(), EventPhrases.of(event), Tone.PLAIN, event.timers(), 1));
             }
         }
         addElections(entries, elections);
@@ -109,7 +115,10 @@ final class EventTimeline {
         if (target != null) {
             return fault.id() + (begins || fault.windows().size() <= SAME_MAX ? " (" + target + ")" : "");
         }
-        boolean unique = result.faults().stream().filter(each -> each.kind().equals(fault.kind())).count() == 1;
+        boolean unique = result.faults().stream()
+                        .filter(each -> each.kind().equals(fault.kind()))
+                        .count()
+                == 1;
         return !begins && unique ? PeriodTitle.noun(fault) : PeriodTitle.described(fault);
     }
 
@@ -129,7 +138,8 @@ final class EventTimeline {
         }
         String text = shards.size() == 1 ? EventPhrases.of(last) : shards.size() + " shards elect leaders";
         if (pause > 0) {
-            text += "; commits resume after a pause of " + (shards.size() == 1 ? "" : "up to ") + Figures.duration(pause);
+            text += "; commits resume after a pause of " + (shards.size() == 1 ? "" : "up to ")
+                    + Figures.duration(pause);
         }
         entries.add(new TimelineEntry(last.at(), last.type(), text, Tone.PLAIN, List.copyOf(timers), elections.size()));
         elections.clear();
@@ -138,7 +148,8 @@ final class EventTimeline {
     /** Returns the pause that an election ended; 0 if it is not known, or if it is part of an outage, which has its own figure. */
     private double pause(SystemEvent election) {
         return result.failoverGaps().stream()
-                .filter(each -> Objects.equals(each.shard(), election.shard()) && each.pause() != null && each.gap() != null)
+                .filter(each ->
+                        Objects.equals(each.shard(), election.shard()) && each.pause() != null && each.gap() != null)
                 .filter(each -> each.at() <= election.at() && election.at() <= each.at() + each.gap())
                 .filter(each -> !MeasuredEvents.isInOutage(result, each.at() + each.pause() / 2))
                 .mapToDouble(FailoverGap::pause)
@@ -154,14 +165,26 @@ final class EventTimeline {
         Double origin = null;
         for (TimelineEntry each : folded(same, TimelineEntry::kind, SIMILAR_MAX, SIMILAR_MAX - 1)) {
             for (; next < entries.size() && entries.get(next).at() <= each.at(); next++) {
-                origin = entries.get(next).tone() == Tone.BAD ? (Double) entries.get(next).at() : origin;
+                origin = entries.get(next).tone() == Tone.BAD
+                        ? (Double) entries.get(next).at()
+                        : origin;
             }
             List<String> timers = each.timers().stream().filter(named::add).toList();
-            boolean elapsed = origin != null && origin < each.at() && each.at() < result.run().simulated();
+            boolean elapsed = origin != null
+                    && origin < each.at()
+                    && each.at() < result.run().simulated();
             lines.add(new TimelineLine(
                     each.at(),
                     elapsed ? (Double) (each.at() - origin) : null,
-                    each.text() + (timers.isEmpty() ? "" : " [" + String.join("; ", timers.stream().map(this::timer).toList()) + "]"),
+                    each.text()
+                            + (timers.isEmpty()
+                                    ? ""
+                                    : " ["
+                                            + String.join(
+                                                    "; ",
+                                                    timers.stream()
+                                                            .map(this::timer)
+                                                            .toList()) + "]"),
                     each.tone(),
                     timers,
                     each.events()));
@@ -171,7 +194,11 @@ final class EventTimeline {
 
     private String timer(String setting) {
         return setting
-                + RecoverySteps.of(result).timer(setting).map(RecoverySteps.AwaitedTimer::value).map(each -> " = " + each).orElse("")
+                + RecoverySteps.of(result)
+                        .timer(setting)
+                        .map(RecoverySteps.AwaitedTimer::value)
+                        .map(each -> " = " + each)
+                        .orElse("")
                 + (AssumedWaits.isAssumed(result, setting) ? ", assumed" : "");
     }
 
@@ -181,7 +208,9 @@ final class EventTimeline {
         Map<String, Integer> latest = new HashMap<>(); // Looked up, never iterated.
         for (TimelineEntry each : entries) {
             Integer index = latest.get(each.text());
-            if (index != null && each.at() - all.get(index).at() < BURST_SECONDS && !each.kind().startsWith("fault-")) {
+            if (index != null
+                    && each.at() - all.get(index).at() < BURST_SECONDS
+                    && !each.kind().startsWith("fault-")) {
                 all.set(index, joined(List.of(all.get(index), each), ""));
             } else {
                 latest.put(each.text(), all.size());
@@ -195,7 +224,8 @@ final class EventTimeline {
     private static List<TimelineEntry> folded(
             List<TimelineEntry> entries, Function<TimelineEntry, String> key, int most, int kept) {
         Map<String, List<TimelineEntry>> groups = new LinkedHashMap<>();
-        entries.forEach(each -> groups.computeIfAbsent(key.apply(each), any -> new ArrayList<>()).add(each));
+        entries.forEach(each -> groups.computeIfAbsent(key.apply(each), any -> new ArrayList<>())
+                .add(each));
         Map<String, Integer> seen = new HashMap<>(); // Looked up, never iterated.
         List<TimelineEntry> all = new ArrayList<>();
         for (TimelineEntry each : entries) {
@@ -205,8 +235,12 @@ final class EventTimeline {
                 all.add(each);
             } else if (index == kept) {
                 List<TimelineEntry> rest = group.subList(kept, group.size());
-                String count = kept == 0 ? ", " + Figures.count(rest.size()) + " times" : "; " + Figures.count(rest.size() - 1) + " more like it";
-                all.add(joined(rest, count + " until " + clock(rest.get(rest.size() - 1).at())));
+                String count = kept == 0
+                        ? ", " + Figures.count(rest.size()) + " times"
+                        : "; " + Figures.count(rest.size() - 1) + " more like it";
+                all.add(joined(
+                        rest,
+                        count + " until " + clock(rest.get(rest.size() - 1).at())));
             }
         }
         return all;

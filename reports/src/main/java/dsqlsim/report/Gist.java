@@ -2,9 +2,7 @@ package dsqlsim.report;
 
 import dsqlsim.event.EventTypes;
 import dsqlsim.report.FaultDetail.FailingLoad;
-import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult.SystemEvent;
-import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.internal.AssumedWaits;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -207,17 +205,23 @@ public final class Gist {
         long offered = RunFigures.sum(result, each -> each.transactions().offered());
         long failed = RunFigures.sum(result, each -> each.transactions().gaveUp());
         long late = late(result);
-        boolean counted = result.workloads().stream().allMatch(each -> each.transactions().late() != null);
+        boolean counted =
+                result.workloads().stream().allMatch(each -> each.transactions().late() != null);
         return offered == 0
                 ? ""
                 : " Of " + Figures.counted(offered, "request") + FigureOverRuns.firstRun(result) + ", "
                         + (failed == 0 ? "none" : Figures.count(failed)) + " failed"
-                        + (!counted ? "" : late == 0 ? " and none was late" : " and " + Figures.count(late) + were(late) + " late")
+                        + (!counted
+                                ? ""
+                                : late == 0
+                                        ? " and none was late"
+                                        : " and " + Figures.count(late) + were(late) + " late")
                         + ".";
     }
 
     private static long late(RunResult result) {
-        return RunFigures.sum(result, each -> Objects.requireNonNullElse(each.transactions().late(), 0L));
+        return RunFigures.sum(
+                result, each -> Objects.requireNonNullElse(each.transactions().late(), 0L));
     }
 
     private static String were(long count) {

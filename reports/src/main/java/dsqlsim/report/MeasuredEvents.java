@@ -95,7 +95,9 @@ final class MeasuredEvents {
     }
 
     private static double length(RecoveryTime time) {
-        return time.downtime() == null || time.downtime().longest() == null ? time.seconds() : time.downtime().longest();
+        return time.downtime() == null || time.downtime().longest() == null
+                ? time.seconds()
+                : time.downtime().longest();
     }
 
     /** Adds the outage of each workload that ended last. New connections get a line only if they recover clearly later. */
@@ -109,9 +111,14 @@ final class MeasuredEvents {
                         (one, other) -> endOf(one, result) >= endOf(other, result) ? one : other);
             }
         }
-        double longest = latest.values().stream().mapToDouble(each -> endOf(each, result) - each.from()).max().orElse(0);
+        double longest = latest.values().stream()
+                .mapToDouble(each -> endOf(each, result) - each.from())
+                .max()
+                .orElse(0);
         for (RecoveryTime time : fault.rto()) {
-            if (isOutage(time) && time.operation().equals("connect") && endOf(time, result) - time.from() > (1 + SHARE_MIN) * longest) {
+            if (isOutage(time)
+                    && time.operation().equals("connect")
+                    && endOf(time, result) - time.from() > (1 + SHARE_MIN) * longest) {
                 latest.put("connecting from " + time.region(), time);
             }
         }
@@ -181,7 +188,8 @@ final class MeasuredEvents {
     // ---- routes and replicas
 
     private void routes(WorkloadResult workload) {
-        double firstFault = result.faults().stream().mapToDouble(FaultResult::at).min().orElse(0);
+        double firstFault =
+                result.faults().stream().mapToDouble(FaultResult::at).min().orElse(0);
         Map<String, Double> servedUntil = new LinkedHashMap<>();
         for (ClientRoute route : ServiceScope.routes(result, workload)) {
             if (route.cut()) {
@@ -189,12 +197,15 @@ final class MeasuredEvents {
             }
             double latest = servedUntil.values().stream().reduce(0.0, Math::max);
             Double until = servedUntil.get(route.region());
-            boolean moved = until == null
-                    ? !servedUntil.isEmpty()
-                    : until < latest && until < route.from() - RECENT_SECONDS;
+            boolean moved =
+                    until == null ? !servedUntil.isEmpty() : until < latest && until < route.from() - RECENT_SECONDS;
             if (moved && route.from() > Math.max(firstFault, RECENT_SECONDS)) {
-                add(route.from(), "route " + workload.name(), workload.name() + " is served by " + route.region()
-                        + (route.crossesFrom() == null ? "" : ", across the cut"), Tone.PLAIN);
+                add(
+                        route.from(),
+                        "route " + workload.name(),
+                        workload.name() + " is served by " + route.region()
+                                + (route.crossesFrom() == null ? "" : ", across the cut"),
+                        Tone.PLAIN);
             }
             servedUntil.merge(route.region(), route.to(), Math::max);
         }
@@ -204,11 +215,16 @@ final class MeasuredEvents {
     private void replicas() {
         List<Part> parts = result.timeline().topology().parts();
         Map<Integer, List<Part>> journals = new LinkedHashMap<>();
-        parts.stream().filter(each -> each.role().equals("journal"))
-                .forEach(each -> journals.computeIfAbsent(each.shard(), shard -> new ArrayList<>()).add(each));
-        List<Part> instances = parts.stream().filter(each -> TopologyPicture.INSTANCES.contains(each.role())).toList();
+        parts.stream()
+                .filter(each -> each.role().equals("journal"))
+                .forEach(each -> journals.computeIfAbsent(each.shard(), shard -> new ArrayList<>())
+                        .add(each));
+        List<Part> instances = parts.stream()
+                .filter(each -> TopologyPicture.INSTANCES.contains(each.role()))
+                .toList();
         int quorum = result.assumptions().stream()
-                .filter(each -> each.id().equals("journal.quorum") && each.value().matches("[0-9]{1,9}"))
+                .filter(each ->
+                        each.id().equals("journal.quorum") && each.value().matches("[0-9]{1,9}"))
                 .mapToInt(each -> Integer.parseInt(each.value()))
                 .findFirst()
                 .orElse(0);
@@ -216,14 +232,26 @@ final class MeasuredEvents {
         long before = all;
         long standing = 0;
         for (TopologyMoment moment : TopologyMoment.of(result)) {
-            long left = journals.values().stream().mapToLong(each -> connected(each, moment)).min().orElse(0);
+            long left = journals.values().stream()
+                    .mapToLong(each -> connected(each, moment))
+                    .min()
+                    .orElse(0);
             if (quorum > 0 && left != before && (left < all || before < quorum)) {
                 String state = left < quorum ? "no quorum" : left == quorum ? "a quorum with no spare" : "a quorum";
-                add(moment.at(), "quorum", left + " of " + all + " journal replicas " + (left == 1 ? "is" : "are") + " available: " + state, Tone.UNSURE);
+                add(
+                        moment.at(),
+                        "quorum",
+                        left + " of " + all + " journal replicas " + (left == 1 ? "is" : "are") + " available: "
+                                + state,
+                        Tone.UNSURE);
             }
             long running = connected(instances, moment);
             if (running == 1 && standing > 1) {
-                add(moment.at(), "standby", "1 of " + standing + " database instances is available, with no spare", Tone.UNSURE);
+                add(
+                        moment.at(),
+                        "standby",
+                        "1 of " + standing + " database instances is available, with no spare",
+                        Tone.UNSURE);
             }
             before = left;
             standing = running;
@@ -233,17 +261,21 @@ final class MeasuredEvents {
     /** Returns the most replicas that one of them can reach, itself included. A stopped or evicted replica does not count. */
     private static long connected(List<Part> replicas, TopologyMoment moment) {
         List<Part> running = replicas.stream()
-                .filter(each -> !List.of("down", "still", TopologyMoment.ABSENT).contains(moment.nodes().getOrDefault(each.name(), "")))
+                .filter(each -> !List.of("down", "still", TopologyMoment.ABSENT)
+                        .contains(moment.nodes().getOrDefault(each.name(), "")))
                 .filter(each -> !moment.evicted().contains(each.region()))
                 .toList();
         return running.stream()
-                .mapToLong(each -> running.stream().filter(other -> !isCut(each, other, moment) && !isCut(other, each, moment)).count())
+                .mapToLong(each -> running.stream()
+                        .filter(other -> !isCut(each, other, moment) && !isCut(other, each, moment))
+                        .count())
                 .max()
                 .orElse(0);
     }
 
     private static boolean isCut(Part from, Part to, TopologyMoment moment) {
-        return moment.cuts().contains(from.region() + "|" + to.region()) || moment.cuts().contains(from.zone() + "|" + to.zone());
+        return moment.cuts().contains(from.region() + "|" + to.region())
+                || moment.cuts().contains(from.zone() + "|" + to.zone());
     }
 
     // ---- the end of the run
@@ -251,18 +283,27 @@ final class MeasuredEvents {
     private void pending() {
         Map<String, PendingChange> steps = new LinkedHashMap<>();
         RecoverySteps.of(result).pending().forEach(each -> steps.putIfAbsent(each.text(), each));
-        result.faults().forEach(fault -> fault.findings().questions().pending().forEach(each -> steps.putIfAbsent(each.text(), each)));
+        result.faults()
+                .forEach(fault ->
+                        fault.findings().questions().pending().forEach(each -> steps.putIfAbsent(each.text(), each)));
         steps.values().stream()
                 .sorted(Comparator.comparingDouble(each -> each.due() == null ? end : each.due()))
                 .forEach(each -> entries.add(new TimelineEntry(
                         end,
                         "pending",
                         "pending when the run ends: " + each.text()
-                                + (each.due() == null ? "" : " (due by about " + Figures.instant(Math.ceil(each.due())) + ")"),
+                                + (each.due() == null
+                                        ? ""
+                                        : " (due by about " + Figures.instant(Math.ceil(each.due())) + ")"),
                         Tone.UNSURE,
-                        RecoverySteps.of(result).timer(each.setting()).isPresent() ? List.of(each.setting()) : List.of(),
+                        RecoverySteps.of(result).timer(each.setting()).isPresent()
+                                ? List.of(each.setting())
+                                : List.of(),
                         0)));
-        if (steps.isEmpty() && WorstOutage.explained(FigureOverRuns.first(result)).filter(WorstOutage::waitsForRepair).isPresent()) {
+        if (steps.isEmpty()
+                && WorstOutage.explained(FigureOverRuns.first(result))
+                        .filter(WorstOutage::waitsForRepair)
+                        .isPresent()) {
             add(end, "pending", "no recovery step is pending when the run ends", Tone.UNSURE);
         }
     }
@@ -274,7 +315,8 @@ final class MeasuredEvents {
         }
         List<String> kinds = recorded.stream().map(TimelineEntry::kind).toList();
         List<String> clauses = new ArrayList<>();
-        if (!kinds.contains(EventTypes.EVICTION_DECIDED) && !result.run().architecture().equals("dsql-single-region")) {
+        if (!kinds.contains(EventTypes.EVICTION_DECIDED)
+                && !result.run().architecture().equals("dsql-single-region")) {
             clauses.add("no region was evicted");
         }
         if (!kinds.contains(EventTypes.LEADER_ELECTED)) {

@@ -4,8 +4,8 @@ import static dsqlsim.report.ComposedReport.Importance.DETAIL;
 import static dsqlsim.report.ComposedReport.Importance.FULL;
 
 import dsqlsim.report.ComposedReport.CommandToRepeat;
-import dsqlsim.report.ComposedReport.KeyFigures;
 import dsqlsim.report.ComposedReport.Importance;
+import dsqlsim.report.ComposedReport.KeyFigures;
 import dsqlsim.report.ComposedReport.Phrase;
 import dsqlsim.report.ComposedReport.Points;
 import dsqlsim.report.ComposedReport.ReportBlock;
@@ -129,7 +129,9 @@ public final class RunReport {
         String title = (worst.time().seconds() == null ? "Downtime so far" : "RTO breakdown") + worst.run() + ": ";
         String bar = OutageParts.bar(worst.time(), OutageParts.total(worst.time()));
         Phrase phases = new Phrase(
-                title + OutageParts.sum(worst.time()) + ".", Tone.PLAIN, "<span class=\"breakdown\">" + title + bar + "</span>");
+                title + OutageParts.sum(worst.time()) + ".",
+                Tone.PLAIN,
+                "<span class=\"breakdown\">" + title + bar + "</span>");
         return new ReportText(Importance.FIRST, List.of(new Phrase("Phases", Tone.STRONG, ""), phases));
     }
 
@@ -137,7 +139,8 @@ public final class RunReport {
     private List<ReportText> explanation() {
         List<ReportText> blocks = new ArrayList<>(SummaryScreen.blocks(summary.explanation()));
         WorstOutage.explained(result)
-                .filter(worst -> OutageParts.total(worst.time()) > 0 && !worst.fault().kind().equals("delete"))
+                .filter(worst -> OutageParts.total(worst.time()) > 0
+                        && !worst.fault().kind().equals("delete"))
                 .ifPresent(worst -> blocks.add(summary.cause().size(), breakdown(worst)));
         summary.warnings()
                 .forEach(each -> blocks.add(new ReportText(Tone.UNSURE, SummaryScreen.WARNING).then(Tone.PLAIN, each)));

@@ -690,7 +690,14 @@ public record RunResult(
 
         /** An event without timers. */
         public SystemEvent(
-                double at, String type, Integer shard, String node, Long epoch, String fault, String subject, String detail) {
+                double at,
+                String type,
+                Integer shard,
+                String node,
+                Long epoch,
+                String fault,
+                String subject,
+                String detail) {
             this(at, type, shard, node, epoch, fault, subject, detail, List.of());
         }
 

@@ -42,12 +42,16 @@ final class SafetyWords {
                 default -> null;
             };
             // That check can fail for its reads alone.
-            held |= LOST_UPDATE.equals(noun) && check.verdict() == SafetyVerdict.VIOLATED && !anomalies(check).containsKey(noun);
+            held |= LOST_UPDATE.equals(noun)
+                    && check.verdict() == SafetyVerdict.VIOLATED
+                    && !anomalies(check).containsKey(noun);
             if (held && noun != null) {
                 absent.add("no " + noun);
             }
         }
-        return absent.isEmpty() ? "" : "The checks found " + Story.listed(absent) + FigureOverRuns.firstRun(result) + ".";
+        return absent.isEmpty()
+                ? ""
+                : "The checks found " + Story.listed(absent) + FigureOverRuns.firstRun(result) + ".";
     }
 
     private static Map<String, Long> anomalies(SafetyResult check) {

@@ -9,7 +9,6 @@ import dsqlsim.report.RunResult.AssumptionUse;
 import dsqlsim.report.RunResult.FailoverGap;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
-import dsqlsim.report.internal.AssumedWaits;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;

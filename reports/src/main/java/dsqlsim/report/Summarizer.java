@@ -1,6 +1,5 @@
 package dsqlsim.report;
 
-import dsqlsim.event.EventTypes;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.RunInputs.WorkloadInputs;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
@@ -11,12 +10,9 @@ import dsqlsim.report.internal.PoolNotes;
 import dsqlsim.report.internal.StudySummary;
 import dsqlsim.report.internal.Summary;
 import dsqlsim.report.internal.Summary.SummaryLine;
-import dsqlsim.report.internal.Summary.WorkloadStates;
 import dsqlsim.report.internal.TimelineLine;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Computes the {@link Summary} of a result. A fact belongs in it only if it can change the reader's decision. */
 final class Summarizer {
@@ -32,7 +28,6 @@ final class Summarizer {
 
     Summary summary(List<Requirement> requirements) {
         Ruling ruling = Judge.of(result, requirements);
-        List<WorkloadStates> states = StateTable.states(result);
         boolean tested = !result.faults().isEmpty() && !WorstOutage.hadNoEffect(result, result.faults());
         List<TimelineLine> timeline = EventTimeline.of(result);
         StudySummary runs = result.replications().summary();
@@ -46,8 +41,8 @@ final class Summarizer {
                 runs != null ? runs.dataAtRisk() : tested ? dataAtRisk() : null,
                 cost(),
                 measures(requirements),
-                states,
-                StateTable.of(result, states, false),
+                StateTable.states(result),
+                IntervalTable.text(result),
                 timeline,
                 WorstOutage.explained(result).map(this::cause).orElse(List.of()),
                 findings(),
@@ -227,7 +222,8 @@ final class Summarizer {
                             : cause.title())
                     + (assumed ? PoolNotes.refusals(result, outage.time()) : "") + ".");
         }
-        OutageParts.longest(outage.time()).ifPresent(each -> sentences.add("Longest phase" + outage.run() + ": " + each + "."));
+        OutageParts.longest(outage.time())
+                .ifPresent(each -> sentences.add("Longest phase" + outage.run() + ": " + each + "."));
         if (outage.cause().isPresent() && WorstOutage.missesRto(outage.fault())) {
             sentences.add("To test remedies, run 'dsqlsim assess'.");
         }

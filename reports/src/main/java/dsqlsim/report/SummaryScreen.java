@@ -56,7 +56,7 @@ final class SummaryScreen {
                         part(blocks(summary.inputs())),
                         part(List.of(new KeyFigures(measures(), FigureOverRuns.statistic(result)).table())),
                         EventTimeline.section(result, summary.timeline()),
-                        part(List.of(StateTable.of(result, summary.states(), true))),
+                        part(IntervalTable.blocks(result)),
                         part(strip),
                         part(replications.blocks().stream()
                                 .map(each -> each instanceof ReportTable table ? table.atMost(REPLICATED_SHOWN) : each)

@@ -92,7 +92,9 @@ public final class TerminalReport {
     private void aligned(ReportBlock block) {
         if (block instanceof ReportTable table) {
             boolean prose = table.columns().get(table.columns().size() - 1).kind() == CellKind.PROSE;
-            (prose ? lines(table).inOnePiece() : lines(table)).lines("", screen.width()).forEach(each -> screen.wrap(each, "", ""));
+            (prose ? lines(table).inOnePiece() : lines(table))
+                    .lines("", screen.width())
+                    .forEach(each -> screen.wrap(each, "", ""));
         } else if (block instanceof ReportText line && line.phrases().size() == 2) {
             ComposedReport.Phrase name = line.phrases().get(0);
             String shown = name.text().equals(label) && !label.equals(SummaryScreen.WARNING) ? "" : name.text();

@@ -3,7 +3,6 @@ package dsqlsim.report;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
-import dsqlsim.report.OpenQuestions.PendingChange;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
@@ -54,7 +53,8 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
     /** Returns true if this outage was open when the run ended, in a phase that only the end of a fault can end. */
     boolean waitsForRepair() {
         return !OutageParts.soFar(time).isEmpty()
-                && RecoveryPhase.lastsWithFault(OutageCause.of(result, time).phase().id());
+                && RecoveryPhase.lastsWithFault(
+                        OutageCause.of(result, time).phase().id());
     }
 
     /** True if a fault's RTO is unknown, and one of its outages had lasted longer than this one when the run ended. */

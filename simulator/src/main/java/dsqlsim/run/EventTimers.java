@@ -5,11 +5,11 @@ import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultSchedule.Occurrence;
 import dsqlsim.fault.internal.FaultTraits;
 import dsqlsim.kernel.Distribution;
+import dsqlsim.kernel.Durations;
 import dsqlsim.kernel.internal.TimerLog;
 import dsqlsim.kernel.internal.TimerLog.StartedTimer;
 import dsqlsim.kernel.internal.TimerLog.StepWait;
 import dsqlsim.ledger.Assumption;
-import dsqlsim.kernel.Durations;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.OpenQuestions.PendingChange;
@@ -22,12 +22,12 @@ import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoverySteps;
 import dsqlsim.report.internal.RecoverySteps.AwaitedTimer;
 import dsqlsim.run.internal.Variation;
-import dsqlsim.surroundings.MonitorSpec;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.workload.ApplicationSpec.SwitchKind;
-import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.surroundings.MonitorSpec;
 import dsqlsim.txn.internal.Deadline;
 import dsqlsim.txn.internal.Deadline.DeadlineKind;
+import dsqlsim.workload.ApplicationSpec.SwitchKind;
+import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -97,7 +97,8 @@ final class EventTimers {
         Set<PendingChange> pending = new LinkedHashSet<>();
         for (Deadline each : deadlines) {
             if (STEPS.contains(each.kind()) && !each.threatens() && each.dueNanos() > run.simulation.now()) {
-                pending.add(new PendingChange(each.kind().id(), each.clause(), each.setting(), each.dueNanos() / 1e9, null));
+                pending.add(new PendingChange(
+                        each.kind().id(), each.clause(), each.setting(), each.dueNanos() / 1e9, null));
                 parameter(each.setting());
             }
         }
@@ -140,8 +141,10 @@ final class EventTimers {
             } else if (EventPhrases.isShown(event)) {
                 for (; next < due.size() && due.get(next).dueNanos() <= at; next++) {
                     StartedTimer timer = due.get(next);
-                    boolean chained = CHAINED.contains(event.type()) && ofOutages.contains(timer.setting().id());
-                    if (at - timer.dueNanos() <= Math.max(MESSAGE_NANOS, chained ? timer.nanos() : 0) && matters(timer.nanos(), at)) {
+                    boolean chained = CHAINED.contains(event.type())
+                            && ofOutages.contains(timer.setting().id());
+                    if (at - timer.dueNanos() <= Math.max(MESSAGE_NANOS, chained ? timer.nanos() : 0)
+                            && matters(timer.nanos(), at)) {
                         started(timer, event);
                     }
                 }
@@ -219,9 +222,10 @@ final class EventTimers {
                 }
             }
             case EventTypes.SCALED_UP ->
-                workload(event).ifPresent(each -> stated(
-                        "workload." + each.name() + ".application.scale-up",
-                        Durations.format((double) each.application().scaleUpNanos())));
+                workload(event)
+                        .ifPresent(each ->
+                                stated("workload." + each.name() + ".application.scale-up", Durations.format((double)
+                                        each.application().scaleUpNanos())));
             case EventTypes.ALARM_RAISED -> alarm(event);
             case EventTypes.OPERATOR_DECIDED, EventTypes.RESTORE_ORDERED -> decision(at);
             default -> {}
@@ -231,7 +235,8 @@ final class EventTimers {
     private void waited(SystemEvent event, long at, String... settings) {
         for (String setting : settings) {
             for (StepWait wait : log.waitsFor(setting)) {
-                boolean own = wait.shard() == TimerLog.CLUSTER || Integer.valueOf(wait.shard()).equals(event.shard());
+                boolean own = wait.shard() == TimerLog.CLUSTER
+                        || Integer.valueOf(wait.shard()).equals(event.shard());
                 if (own
                         && wait.fromNanos() < at
                         && at - wait.toNanos() <= VOTE_NANOS
@@ -251,7 +256,8 @@ final class EventTimers {
         for (MonitorSpec each : scenario.around().monitors()) {
             if (each.name().equals(event.subject())) {
                 alarmed = each.order() == null ? alarmed : each;
-                stated(pathOf(each) + ".alarm.period", Durations.format((double) each.alarm().periodNanos()));
+                stated(pathOf(each) + ".alarm.period", Durations.format((double)
+                        each.alarm().periodNanos()));
             }
         }
     }
@@ -276,7 +282,9 @@ final class EventTimers {
     }
 
     private boolean usesDns(SystemEvent event) {
-        return workload(event).filter(each -> each.application().switchKind() != SwitchKind.ACCELERATOR).isPresent();
+        return workload(event)
+                .filter(each -> each.application().switchKind() != SwitchKind.ACCELERATOR)
+                .isPresent();
     }
 
     private void ifUsed(String id) {
@@ -302,12 +310,17 @@ final class EventTimers {
     private AwaitedTimer timer(Assumption parameter) {
         String id = parameter.id();
         String high = Variation.high(parameter, scenario);
-        double seconds = high.isEmpty() || !Variation.isTime(parameter) ? Double.NaN : Variation.amount(parameter, scenario, high);
+        double seconds = high.isEmpty() || !Variation.isTime(parameter)
+                ? Double.NaN
+                : Variation.amount(parameter, scenario, high);
         return new AwaitedTimer(
                 id,
                 WaitSettings.textOf(scenario, id),
                 high.isEmpty() ? null : parameter.low() + " to " + high,
                 Double.isFinite(seconds) ? (Double) seconds : null,
-                Variation.coupled(id).stream().filter(each -> !each.equals(id)).findFirst().orElse(null));
+                Variation.coupled(id).stream()
+                        .filter(each -> !each.equals(id))
+                        .findFirst()
+                        .orElse(null));
     }
 }

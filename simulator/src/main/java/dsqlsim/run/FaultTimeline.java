@@ -2,13 +2,13 @@ package dsqlsim.run;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Deployment;
+import dsqlsim.fault.Action;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultSchedule;
 import dsqlsim.fault.FaultSchedule.Occurrence;
 import dsqlsim.fault.Faults;
 import dsqlsim.fault.MaintenanceAction;
 import dsqlsim.fault.Operate;
-import dsqlsim.fault.Action;
 import dsqlsim.fault.RandomFaults;
 import dsqlsim.fault.Roles;
 import dsqlsim.fault.RollingRestart;

@@ -131,31 +131,36 @@ final class ResultOfRun implements Names {
                 workloads,
                 measures::value,
                 () -> builder.withSettledStates(faults, this::pool),
-                () -> new EventTimers(of).addTo(pending, RunResult.builder()
-                        .scenario(source())
-                        .run(summary())
-                        .verdict(verdict)
-                        .metrics(scalars)
-                        .workloads(new PoolFindings(of, builder).addTo(builder.withPeriods(workloads)))
-                        .regions(regions)
-                        .waits(builder.waits())
-                        .incidents(builder.incidents())
-                        .hotKeys(builder.hotKeys())
-                        .phases(builder.phases())
-                        .faults(builder.withSettledStates(
-                                new ServiceFigures(of, builder::events).addTo(DetectorLimits.mark(faults, of, builder)),
-                                this::pool))
-                        .failoverGaps(WaitRanges.addTo(builder.failoverGaps(), of.world.timers(), of.stated()))
-                        .events(builder.events())
-                        .safety(safety)
-                        .expectations(expectations)
-                        .timeline(builder.timeline().with(of.places.topology()))
-                        .cost(cost)
-                        .assumptions(assumptionsUsed())
-                        .warnings(warnings(faults, measures))
-                        .contention(builder.contention())
-                        .scaling(builder.scaling())
-                        .build()));
+                () -> new EventTimers(of)
+                        .addTo(
+                                pending,
+                                RunResult.builder()
+                                        .scenario(source())
+                                        .run(summary())
+                                        .verdict(verdict)
+                                        .metrics(scalars)
+                                        .workloads(new PoolFindings(of, builder).addTo(builder.withPeriods(workloads)))
+                                        .regions(regions)
+                                        .waits(builder.waits())
+                                        .incidents(builder.incidents())
+                                        .hotKeys(builder.hotKeys())
+                                        .phases(builder.phases())
+                                        .faults(builder.withSettledStates(
+                                                new ServiceFigures(of, builder::events)
+                                                        .addTo(DetectorLimits.mark(faults, of, builder)),
+                                                this::pool))
+                                        .failoverGaps(WaitRanges.addTo(
+                                                builder.failoverGaps(), of.world.timers(), of.stated()))
+                                        .events(builder.events())
+                                        .safety(safety)
+                                        .expectations(expectations)
+                                        .timeline(builder.timeline().with(of.places.topology()))
+                                        .cost(cost)
+                                        .assumptions(assumptionsUsed())
+                                        .warnings(warnings(faults, measures))
+                                        .contention(builder.contention())
+                                        .scaling(builder.scaling())
+                                        .build()));
         trial.quotas = of.world.quotas();
         return trial;
     }

@@ -140,7 +140,8 @@ public final class EventPhrases {
     public static boolean isShown(SystemEvent event) {
         return switch (event.type()) {
             case EventTypes.FAULT_INJECTED, EventTypes.FAULT_HEALED -> true;
-            // A split elects the first leader of its new shard. The writers of other architectures have events of their own.
+            // A split elects the first leader of its new shard. The writers of other architectures have events of their
+            // own.
             case EventTypes.LEADER_ELECTED ->
                 Objects.toString(event.node()).startsWith("adjudicator") && !Objects.equals(event.epoch(), 1L);
             // The measured routes show when clients move.

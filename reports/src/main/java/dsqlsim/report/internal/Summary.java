@@ -4,7 +4,6 @@ import dsqlsim.report.Extent;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Headline;
 import dsqlsim.report.PassStatus;
-import dsqlsim.report.ReportTable;
 import dsqlsim.report.RunReport;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.WorkloadPeriod;
@@ -21,7 +20,7 @@ import java.util.List;
  * @param dataAtRisk the longest span of commits that was lost or could have been; null if no fault was tested
  * @param cost dollars a month; null if unknown
  * @param measures RTO, RPO, safety checks, failed transactions and expectations
- * @param stateTable the {@code states}, with a column for each period
+ * @param table the requests and their latency in each period, as plain text
  * @param timeline what happened, in order; with replications, in the first run
  * @param cause the cause of the longest outage with its longest phase, as one statement; empty without an outage
  * @param findings other facts that can change a decision, such as hot rows
@@ -38,7 +37,7 @@ public record Summary(
         Double cost,
         List<Headline> measures,
         List<WorkloadStates> states,
-        ReportTable stateTable,
+        String table,
         List<TimelineLine> timeline,
         List<String> cause,
         List<SummaryLine> findings,
@@ -65,10 +64,11 @@ public record Summary(
         return lines;
     }
 
-    /** Returns the headline, the timeline, the explanation and the warnings as lines of plain text. */
+    /** Returns the headline, the timeline, the table, the explanation and the warnings as lines of plain text. */
     public String text() {
         List<String> lines = new ArrayList<>(List.of(headline));
         timeline.forEach(each -> lines.add("At " + Figures.moment(each.at()) + ": " + each.text()));
+        lines.addAll(List.of(table.split("\n+", -1)));
         if (!cause.isEmpty()) {
             lines.add("Cause: " + String.join(" ", cause));
         }
