@@ -93,11 +93,12 @@ final class OutageWait {
                     current.id(),
                     timer.map(each -> each.setting().id())
                             .orElse(step.kind() == DeadlineKind.ALARM_ACTION ? "monitoring.period" : step.setting()));
-            // A step that began before the repair did not wait for it.
+            // A step that began before the repair did not wait for it. Neither does a DNS failover.
             double ran = timer.map(each -> (run.simulation.now() - each.dueNanos() + each.nanos()) / 1e9)
                     .orElse(0.0);
             if (RecoveryPhase.FAULT.isIn(parts)
-                    && 2 * (ran - current.secondsIn(parts)) > RecoveryPhase.FAULT.secondsIn(parts)) {
+                    && (step.kind() == DeadlineKind.DNS
+                            || 2 * (ran - current.secondsIn(parts)) > RecoveryPhase.FAULT.secondsIn(parts))) {
                 parts.merge(current.id(), parts.remove(RecoveryPhase.FAULT.id()), Double::sum);
             }
             double remaining = (step.dueNanos() - run.simulation.now()) / 1e9;
@@ -267,11 +268,22 @@ final class OutageWait {
                         && (!workload.routing().failover().isEmpty()
                                 || saw(EventTypes.FAILOVER_DONE)
                                 || obstacle().isEmpty());
-            case READMISSION -> step.subject().equals(workload.routing().home()) && seen != RecoveryPhase.SATURATION;
+            case READMISSION ->
+                step.subject().equals(workload.routing().home())
+                        && seen != RecoveryPhase.SATURATION
+                        && !movesByDnsBefore(step, seen);
             case REBUILD -> step.subject().equals(time.region()) || seen == RecoveryPhase.LAG_LIMIT;
             case APPLICATION -> workload.hosted();
             default -> true;
         };
+    }
+
+    /** Returns true if a DNS failover of the clients is under way, or is due before a step. */
+    private boolean movesByDnsBefore(Deadline step, RecoveryPhase seen) {
+        return pending.stream()
+                .anyMatch(each -> each.kind() == DeadlineKind.DNS
+                        && concerns(each, seen)
+                        && (each.dueNanos() < step.dueNanos() || saw(EventTypes.ENDPOINT_UNHEALTHY)));
     }
 
     private RecoveryPhase phaseOf(Deadline step) {

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** The events during an outage of a region's users that may have ended it. Times are {@link #NONE} for what did not happen. */
 public final class OutageMarks {
@@ -293,7 +294,7 @@ public final class OutageMarks {
      * end an outage earlier by chance.
      */
     public long unhealthyDuringFault() {
-        boolean byName = plan.workloads().stream().anyMatch(load -> load.region() == region && load.byName());
+        boolean byName = followsDns();
         return all.stream()
                 .filter(mark ->
                         byName && mark.type().equals(EventTypes.ENDPOINT_UNHEALTHY) && mark.at() >= outage.from())
@@ -303,13 +304,47 @@ public final class OutageMarks {
                 .orElse(NONE);
     }
 
-    /** When clients of the region were served by another endpoint, as they found it: by name, or by trying. */
+    /** Returns true if health checks failed for several endpoints, so that clients may have had none to move to. */
+    public boolean lostSeveralEndpoints() {
+        return marks.stream()
+                        .filter(mark -> mark.type().equals(EventTypes.ENDPOINT_UNHEALTHY))
+                        .map(Mark::subject)
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    /**
+     * Returns the time at which the region's clients were served by another endpoint, which they found by name or by trying. The first
+     * answer can follow the end of the outage, because requests are counted by their start.
+     */
     public long rerouted(boolean byName) {
-        return last(mark -> mark.type().equals(EventTypes.REROUTED)
+        Predicate<Mark> moved = mark -> mark.type().equals(EventTypes.REROUTED)
                 && plan.workloads().stream()
                         .anyMatch(load -> load.name().equals(mark.subject())
                                 && load.region() == region
-                                && load.byName() == byName));
+                                && load.byName() == byName);
+        return byName && !healedAtItsEnd() ? lastWithin(OutageRules.RULES.lastingNanos(), moved) : last(moved);
+    }
+
+    /**
+     * Returns true if the home of all the region's workloads was evicted during the outage, and none has moved since.
+     *
+     * @param homes the index of the region whose endpoint a workload uses, by the workload's index
+     */
+    public boolean isStranded(IntUnaryOperator homes) {
+        long evicted = first(mark -> mark.type().equals(EventTypes.EVICTION_DECIDED)
+                && IntStream.range(0, plan.workloads().size())
+                        .filter(each -> plan.workloads().get(each).region() == region)
+                        .allMatch(each -> homes.applyAsInt(each) == regionOfNode.applyAsInt(mark.node())));
+        return evicted > first(EventTypes.READMITTED)
+                && first(mark -> isOfOwnWorkload(mark, EventTypes.REROUTED)) == NONE
+                && trafficSwitched() == NONE;
+    }
+
+    /** Returns true if a workload of the region chooses its endpoint by DNS. */
+    public boolean followsDns() {
+        return plan.workloads().stream().anyMatch(load -> load.region() == region && load.byName());
     }
 
     /**

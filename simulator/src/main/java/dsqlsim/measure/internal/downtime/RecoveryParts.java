@@ -76,6 +76,9 @@ final class RecoveryParts {
     private final ScenarioTraits traits;
     private final OutageMarks all;
     private final long from;
+    /** True if the clients stay with an evicted region. No election or queue of the remaining regions holds them up. */
+    private final boolean stranded;
+
     private final Map<String, Double> parts = new LinkedHashMap<>();
     private final Map<String, String> subjects = new LinkedHashMap<>();
     private final Map<String, Double> sinceStep = new LinkedHashMap<>();
@@ -109,6 +112,8 @@ final class RecoveryParts {
         this.traits = traits;
         this.all = marks;
         this.from = period.from();
+        this.stranded = !traits.clients().isEmpty()
+                && marks.isStranded(load -> traits.clients().get(load).home());
         this.reached = from;
         this.repairedNanos = from;
         divide(period.to(), ended);
@@ -321,10 +326,14 @@ final class RecoveryParts {
             part(FAULT, marks.healedUpTo(readmitted));
             part(READMIT, readmitted);
             explained = true;
-        } else if (chosen != NONE && away > marks.elected()) {
+        } else if ((chosen != NONE || (open && stranded && marks.followsDns())) && away > marks.elected()) {
             decided(away);
-            step(DETECT, away);
-            step(DNS, chosen);
+            outsideStep(DETECT, away);
+            if (all.lostSeveralEndpoints()) {
+                step(DNS, chosen);
+            } else {
+                outsideStep(DNS, chosen);
+            }
             application();
         } else {
             tableLock();
@@ -421,7 +430,9 @@ final class RecoveryParts {
         step(REBUILD, marks.first(EventTypes.INSTANCE_CREATED));
         long restarted = marks.lastUpTo(end, EventTypes.RESTARTED);
         // A writer that restarts in place leads again without a failover.
-        step(ELECT, Math.max(elected == restarted ? NONE : elected, marks.first(EventTypes.STANDBY_PROMOTED)));
+        step(
+                ELECT,
+                Math.max(elected == restarted || stranded ? NONE : elected, marks.first(EventTypes.STANDBY_PROMOTED)));
         step(REBUILD, rebuilt);
         if (restarted > reached) {
             part(FAULT, marks.healedUpTo(restarted)); // A machine cannot restart before the fault is over.
@@ -440,8 +451,16 @@ final class RecoveryParts {
     private void decided(long until) {
         long decided = marks.lastUpTo(until, EventTypes.OPERATOR_DECIDED);
         if (decided != NONE) {
-            step(DETECT, marks.lastUpTo(decided, EventTypes.ALARM_RAISED, EventTypes.FAILURE_DETECTED));
-            step(DECIDE, decided);
+            outsideStep(DETECT, marks.lastUpTo(decided, EventTypes.ALARM_RAISED, EventTypes.FAILURE_DETECTED));
+            outsideStep(DECIDE, decided);
+        }
+    }
+
+    /** Requests waited for a health check, a cached answer or an operator. These need no working database, so they wait for no repair. */
+    private void outsideStep(RecoveryPhase name, long at) {
+        if (at > reached) {
+            part(name, at);
+            explained = true;
         }
     }
 
@@ -492,7 +511,10 @@ final class RecoveryParts {
     }
 
     /** The queue that the requests of a slice were in; null if they were in none. */
-    private static String subject(WaitSlice slice) {
+    private String subject(WaitSlice slice) {
+        if (stranded && !slice.moving()) {
+            return null;
+        }
         boolean pool = slice.state() == WaitState.POOL && slice.moving();
         return slice.queue() != null ? slice.queue() : pool ? OutageEvidence.POOL : null;
     }

@@ -177,6 +177,7 @@ record RecoveryTimers(RecoveryParts outage, OutageMarks marks, TimerLog log, Mea
         }
         if (phase == RecoveryPhase.DETECT
                 && byName
+                && !RecoveryPhase.EVICT.isIn(outage.parts())
                 && (byHealthCheck || marks.first(EventTypes.ENDPOINT_UNHEALTHY) > marks.elected())) {
             return "route53.interval";
         }
