@@ -1,5 +1,6 @@
 package dsqlsim.explore;
 
+import dsqlsim.explore.internal.PassEvidence;
 import dsqlsim.report.Judge;
 import dsqlsim.report.SearchResult;
 import dsqlsim.report.SearchResult.SearchFinding;
@@ -52,6 +53,10 @@ final class StoredSearch {
                         0,
                         command))
                 .toList();
+        List<String> limits = new ArrayList<>(List.of("The folder lists only the targets that were tested."));
+        if (verdict == Verdict.MET) {
+            limits.addAll(PassEvidence.downtime(totals.events()));
+        }
         return new SearchResult(
                 request.base().name(),
                 verdict,
@@ -60,7 +65,7 @@ final class StoredSearch {
                 findings,
                 List.copyOf(coverage.values()),
                 List.of(),
-                "The folder lists only the targets that were tested." + ObjectiveSearch.omittedChecks(totals),
+                String.join(" ", limits) + ObjectiveSearch.omittedChecks(totals),
                 command,
                 SearchResult.FORMAT,
                 state.version(),

@@ -49,38 +49,42 @@ class CompatibilityTest {
     private static final Map<String, SortedMap<String, Boolean>> currentSchemas = new HashMap<>();
 
     private static CommandSession session;
-    private static Release first;
-    private static Release second;
-    private static Release third;
-    private static Release fourth;
-    private static Release fifth;
+    private static Release v010;
+    private static Release v010Studies;
+    private static Release v010Risk;
+    private static Release v020;
+    private static Release v030;
     /** All commands run in this release's folder. Every release has the same {@code scenario.yaml}. */
-    private static Release sixth;
+    private static Release v040;
 
-    private static Release seventh;
+    private static Release v050;
 
     /** This sample holds only what its release added, so {@link #releases} omits it. */
-    private static Release eighth;
+    private static Release v060;
 
-    /** This sample also holds only additions. {@link NinthReleaseTest} checks its results, folders and program. */
-    private static Release ninth;
+    /** {@link Release070Test} checks the results, folders and program of this sample, which also holds only additions. */
+    private static Release v070;
+
+    /** {@link Release080Test} does the same for this sample. */
+    private static Release v080;
 
     @BeforeAll
     static void unpack() throws IOException {
         session = new CommandSession();
         Path folder = CommandSession.FOLDER.getParent();
-        first = new Release(Release.FIRST, folder);
-        second = new Release(Release.SECOND, folder);
-        third = new Release(Release.THIRD, folder);
-        fourth = new Release(Release.FOURTH, folder);
-        fifth = new Release(Release.FIFTH, folder);
-        sixth = new Release(
-                Release.SIXTH, folder, CommandSession.FOLDER.getFileName().toString());
-        seventh = new Release(Release.SEVENTH, folder);
-        eighth = new Release(Release.EIGHTH, folder);
-        ninth = new Release(Release.NINTH, folder);
+        v010 = new Release(Release.V0_1_0, folder);
+        v010Studies = new Release(Release.V0_1_0_STUDIES, folder);
+        v010Risk = new Release(Release.V0_1_0_RISK, folder);
+        v020 = new Release(Release.V0_2_0, folder);
+        v030 = new Release(Release.V0_3_0, folder);
+        v040 = new Release(
+                Release.V0_4_0, folder, CommandSession.FOLDER.getFileName().toString());
+        v050 = new Release(Release.V0_5_0, folder);
+        v060 = new Release(Release.V0_6_0, folder);
+        v070 = new Release(Release.V0_7_0, folder);
+        v080 = new Release(Release.V0_8_0, folder);
         for (Release each : releases()) {
-            assertThat(each.file("scenario.yaml")).hasSameBinaryContentAs(sixth.file("scenario.yaml"));
+            assertThat(each.file("scenario.yaml")).hasSameBinaryContentAs(v040.file("scenario.yaml"));
         }
     }
 
@@ -90,12 +94,12 @@ class CompatibilityTest {
     }
 
     static List<Release> releases() {
-        return List.of(first, second, third, fourth, fifth, sixth, seventh);
+        return List.of(v010, v010Studies, v010Risk, v020, v030, v040, v050);
     }
 
     /** The releases that had study folders, links, and a schema for every format. */
     static List<Release> laterReleases() {
-        return List.of(second, third, fourth, fifth, sixth, seventh);
+        return List.of(v010Studies, v010Risk, v020, v030, v040, v050);
     }
 
     static Stream<Release> studiesOfOtherModels() {
@@ -103,25 +107,25 @@ class CompatibilityTest {
     }
 
     static Stream<Release> risksOfOtherModels() {
-        return Stream.of(third, fourth, fifth, sixth, seventh).filter(CompatibilityTest::hasOtherModel);
+        return Stream.of(v010Risk, v020, v030, v040, v050).filter(CompatibilityTest::hasOtherModel);
     }
 
     static Stream<Arguments> assessmentsOfOtherModels() {
-        return Stream.of(Arguments.of(fourth, "0.2.0"), Arguments.of(fifth, "0.3.0"), Arguments.of(seventh, "0.5.0"))
+        return Stream.of(Arguments.of(v020, "0.2.0"), Arguments.of(v030, "0.3.0"), Arguments.of(v050, "0.5.0"))
                 .filter(each -> hasOtherModel((Release) each.get()[0]));
     }
 
     /** Only the latest release can have the model of this build. */
     private static boolean hasOtherModel(Release release) {
-        return release != seventh || !ModelId.current().equals("9fe8e072c688");
+        return release != v050 || !ModelId.current().equals("9fe8e072c688");
     }
 
     static List<Release> releasesWithAssess() {
-        return List.of(fourth, fifth, sixth, seventh);
+        return List.of(v020, v030, v040, v050);
     }
 
     private static Release release(String commit) {
-        return Stream.concat(releases().stream(), Stream.of(eighth))
+        return Stream.concat(releases().stream(), Stream.of(v060))
                 .filter(each -> each.toString().equals(commit))
                 .findFirst()
                 .orElseThrow();
@@ -136,9 +140,11 @@ class CompatibilityTest {
 
     @Test
     void addedFlagsAndSettingsExist() throws IOException {
-        commandsAndFlagsExist(ninth.lines("flags.txt"));
-        assertThat(Ledger.ids()).containsAll(ninth.lines("settings.txt"));
-        keysAddedToResultsAreOptional(ninth);
+        for (Release release : List.of(v070, v080)) {
+            commandsAndFlagsExist(release.lines("flags.txt"));
+            assertThat(Ledger.ids()).containsAll(release.lines("settings.txt"));
+            keysAddedToResultsAreOptional(release);
+        }
     }
 
     /** Each line names a command and its flags. */
@@ -163,7 +169,7 @@ class CompatibilityTest {
 
     @Test
     void metricsExist() throws IOException {
-        for (Release release : List.of(fourth, fifth, sixth)) {
+        for (Release release : List.of(v020, v030, v040)) {
             assertThat(MetricCatalog.names()).containsAll(release.lines("metrics.txt"));
         }
     }
@@ -201,7 +207,7 @@ class CompatibilityTest {
             assertThat(words(baseline)).contains("models differ", ModelId.current());
             assertThat(difference).contains("models differ");
         }
-        assertThat(JsonKeys.read(sixth.file("diff.json"))
+        assertThat(JsonKeys.read(v040.file("diff.json"))
                         .path("metrics")
                         .valueStream()
                         .filter(each -> each.path("name").asText().equals("rto")))
@@ -226,18 +232,19 @@ class CompatibilityTest {
 
     @Test
     void referenceCommandsKeepEveryKey() throws IOException {
-        for (String line : sixth.lines("outputs.txt")) {
+        for (String line : v040.lines("outputs.txt")) {
             String name = line.split(" ", 2)[0] + ".json";
             succeeds(line + " --json now-" + name);
-            for (Release each : List.of(second, third, fourth, fifth, sixth)) {
+            for (Release each : List.of(v010Studies, v010Risk, v020, v030, v040)) {
                 keepsKeys(each, "outputs/" + name, "now-" + name, ".sets[].assumed[]");
             }
         }
         // AWS has documented every region that a release listed as assumed.
-        List<JsonNode> documented = JsonKeys.read(sixth.file("now-regions.json")).findValues("documented").stream()
+        List<JsonNode> documented = JsonKeys.read(v040.file("now-regions.json")).findValues("documented").stream()
                 .flatMap(JsonNode::valueStream)
                 .toList();
-        for (JsonNode set : JsonKeys.read(second.file("outputs/regions.json")).required("sets")) {
+        for (JsonNode set :
+                JsonKeys.read(v010Studies.file("outputs/regions.json")).required("sets")) {
             assertThat(set.required("assumed")).isSubsetOf(documented);
         }
     }
@@ -269,12 +276,12 @@ class CompatibilityTest {
             })
     void schemasKeepEveryListedValue(String format) throws IOException {
         String file = "schemas/" + format + ".schema.json";
-        Release latest = Stream.of(ninth, eighth, seventh)
+        Release latest = Stream.of(v080, v070, v060, v050)
                 .filter(each -> Files.exists(each.file(file)))
                 .findFirst()
                 .orElseThrow();
         assertThat(schema(format).keySet()).containsAll(schema(latest, format).keySet());
-        assertThat(JsonKeys.listedValues(JsonKeys.read(sixth.file(format + ".schema.json"))))
+        assertThat(JsonKeys.listedValues(JsonKeys.read(v040.file(format + ".schema.json"))))
                 .containsAll(JsonKeys.listedValues(JsonKeys.read(latest.file(file))));
     }
 
@@ -303,8 +310,8 @@ class CompatibilityTest {
         double before = firstMean(release, "study-finished/sweep.json");
         assertThat(succeeds(SWEEP + release.path("study-finished") + " --json stored.json"))
                 .contains("different model");
-        assertThat(firstMean(sixth, "stored.json")).isEqualTo(before);
-        assertThat(JsonKeys.read(sixth.file("stored.json")).path("model"))
+        assertThat(firstMean(v040, "stored.json")).isEqualTo(before);
+        assertThat(JsonKeys.read(v040.file("stored.json")).path("model"))
                 .isEqualTo(
                         JsonKeys.read(release.file("study-finished/study.json")).path("model"));
     }
@@ -326,7 +333,7 @@ class CompatibilityTest {
         String risk = risk(release, "risk-finished");
         String output = succeeds(risk + " --json stored-risk.json --html stored-risk.html");
         keepsKeys(release, "risk-finished/risk.json", "stored-risk.json");
-        assertThat(JsonKeys.read(sixth.file("stored-risk.json")).path("designs"))
+        assertThat(JsonKeys.read(v040.file("stored-risk.json")).path("designs"))
                 .isEqualTo(new JsonMapper().readTree(stored).path("designs"));
         assertThat(output).contains("different model", ModelId.current());
         assertThat(release.file("risk-finished/risk.json")).hasBinaryContent(stored);
@@ -345,7 +352,7 @@ class CompatibilityTest {
 
     /** Returns the command that wrote the assessment folders of a release. */
     private static String assess(Release release) {
-        return "assess " + release.path("assess.yaml") + (release == seventh ? " --only instance,region" : "");
+        return "assess " + release.path("assess.yaml") + (release == v050 ? " --only instance,region" : "");
     }
 
     private static String risk(Release release, String folder) {
@@ -366,12 +373,12 @@ class CompatibilityTest {
         JsonNode stored = JsonKeys.read(release.file("assess-finished/assessment.json"));
         List<String> cases = junitCases(release.path("assess-finished/junit.xml"));
         // The command rewrites the folder's reports, and other tests need the released ones.
-        Release copy = new Release(release.toString(), Files.createDirectories(sixth.file("copies")));
+        Release copy = new Release(release.toString(), Files.createDirectories(v040.file("copies")));
         Outcome outcome = run(
                 assess(release) + " --out copies/" + copy + "/assess-finished --json stored.json --junit stored.xml");
         assertThat(outcome.status()).as(outcome.beside()).isOne();
         assertThat(words(outcome)).contains("different model");
-        assertThat(JsonKeys.read(sixth.file("stored.json")).findValues("verdict"))
+        assertThat(JsonKeys.read(v040.file("stored.json")).findValues("verdict"))
                 .containsExactlyElementsOf(stored.findValues("verdict"));
         assertThat(junitCases("stored.xml")).isNotEmpty().isEqualTo(cases);
         keepsKeys(release, "assess-finished/assessment.json", "stored.json");
@@ -379,7 +386,7 @@ class CompatibilityTest {
 
     @Test
     void aFinishedAssessmentGetsNoNewRiskAndOutlivesItsBundledScenario() throws IOException {
-        Release copy = new Release("0433ecb0", Files.createDirectories(sixth.file("changed")));
+        Release copy = new Release("0433ecb0", Files.createDirectories(v040.file("changed")));
         String out = " --out changed/" + copy + "/assess-finished";
         assertThat(words(run("assess " + copy.file("assess.yaml") + out + " --risk")))
                 .contains("--risk cannot add");
@@ -394,16 +401,16 @@ class CompatibilityTest {
     @Tag("long")
     void aReviewAcceptsReleasedBaselinesAndKeepsEveryName() throws IOException {
         for (String baseline : List.of("assess-finished", "review.json")) {
-            Outcome outcome = run("assess " + fifth.path("assess.yaml") + " --out now-review --baseline "
-                    + fifth.path(baseline) + " --measured zone=" + fifth.path("drill.json")
+            Outcome outcome = run("assess " + v030.path("assess.yaml") + " --out now-review --baseline "
+                    + v030.path(baseline) + " --measured zone=" + v030.path("drill.json")
                     + " --owner Payments --date 2026-12-28");
             assertThat(outcome.status()).as(outcome.beside()).isOne();
-            keepsKeys(fifth, "review.json", "now-review/assessment.json");
-            assertThat(junitCases("now-review/junit.xml")).containsAll(junitCases(fifth.path("review.xml")));
+            keepsKeys(v030, "review.json", "now-review/assessment.json");
+            assertThat(junitCases("now-review/junit.xml")).containsAll(junitCases(v030.path("review.xml")));
         }
-        keepsKeys(fifth, "assess-finished/assessment.json", "now-review/assessment.json");
-        assertThat(fileNames(sixth.file("now-review")))
-                .containsAll(fileNames(fifth.file("assess-finished")).stream()
+        keepsKeys(v030, "assess-finished/assessment.json", "now-review/assessment.json");
+        assertThat(fileNames(v040.file("now-review")))
+                .containsAll(fileNames(v030.file("assess-finished")).stream()
                         .filter(name -> !name.startsWith("runs/"))
                         .toList());
     }
@@ -411,20 +418,19 @@ class CompatibilityTest {
     @ParameterizedTest
     @CsvSource({"assess-matrix, --until matrix", "assess-rows, '--until advice --only instance,restart'"})
     void aStagedAssessmentOpensAtItsStageAndIsNotContinued(String folder, String options) throws IOException {
-        Release copy = new Release(Release.SIXTH, Files.createDirectories(sixth.file("staged-" + folder)));
+        Release copy = new Release(Release.V0_4_0, Files.createDirectories(v040.file("staged-" + folder)));
         Path document = copy.file(folder + "/assessment.json");
         String command = "assess assess.yaml --out " + document.getParent();
         Outcome continued = run(command);
         assertThat(continued.status()).as(continued.beside()).isEqualTo(2);
-        assertThat(document).hasSameBinaryContentAs(sixth.file(folder + "/assessment.json"));
+        assertThat(document).hasSameBinaryContentAs(v040.file(folder + "/assessment.json"));
 
         Outcome opened = run(command + " " + options + " --json staged.json");
         assertThat(opened.status()).as(opened.beside()).isLessThan(2);
         assertThat(words(opened)).contains("different model");
-        keepsKeys(sixth, folder + "/assessment.json", "staged.json");
-        assertThat(JsonKeys.read(sixth.file("staged.json")).findValues("verdict"))
-                .isEqualTo(
-                        JsonKeys.read(sixth.file(folder + "/assessment.json")).findValues("verdict"));
+        keepsKeys(v040, folder + "/assessment.json", "staged.json");
+        assertThat(JsonKeys.read(v040.file("staged.json")).findValues("verdict"))
+                .isEqualTo(JsonKeys.read(v040.file(folder + "/assessment.json")).findValues("verdict"));
     }
 
     /** Only the first command simulates. */
@@ -436,42 +442,42 @@ class CompatibilityTest {
                     + " --measured restart=drill.json --baseline " + baseline);
             assertThat(outcome.status()).as(outcome.beside()).isLessThan(2);
         }
-        keepsKeys(sixth, "assess-matrix/assessment.json", "now-matrix/assessment.json");
+        keepsKeys(v040, "assess-matrix/assessment.json", "now-matrix/assessment.json");
     }
 
     @Test
     void addedSettingsAndEventsExist() throws IOException {
-        assertThat(Ledger.ids()).containsAll(eighth.lines("settings.txt"));
-        succeeds("check " + eighth.path("names.yaml"));
-        keysAddedToResultsAreOptional(eighth);
+        assertThat(Ledger.ids()).containsAll(v060.lines("settings.txt"));
+        succeeds("check " + v060.path("names.yaml"));
+        keysAddedToResultsAreOptional(v060);
     }
 
     @Test
     void repeatedRunsKeepTheirPooledAbortRates() throws IOException {
-        String command = "run " + eighth.path("pooled.yaml") + " --repeat 2 --json now-pooled.json";
+        String command = "run " + v060.path("pooled.yaml") + " --repeat 2 --json now-pooled.json";
         succeeds(command);
-        keepsKeys(eighth, "pooled-result.json", "now-pooled.json");
-        succeeds("diff " + eighth.path("pooled-result.json") + " now-pooled.json");
+        keepsKeys(v060, "pooled-result.json", "now-pooled.json");
+        succeeds("diff " + v060.path("pooled-result.json") + " now-pooled.json");
 
-        String stored = command + " --out " + eighth.path("repeated");
-        Path written = sixth.file("now-pooled.json");
+        String stored = command + " --out " + v060.path("repeated");
+        Path written = v040.file("now-pooled.json");
         assertThat(succeeds(stored)).contains("different model", "0.6.0", "format of 'sweep'");
         assertThat(JsonKeys.read(written).path("version").asText()).isEqualTo("0.6.0");
-        Path original = Files.copy(eighth.file("pooled-result.json"), eighth.file("repeated/result.json"));
+        Path original = Files.copy(v060.file("pooled-result.json"), v060.file("repeated/result.json"));
         succeeds(stored);
         Files.delete(original);
         succeeds(stored);
-        assertThat(written).hasSameBinaryContentAs(eighth.file("pooled-result.json"));
+        assertThat(written).hasSameBinaryContentAs(v060.file("pooled-result.json"));
     }
 
     @Test
     void storedAdviceOpensWithTheDowntimeOfEachWorkload() throws IOException {
-        Release copy = new Release(Release.EIGHTH, Files.createDirectories(sixth.file("advice")));
-        Outcome outcome = run(assess(eighth) + " --until advice --only instance --json stored-advice.json --out "
+        Release copy = new Release(Release.V0_6_0, Files.createDirectories(v040.file("advice")));
+        Outcome outcome = run(assess(v060) + " --until advice --only instance --json stored-advice.json --out "
                 + copy.file("assess-advice"));
         assertThat(outcome.status()).as(outcome.beside()).isOne();
-        assertThat(JsonKeys.read(sixth.file("stored-advice.json")).required("cells"))
-                .isEqualTo(JsonKeys.read(eighth.file("assess-advice/assessment.json"))
+        assertThat(JsonKeys.read(v040.file("stored-advice.json")).required("cells"))
+                .isEqualTo(JsonKeys.read(v060.file("assess-advice/assessment.json"))
                         .required("cells"));
     }
 
@@ -497,7 +503,7 @@ class CompatibilityTest {
     /** {@code ReleasedDrillTest} checks the keys of a new drill. */
     @Test
     void drillsOpen() throws IOException {
-        for (Release each : List.of(fifth, sixth, seventh)) {
+        for (Release each : List.of(v030, v040, v050)) {
             Outcome outcome = run("run " + each.path("assess.yaml") + " --baseline " + each.path("drill.json")
                     + " --json predicted.json");
             assertThat(outcome.status()).as(outcome.beside()).isLessThan(2);
@@ -509,27 +515,27 @@ class CompatibilityTest {
     void aNewSearchKeepsEveryName() throws IOException {
         Outcome outcome = run(SEARCH + "now-search --json now-search.json --junit now-search.xml");
         assertThat(outcome.status()).as(outcome.beside()).isOne();
-        keepsKeys(sixth, "search.json", "now-search.json");
-        keepsKeys(seventh, "search.json", "now-search.json");
-        assertThat(junitCases("now-search.xml")).containsAll(junitCases(seventh.path("search.xml")));
-        assertThat(sixth.file("now-search.xml"))
+        keepsKeys(v040, "search.json", "now-search.json");
+        keepsKeys(v050, "search.json", "now-search.json");
+        assertThat(junitCases("now-search.xml")).containsAll(junitCases(v050.path("search.xml")));
+        assertThat(v040.file("now-search.xml"))
                 .content()
                 .contains("dsqlsim.frozen-search.findings", "dsqlsim.frozen-search.zone");
-        assertThat(sixth.file("now-search/miss-1.yaml")).exists();
+        assertThat(v040.file("now-search/miss-1.yaml")).exists();
         assertThat(run("run search-finished/miss-1.yaml").status()).isOne();
         assertThat(words(run("explore search.yaml --objectives --kinds unknown")))
-                .contains(sixth.lines("kinds.txt"))
+                .contains(v040.lines("kinds.txt"))
                 .contains("cut-link");
     }
 
     @Test
     void aSearchOfAnotherModelOpensOnlyIfItIsFinished() throws Exception {
-        byte[] state = Files.readAllBytes(sixth.file("search-finished/exploration.json"));
+        byte[] state = Files.readAllBytes(v040.file("search-finished/exploration.json"));
         Outcome outcome = run(SEARCH + "search-finished --json stored-search.json");
         assertThat(outcome.status()).as(outcome.beside()).isOne();
         assertThat(words(outcome)).contains("different model", "0.4.0");
-        SearchResult released = ResultJson.readSearch(Files.readString(sixth.file("search.json")));
-        SearchResult stored = ResultJson.readSearch(Files.readString(sixth.file("stored-search.json")));
+        SearchResult released = ResultJson.readSearch(Files.readString(v040.file("search.json")));
+        SearchResult stored = ResultJson.readSearch(Files.readString(v040.file("stored-search.json")));
         assertThat(stored.model()).isEqualTo("ad3b2282ecf9");
         assertThat(stored.verdict()).isEqualTo(released.verdict());
         assertThat(stored.findings().get(0).cause())
@@ -538,7 +544,7 @@ class CompatibilityTest {
                 .containsExactlyInAnyOrderElementsOf(released.coverage().stream()
                         .filter(each -> each.passed() + each.failed() > 0)
                         .toList());
-        assertThat(sixth.file("search-finished/exploration.json")).hasBinaryContent(state);
+        assertThat(v040.file("search-finished/exploration.json")).hasBinaryContent(state);
 
         Outcome half = run(SEARCH + "search-half");
         assertThat(half.status()).isEqualTo(2);
@@ -547,13 +553,13 @@ class CompatibilityTest {
 
     @Test
     void anExplorationKeepsItsModelAndIsNotContinued() throws IOException {
-        String explore = "explore search.yaml --set duration=10s --out " + seventh.path("exploration") + " --runs ";
+        String explore = "explore search.yaml --set duration=10s --out " + v050.path("exploration") + " --runs ";
         succeeds(explore + "4 --json own-exploration.json");
-        keepsKeys(seventh, "exploration-summary.json", "own-exploration.json");
+        keepsKeys(v050, "exploration-summary.json", "own-exploration.json");
         for (String key : List.of("model", "coverage")) {
-            assertThat(JsonKeys.read(sixth.file("own-exploration.json")).required(key))
-                    .isEqualTo(JsonKeys.read(seventh.file("exploration-summary.json"))
-                            .required(key));
+            assertThat(JsonKeys.read(v040.file("own-exploration.json")).required(key))
+                    .isEqualTo(
+                            JsonKeys.read(v050.file("exploration-summary.json")).required(key));
         }
         Outcome more = run(explore + "5");
         assertThat(more.status()).as(more.beside()).isEqualTo(2);
@@ -562,37 +568,37 @@ class CompatibilityTest {
 
     @Test
     void aSearchKeepsItsModelAndItsRuns() throws Exception {
-        assertThat(run(SEARCH + seventh.path("search-finished") + " --json own-search.json")
+        assertThat(run(SEARCH + v050.path("search-finished") + " --json own-search.json")
                         .status())
                 .isOne();
         // The folder never stored these lists. A new search must fill them, which aNewSearchKeepsEveryName checks.
-        assertThat(seventh.file("search-finished/exploration.json"))
+        assertThat(v050.file("search-finished/exploration.json"))
                 .content()
                 .doesNotContain("assumptions", "faults", "omitted");
         keepsKeys(
-                seventh,
+                v050,
                 "search.json",
                 "own-search.json",
                 ".findings[].assumptions[]",
                 ".findings[].faults[]",
                 ".omitted[]");
-        SearchResult released = ResultJson.readSearch(Files.readString(seventh.file("search.json")));
-        SearchResult stored = ResultJson.readSearch(Files.readString(sixth.file("own-search.json")));
+        SearchResult released = ResultJson.readSearch(Files.readString(v050.file("search.json")));
+        SearchResult stored = ResultJson.readSearch(Files.readString(v040.file("own-search.json")));
         assertThat(stored.model()).isEqualTo(released.model());
         assertThat(stored.coverage())
                 .containsExactlyInAnyOrderElementsOf(released.coverage().stream()
                         .filter(each -> each.passed() + each.failed() > 0)
                         .toList());
 
-        Outcome half = run(SEARCH + seventh.path("search-half"));
+        Outcome half = run(SEARCH + v050.path("search-half"));
         assertThat(half.status()).isEqualTo(2);
         assertThat(words(half)).contains("different model");
     }
 
     @Test
     void anAssessmentWithKindsIsABaseline() throws IOException {
-        Outcome outcome = run(assess(seventh) + " --until matrix --baseline " + seventh.path("assess-finished")
-                + " --measured instance=" + seventh.path("drill.json"));
+        Outcome outcome = run(assess(v050) + " --until matrix --baseline " + v050.path("assess-finished")
+                + " --measured instance=" + v050.path("drill.json"));
         assertThat(outcome.status()).as(outcome.beside()).isLessThan(2);
     }
 
@@ -600,8 +606,8 @@ class CompatibilityTest {
     void anExplorationWithoutAModelOpensAndIsNotContinued() throws IOException {
         String command = "explore search.yaml --set duration=10s --out exploration --runs ";
         assertThat(succeeds(command + "4 --json stored-exploration.json")).contains("without an identifier");
-        keepsKeys(sixth, "exploration-summary.json", "stored-exploration.json");
-        assertThat(JsonKeys.read(sixth.file("stored-exploration.json")).has("model"))
+        keepsKeys(v040, "exploration-summary.json", "stored-exploration.json");
+        assertThat(JsonKeys.read(v040.file("stored-exploration.json")).has("model"))
                 .isFalse();
         assertThat(run(command + "5").status()).isEqualTo(2);
     }
@@ -616,7 +622,7 @@ class CompatibilityTest {
 
     private static List<String> junitCases(String file) throws IOException {
         return Pattern.compile("<testcase[^>]* name=\"([^\"]*)")
-                .matcher(Files.readString(sixth.file(file)))
+                .matcher(Files.readString(v040.file(file)))
                 .results()
                 .map(each -> each.group(1))
                 .toList();
@@ -626,7 +632,7 @@ class CompatibilityTest {
     @MethodSource("assessmentsOfOtherModels")
     void anUnfinishedAssessmentOfAnotherModelIsNotContinued(Release release, String version) throws IOException {
         // Every second file of the sample includes the finished document, with which the folder would open.
-        Files.deleteIfExists(seventh.file("assess-half/runs/finished.json"));
+        Files.deleteIfExists(v050.file("assess-half/runs/finished.json"));
         Outcome outcome = run(assess(release) + " --out " + release.path("assess-half"));
         assertThat(outcome.status()).isEqualTo(2);
         assertThat(words(outcome)).contains(version);
@@ -636,11 +642,11 @@ class CompatibilityTest {
     @Test
     @FullOnly
     void aNewAssessmentKeepsEveryKeyAndTheReleasedRemedyPasses() throws IOException {
-        Outcome outcome = run("assess " + fourth.path("assess.yaml")
+        Outcome outcome = run("assess " + v020.path("assess.yaml")
                 + " --architectures self-managed --risk --json now-assessment.json");
         assertThat(outcome.status()).as(outcome.beside()).isOne();
-        keepsKeys(fourth, "assessment-with-risk.json", "now-assessment.json");
-        for (Release each : List.of(fourth, fifth)) {
+        keepsKeys(v020, "assessment-with-risk.json", "now-assessment.json");
+        for (Release each : List.of(v020, v030)) {
             succeeds("assess " + each.path("assess-finished/remedied.yaml"));
         }
     }
@@ -669,7 +675,7 @@ class CompatibilityTest {
         Outcome outcome = run("run " + release.path(name + ".yaml") + " --json now-feature.json");
         assertThat(outcome.status()).as(outcome.beside()).isEqualTo(status);
         if (status != 0) {
-            assertThat(downtimeKind(sixth.file("now-feature.json")))
+            assertThat(downtimeKind(v040.file("now-feature.json")))
                     .isEqualTo(downtimeKind(release.file(name + "-result.json")));
         }
         keepsKeys(release, name + "-result.json", "now-feature.json");
@@ -707,18 +713,18 @@ class CompatibilityTest {
     @Tag("long")
     void theImportOfALongLogKeepsEveryKey() throws IOException {
         importsKeepEveryKey(
-                Release.FIFTH, "log ~/statements.log.gz --schema ~/log-schema.sql", "import-log-report.json");
+                Release.V0_3_0, "log ~/statements.log.gz --schema ~/log-schema.sql", "import-log-report.json");
     }
 
     @Test
     @Tag("campaign")
     void importedScenariosRun() throws IOException {
-        succeeds("run " + third.path("imported.yaml"));
+        succeeds("run " + v010Risk.path("imported.yaml"));
         String command = Campaign.isFull() ? "run " : "check ";
-        succeeds(command + fifth.path("imported-log.yaml") + " " + fifth.path("imported-cloudformation.yaml"));
-        succeeds(command + seventh.path("imported-cloudformation.yaml"));
+        succeeds(command + v030.path("imported-log.yaml") + " " + v030.path("imported-cloudformation.yaml"));
+        succeeds(command + v050.path("imported-cloudformation.yaml"));
         for (String source : List.of("log", "audit", "terraform", "cloudformation")) {
-            succeeds(command + fourth.path("imported-" + source + ".yaml"));
+            succeeds(command + v020.path("imported-" + source + ".yaml"));
         }
     }
 
@@ -726,15 +732,15 @@ class CompatibilityTest {
     void aNewResultKeepsTheTimelineColumnsAndMatchesItsOwnModel() throws IOException {
         succeeds("run scenario.yaml --out now");
         assertThat(succeeds("diff now/result.json now/result.json")).doesNotContain("models");
-        for (Release each : List.of(third, fourth, fifth, sixth)) {
-            assertThat(sixth.lines("now/timeline.csv").get(0))
+        for (Release each : List.of(v010Risk, v020, v030, v040)) {
+            assertThat(v040.lines("now/timeline.csv").get(0))
                     .startsWith(each.lines("timeline-header.csv").get(0));
         }
     }
 
     @Test
     void aQuorumThatOnlyASmallRegionLacksRunsWithAWarning() throws IOException {
-        Files.writeString(sixth.file("quorum.yaml"), """
+        Files.writeString(v040.file("quorum.yaml"), """
                 dsqlsim: 1
                 duration: 2s
                 topology: {architecture: active-active-lww, regions: {us-east-1: {zones: 3}, us-east-2: {zones: 1}}}
@@ -747,32 +753,32 @@ class CompatibilityTest {
 
     @Test
     void theStateOptionOfSweepIsAccepted() throws IOException {
-        byte[] state = Files.readAllBytes(first.file("sweep.state"));
+        byte[] state = Files.readAllBytes(v010.file("sweep.state"));
         assertThat(succeeds(
                         "sweep scenario.yaml --vary membership.detect=2s,3s --repeat 2 --json now-sweep.json --state "
-                                + first.path("sweep.state")))
+                                + v010.path("sweep.state")))
                 .contains("--out");
-        assertThat(first.file("sweep.state")).hasBinaryContent(state);
-        keepsKeys(first, "sweep.json", "now-sweep.json");
+        assertThat(v010.file("sweep.state")).hasBinaryContent(state);
+        keepsKeys(v010, "sweep.json", "now-sweep.json");
     }
 
     @Test
     @Tag("campaign")
     void programsCompileAndRun() throws IOException, InterruptedException {
         // These two releases have the same program, and it reads only scenario.yaml.
-        assertThat(second.file("Client.java")).hasSameBinaryContentAs(third.file("Client.java"));
-        printOk(seventh, third.path("Client.java"), "Client.java");
-        printOk(eighth, "Client.java");
+        assertThat(v010Studies.file("Client.java")).hasSameBinaryContentAs(v010Risk.file("Client.java"));
+        printOk(v050, v010Risk.path("Client.java"), "Client.java");
+        printOk(v060, "Client.java");
         if (Campaign.isFull()) {
-            printOk(sixth, "Client.java");
-            printOk(fourth, "Client.java");
-            printOk(fifth, "Client.java");
-            printOk(first, "Chain.java");
+            printOk(v040, "Client.java");
+            printOk(v020, "Client.java");
+            printOk(v030, "Client.java");
+            printOk(v010, "Chain.java");
         }
     }
 
     @Test
-    void callersOfTheFirstReleaseLink() {
+    void callersOfRelease010Link() {
         assertThat(dsqlsim.kit.Dsqlsim.class.getMethods())
                 .anyMatch(each -> each.getName().equals("run")
                         && each.getReturnType().getName().equals("dsqlsim.kit.Outcome"));
@@ -792,7 +798,7 @@ class CompatibilityTest {
     private static SortedMap<String, Boolean> schema(String format) throws IOException {
         if (!currentSchemas.containsKey(format)) {
             succeeds("schema " + format + " --json " + format + ".schema.json");
-            currentSchemas.put(format, JsonKeys.ofSchema(JsonKeys.read(sixth.file(format + ".schema.json"))));
+            currentSchemas.put(format, JsonKeys.ofSchema(JsonKeys.read(v040.file(format + ".schema.json"))));
         }
         return currentSchemas.get(format);
     }

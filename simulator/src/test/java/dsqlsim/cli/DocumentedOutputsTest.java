@@ -47,10 +47,7 @@ class DocumentedOutputsTest {
                 problems.addAll(compared(session, page));
             }
         }
-        assertThat(problems)
-                .as("to write the outputs anew: mvn -Dquick test -pl simulator -am -Dtest=DocumentedOutputsTest"
-                        + " -Dsurefire.failIfNoSpecifiedTests=false -Ddsqlsim.update=true")
-                .isEmpty();
+        assertThat(problems).as("to renew the outputs, run .ci/renew outputs").isEmpty();
     }
 
     private static boolean isQuick(DocumentedCommand command) {

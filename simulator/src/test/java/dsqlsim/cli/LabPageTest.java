@@ -269,8 +269,13 @@ class LabPageTest {
 
     @Test
     void theLinksOfEachReleaseOpen(@TempDir Path folder) throws IOException {
-        for (String commit :
-                List.of(Release.SECOND, Release.THIRD, Release.FOURTH, Release.FIFTH, Release.SIXTH, Release.SEVENTH)) {
+        for (String commit : List.of(
+                Release.V0_1_0_STUDIES,
+                Release.V0_1_0_RISK,
+                Release.V0_2_0,
+                Release.V0_3_0,
+                Release.V0_4_0,
+                Release.V0_5_0)) {
             Release release = new Release(commit, folder);
             String link = release.lines("lab-link.txt").get(0);
             driver.get("about:blank");

@@ -12,15 +12,17 @@ import java.util.zip.ZipInputStream;
  * {@code dsqlsim/released} are frozen: add one for each release, and never change an existing one.
  */
 final class Release {
-    static final String FIRST = "f6b5b68";
-    static final String SECOND = "9ae73756";
-    static final String THIRD = "2c9497bf";
-    static final String FOURTH = "0433ecb0";
-    static final String FIFTH = "d9e2b012";
-    static final String SIXTH = "279a7f92";
-    static final String SEVENTH = "b5046f22";
-    static final String EIGHTH = "84e18d67";
-    static final String NINTH = "b694b56c";
+    // Three commits were released as 0.1.0. The later two added study folders and risk folders.
+    static final String V0_1_0 = "f6b5b68";
+    static final String V0_1_0_STUDIES = "9ae73756";
+    static final String V0_1_0_RISK = "2c9497bf";
+    static final String V0_2_0 = "0433ecb0";
+    static final String V0_3_0 = "d9e2b012";
+    static final String V0_4_0 = "279a7f92";
+    static final String V0_5_0 = "b5046f22";
+    static final String V0_6_0 = "84e18d67";
+    static final String V0_7_0 = "b694b56c";
+    static final String V0_8_0 = "cec05510";
 
     private final String commit;
     private final Path folder;

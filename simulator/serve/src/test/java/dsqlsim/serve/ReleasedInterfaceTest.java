@@ -21,17 +21,17 @@ import picocli.CommandLine;
 /** The flags, rule names, SQL functions and report keys of each release of {@code serve} still work. */
 @Tag("slow")
 class ReleasedInterfaceTest {
-    private static final Path FIRST =
+    private static final Path V0_1_0 =
             Path.of("src/test/resources/released/2c9497bf").toAbsolutePath();
-    private static final Path SECOND = FIRST.resolveSibling("0.2.0");
-    private static final Path THIRD = FIRST.resolveSibling("0.3.0");
-    private static final Path FOURTH = FIRST.resolveSibling("0.4.0");
+    private static final Path V0_2_0 = V0_1_0.resolveSibling("0.2.0");
+    private static final Path V0_3_0 = V0_1_0.resolveSibling("0.3.0");
+    private static final Path V0_4_0 = V0_1_0.resolveSibling("0.4.0");
 
     @TempDir
     private Path folder;
 
     static List<Path> releases() {
-        return List.of(FIRST, SECOND, THIRD, FOURTH);
+        return List.of(V0_1_0, V0_2_0, V0_3_0, V0_4_0);
     }
 
     @ParameterizedTest
@@ -59,7 +59,7 @@ class ReleasedInterfaceTest {
     void sqlFunctionsWorkAndTheReportKeepsEveryKey() throws Exception {
         Path report = folder.resolve("report.json");
         try (ServeProcess server = ServeProcess.light(
-                folder, "--init", FIRST.resolve("schema.sql").toString(), "--json", report.toString())) {
+                folder, "--init", V0_1_0.resolve("schema.sql").toString(), "--json", report.toString())) {
             String output = ServeProcess.client(
                     Map.of(),
                     "psql",
@@ -67,7 +67,7 @@ class ReleasedInterfaceTest {
                     "-v",
                     "VERBOSITY=sqlstate",
                     "-f",
-                    FIRST.resolve("session.sql").toString(),
+                    V0_1_0.resolve("session.sql").toString(),
                     server.urls.get(0));
             assertThat(output.lines()
                             .filter(line -> line.contains("ERROR"))
@@ -78,16 +78,16 @@ class ReleasedInterfaceTest {
             causeAConflict(server);
             assertThat(server.stop()).as(server::output).isZero();
         }
-        assertThat(KeyPaths.of(report)).containsAll(KeyPaths.of(FIRST.resolve("report.json")));
+        assertThat(KeyPaths.of(report)).containsAll(KeyPaths.of(V0_1_0.resolve("report.json")));
     }
 
     @Test
     @Tag("external")
     void aClientCommandKeepsItsVariablesFunctionsAndFiles() throws Exception {
         List<String> command = new ArrayList<>();
-        command.addAll(List.of("--fast", "--init", SECOND.resolve("schema.sql").toString()));
+        command.addAll(List.of("--fast", "--init", V0_2_0.resolve("schema.sql").toString()));
         command.addAll(List.of("--ready-file", "ready.json", "--json", "serve.json"));
-        command.addAll(List.of("--", "sh", SECOND.resolve("serve-command.sh").toString()));
+        command.addAll(List.of("--", "sh", V0_2_0.resolve("serve-command.sh").toString()));
         String output = serve(command, 7);
         assertThat(output.lines().filter(line -> line.contains("ERROR")))
                 .singleElement()
@@ -95,11 +95,11 @@ class ReleasedInterfaceTest {
                 .endsWith("0A000");
         assertThat(output).contains("balance 5");
         assertThat(Files.readAllLines(folder.resolve("environment.txt")))
-                .containsAll(Files.readAllLines(SECOND.resolve("serve-environment.txt")));
+                .containsAll(Files.readAllLines(V0_2_0.resolve("serve-environment.txt")));
         assertThat(KeyPaths.of(folder.resolve("ready-copy.json")))
-                .containsAll(KeyPaths.of(SECOND.resolve("serve-ready.json")));
+                .containsAll(KeyPaths.of(V0_2_0.resolve("serve-ready.json")));
         assertThat(KeyPaths.of(folder.resolve("serve.json")))
-                .containsAll(KeyPaths.of(SECOND.resolve("serve-report.json")));
+                .containsAll(KeyPaths.of(V0_2_0.resolve("serve-report.json")));
     }
 
     @Test
@@ -107,14 +107,14 @@ class ReleasedInterfaceTest {
     void anInitialSnapshotReachesANewIsolatedCluster() throws Exception {
         List<String> arguments = new ArrayList<>(List.of("--fast", "--isolate", "--enforce", "select-wait-for-job"));
         arguments.addAll(List.of(
-                "--", "psql", "-XqAt", "-f", THIRD.resolve("serve-session.sql").toString()));
+                "--", "psql", "-XqAt", "-f", V0_3_0.resolve("serve-session.sql").toString()));
         assertThat(serve(arguments, 0)).contains("balance 6");
     }
 
     @Test
     @Tag("external")
     void aTriggerFires() throws Exception {
-        String session = FOURTH.resolve("serve-session.sql").toString();
+        String session = V0_4_0.resolve("serve-session.sql").toString();
         assertThat(serve(List.of("--fast", "--enforce", "cancel-requests", "--", "psql", "-XqAt", "-f", session), 0))
                 .contains("balance 7");
     }
