@@ -30,16 +30,9 @@
   </dependencySets>
   <fileSets>
     <fileSet>
-      <directory>../..</directory>
+      <directory>target/manual</directory>
       <outputDirectory>/</outputDirectory>
-      <includes><include>README.md</include><include>CHANGELOG.md</include><include>CONTRIBUTING.md</include><include>docs/**</include><include>scenarios/README.md</include><include>scenarios/*.yaml</include></includes>
-      <fileMode>0644</fileMode>
-      <directoryMode>0755</directoryMode>
-    </fileSet>
-    <fileSet>
-      <directory>../example-node</directory>
-      <outputDirectory>example-node</outputDirectory>
-      <excludes><exclude>node_modules/**</exclude><exclude>package-lock.json</exclude></excludes>
+      <useDefaultExcludes>false</useDefaultExcludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

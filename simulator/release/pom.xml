@@ -91,6 +91,15 @@
               <outputFile>${project.build.directory}/completion.sh</outputFile>
             </configuration>
           </execution>
+          <execution>
+            <id>manual</id>
+            <phase>prepare-package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${project.basedir}/copy-manual.sh</executable>
+              <arguments><argument>${project.build.directory}/manual</argument></arguments>
+            </configuration>
+          </execution>
           <!-- The portable archive exists by now, because it is built in the phase prepare-package. -->
           <execution>
             <id>platform-archive</id>

@@ -24,8 +24,13 @@ done
 
 tar -xzf "$archive" -C "$place"
 release="$(echo "$place"/dsqlsim-*)"
-for file in README.md docs/quickstart.yaml docs/SCENARIOS.md scenarios/region-loss.yaml THIRD-PARTY.txt licenses Dockerfile completion.sh; do
+for file in README.md docs/quickstart.yaml docs/SCENARIOS.md scenarios/region-loss.yaml THIRD-PARTY.txt licenses Dockerfile completion.sh example-property/pom.xml; do
     [ -e "$release/$file" ] || fail "$file is missing"
+done
+find "$release" -name '*.md' ! -path "$release/licenses/*" | while IFS= read -r page; do
+    { grep -oE '\]\([^)#: ]+[)#]' "$page" || true; } | sed 's/^](//; s/.$//' | while IFS= read -r target; do
+        [ -e "${page%/*}/$target" ] || fail "${page#"$release"/} has a dead link to $target"
+    done
 done
 run() { # with nothing on the path but the runtime
     (cd "$place/data" && env -i PATH="$place/jre/bin:$place/bin" "$@")

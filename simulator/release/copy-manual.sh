@@ -1,0 +1,27 @@
+#!/usr/bin/env bash
+# copy-manual.sh FOLDER: copies the manual and the example projects to the folder from which the archives take them.
+# An archive has no sources, so a link to a source file becomes plain text.
+set -euo pipefail
+shopt -s globstar
+
+rm -rf "$1"
+mkdir -p "$1"
+manual="$(cd "$1" && pwd)"
+cd "$(dirname "$0")/../.."
+tar -cf - README.md CHANGELOG.md CONTRIBUTING.md docs scenarios/README.md scenarios/*.yaml | tar -xf - -C "$manual"
+(cd simulator && tar -cf - --exclude=target --exclude=build --exclude=node_modules --exclude=package-lock.json --exclude=.jqwik-database \
+    example example-node example-property) | tar -xf - -C "$manual"
+
+for page in "$manual"/**/*.md; do
+    # The examples are at the top of an archive.
+    text="$(sed -E 's,(\]\((\.\./)*)simulator/example,\1example,g; s,\[`simulator/example,[`example,g' "$page")"
+    while IFS= read -r link; do
+        target="${link#*](}"
+        target="${target%%[#)]*}"
+        label="${link%%](*}"
+        if [[ "$target" != *://* && ! -e "${page%/*}/$target" ]]; then
+            text="${text//"$link"/"${label#[}"}"
+        fi
+    done < <(grep -oE '\[[^][]*\]\([^) ]+\)' <<< "$text")
+    printf '%s\n' "$text" > "$page"
+done
