@@ -37,11 +37,15 @@ final class FaultyLinks implements LinkRule {
         this.endsAt = endsAt;
     }
 
-    /** A cut of those of these links that have a client at exactly one end. */
-    LinkRule ofClients() {
+    /** A cut of those of these links that have a client at exactly one end, and of all those of the instances in {@code zones}. */
+    LinkRule ofClients(Predicate<Node> zones) {
+        Predicate<Node> instances = node -> node.role.equals(CLIENT) && node.failsWithPlace() && zones.test(node);
         return new LinkRule() {
             @Override
             public boolean matches(Node from, Node to) {
+                if (instances.test(from) || instances.test(to)) {
+                    return FaultyLinks.this.matches(from, to);
+                }
                 return other == null
                         ? isolatesEndpoint(from, to)
                         : joinsClientAndServer(from, to) && FaultyLinks.this.matches(from, to);

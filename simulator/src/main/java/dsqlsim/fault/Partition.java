@@ -61,7 +61,7 @@ public record Partition(
                                     .toList()));
             String clients = fields.optional(
                             "clients",
-                            "With true, clients also lose their links across the partition. With 'only', the database keeps its own links, as in FIS network actions. Default: false.")
+                            "With true, clients also lose their links across the partition. With 'only', the database keeps its own links, as in FIS network actions. Application instances in an isolated zone are cut off too. Default: false.")
                     .or("false", CLIENTS);
             return new Partition(
                     sides.side(),

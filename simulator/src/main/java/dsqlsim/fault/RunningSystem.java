@@ -221,9 +221,12 @@ public final class RunningSystem {
         return install(faultyLinks(side, other, direction, withClients, impairment));
     }
 
-    /** Cuts only the links between two sides that have a client at one end. */
+    /** Cuts only the links between two sides that have a client at one end. An isolated zone also loses its application instances. */
     Healing cutClients(List<Target> side, List<Target> other, Direction direction) {
-        return install(faultyLinks(side, other, direction, true, null).ofClients());
+        Predicate<Node> inZones = side(side.stream()
+                .filter(each -> other == null && each.isPlace() && each.zone() != null)
+                .toList());
+        return install(faultyLinks(side, other, direction, true, null).ofClients(inZones));
     }
 
     private FaultyLinks faultyLinks(

@@ -313,7 +313,8 @@ final class FisExperiment {
         add(name, seconds(action), "partition", flow(form, sides).put("clients", "only"));
         sketch.approximate(
                 experiment,
-                "FIS network actions cut all clients off from the endpoints in the targeted zones or regions, and leave replication working");
+                "FIS network actions cut all clients off from the endpoints in the targeted zones or regions, and leave replication working;"
+                        + " they also cut off the instances of an 'application' in a targeted zone");
     }
 
     private void add(String name, long seconds, String kind, YamlMap arguments) {
