@@ -203,6 +203,7 @@ final class ResultOfRun implements Names {
         Scenario.Source source = scenario.source();
         List<String> assumed = new ArrayList<>(of.clients.assumptions());
         scenario.nearWitnessNote().ifPresent(assumed::add);
+        SparedClients.note(scenario).ifPresent(assumed::add);
         return new ScenarioSource(
                 scenario.name(),
                 scenario.question(),
@@ -304,6 +305,7 @@ final class ResultOfRun implements Names {
         if (scenario.settings().asked("journal.peer-confirmation")) {
             scenario.nearWitnessNote().ifPresent(warnings::add);
         }
+        SparedClients.note(scenario).ifPresent(warnings::add);
         warnings.addAll(of.clients.warnings());
         if (!scenario.settings().asked("aurora.driver")
                 || !scenario.settings().text("aurora.driver").equals("wrapper")) {

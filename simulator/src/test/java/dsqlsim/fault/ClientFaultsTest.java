@@ -11,6 +11,7 @@ import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +66,34 @@ class ClientFaultsTest {
         double near = run(aurora, "workload.app.zone=us-east-1a").metrics().get("latency.statement.p50");
         double far = run(aurora, "workload.app.zone=us-east-1b").metrics().get("latency.statement.p50");
         assertThat(far - near).isBetween(0.0004, 0.0007);
+    }
+
+    @Test
+    void aResultSaysIfAFaultSparesTheClientsOfItsPlace() throws InvalidScenario {
+        assertThat(spared("impair: {isolate: [us-east-1c], loss: 15%, clients: true}"))
+                .singleElement()
+                .asString()
+                .contains("us-east-1c");
+        assertThat(spared("partition: {isolate: [us-east-1c], clients: only}")).hasSize(1);
+        assertThat(spared("partition: {isolate: [us-east-1]}")).hasSize(1);
+
+        assertThat(spared("partition: {isolate: [us-east-1], clients: true}")).isEmpty();
+        assertThat(spared("partition: {isolate: [us-east-1b]}")).isEmpty();
+        assertThat(spared("partition: {isolate: [us-east-1c]}", "workload.app.application={standby: none}"))
+                .isEmpty();
+    }
+
+    private static List<String> spared(String fault, String... more) throws InvalidScenario {
+        List<String> overrides = new ArrayList<>(List.of(
+                "duration=8s",
+                "topology={architecture: aurora-multi-az, regions: [us-east-1]}",
+                "settings={}",
+                "workload.app.zone=us-east-1c",
+                "faults=[{at: 5s, " + fault + "}]"));
+        overrides.addAll(List.of(more));
+        return run(overrides.toArray(String[]::new)).warnings().stream()
+                .filter(each -> each.contains("assumed to survive"))
+                .toList();
     }
 
     @Test

@@ -27,6 +27,9 @@ public enum FaultTrait {
     /** It cuts or impairs links, and leaves the nodes running. */
     AFFECTS_LINKS,
 
+    /** It also cuts or impairs the links of external clients. */
+    AFFECTS_CLIENT_LINKS,
+
     /** It has no effect on an architecture without a node or link in its places. */
     CONFINED_TO_PLACES,
 

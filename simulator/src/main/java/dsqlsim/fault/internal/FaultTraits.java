@@ -1,5 +1,6 @@
 package dsqlsim.fault.internal;
 
+import static dsqlsim.fault.internal.FaultTrait.AFFECTS_CLIENT_LINKS;
 import static dsqlsim.fault.internal.FaultTrait.AFFECTS_CLOCKS;
 import static dsqlsim.fault.internal.FaultTrait.AFFECTS_LINKS;
 import static dsqlsim.fault.internal.FaultTrait.ALLOWS_SPARSE_HEARTBEATS;
@@ -42,6 +43,7 @@ import dsqlsim.fault.Restore;
 import dsqlsim.fault.RollingRestart;
 import dsqlsim.fault.SchemaChange;
 import dsqlsim.fault.Slow;
+import dsqlsim.fault.Target;
 import dsqlsim.fault.Upgrade;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,9 +74,13 @@ public final class FaultTraits {
                     .when(clock -> clock.wrong() instanceof ClockFault.LoseSync, FITS_EVERY_COPY),
             row(DiskFault.class, DEGRADES_NODES, NEEDS_SPARE_CONNECTIONS, FITS_EVERY_COPY),
             row(Partition.class, AFFECTS_LINKS, CONFINED_TO_PLACES, FITS_EVERY_COPY)
+                    .isolates(cut -> cut.other() == null ? cut.side() : List.of())
+                    .when(Partition::clients, AFFECTS_CLIENT_LINKS)
                     .when(Partition::clientsOnly, HINDERS_CONNECTING, ALLOWS_SPARSE_HEARTBEATS)
                     .when(FaultTraits::isolatesRegion, ALLOWS_SPARSE_HEARTBEATS),
-            row(Impair.class).impairs(Impair::impairment),
+            row(Impair.class)
+                    .impairs(Impair::impairment)
+                    .isolates(links -> links.other() == null ? links.side() : List.of()),
             row(ConnectionFailure.class, BLOCKS_CONNECTING, HINDERS_CONNECTING, ALLOWS_SPARSE_HEARTBEATS),
             row(Load.class, MILD, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS),
             row(HotKeys.class, MILD, NEEDS_SPARE_CONNECTIONS, NEEDS_SCENARIO),
@@ -89,7 +95,11 @@ public final class FaultTraits {
             row(BlueGreen.class, HAS_STEPS, ENDS_BY_ITSELF, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS),
             row(Operate.class, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS).orderedAfter(Operate::decisionNanos),
             row(Dns.class, BLOCKS_CONNECTING, HINDERS_CONNECTING, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS),
-            row(RandomFaults.class, AFFECTS_CLOCKS, NEEDS_SPARE_CONNECTIONS));
+            row(RandomFaults.class, AFFECTS_CLOCKS, NEEDS_SPARE_CONNECTIONS)
+                    .isolates(random -> random.kinds().contains("partition")
+                                    || random.kinds().contains("impair")
+                            ? random.units()
+                            : List.of()));
 
     private FaultTraits() {}
 
@@ -101,6 +111,11 @@ public final class FaultTraits {
     /** Returns the time from the injection of an order to its execution; 0 for other actions. */
     public static long decisionNanos(Action action) {
         return rowOf(action).map(row -> row.decisionNanosOf(action)).orElse(0L);
+    }
+
+    /** Returns the targets whose links to everything else an action cuts or impairs. */
+    public static List<Target> isolated(Action action) {
+        return rowOf(action).map(row -> row.isolatedBy(action)).orElse(List.of());
     }
 
     static boolean has(Action action, FaultTrait trait) {
@@ -138,6 +153,7 @@ public final class FaultTraits {
         private final Class<A> type;
         private final List<Rule<A>> rules = new ArrayList<>();
         private Function<A, Impairment> impairment = action -> null;
+        private Function<A, List<Target>> isolated = action -> List.of();
         private ToLongFunction<A> decisionNanos = action -> 0;
 
         private Row(Class<A> type) {
@@ -154,11 +170,17 @@ public final class FaultTraits {
         private Row<A> impairs(Function<A, Impairment> links) {
             impairment = links;
             return when(action -> true, AFFECTS_LINKS, SLOWS_REQUESTS, NEEDS_SPARE_CONNECTIONS, HINDERS_CONNECTING)
+                    .when(action -> links.apply(action).clients(), AFFECTS_CLIENT_LINKS)
                     .when(action -> isMild(links.apply(action)), MILD)
                     .when(
                             action -> links.apply(action).loss() == 0
                                     && !links.apply(action).datagrams(),
                             FITS_EVERY_COPY);
+        }
+
+        private Row<A> isolates(Function<A, List<Target>> targets) {
+            isolated = targets;
+            return this;
         }
 
         /** States that the action is an order, with its decision time. */
@@ -174,6 +196,10 @@ public final class FaultTraits {
 
         private Impairment impairmentOf(Action action) {
             return impairment.apply(type.cast(action));
+        }
+
+        private List<Target> isolatedBy(Action action) {
+            return isolated.apply(type.cast(action));
         }
 
         private long decisionNanosOf(Action action) {
