@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -61,6 +62,7 @@ public final class RunningSystem {
     private long endsAt = FaultSchedule.Occurrence.NEVER;
     private boolean aimed;
     private boolean hit;
+    private LinkRule impairing;
 
     /** {@code names} begins a fault of DNS and returns what ends it; null where a system has no names. */
     public RunningSystem(
@@ -96,6 +98,7 @@ public final class RunningSystem {
         draws = 0;
         aimed = false;
         hit = false;
+        impairing = null;
     }
 
     /** True if what was done since {@link #beginOf} was meant for nodes or links. */
@@ -106,6 +109,12 @@ public final class RunningSystem {
     /** True if there were any. */
     public boolean hit() {
         return hit;
+    }
+
+    /** Returns a test of whether the run has used the links that were impaired since {@link #beginOf}. It holds if none were. */
+    public BooleanSupplier usesImpairedLinks() {
+        LinkRule rule = impairing;
+        return () -> rule == null || world.usesLinksOf(rule);
     }
 
     private void aim(boolean found) {
@@ -237,6 +246,7 @@ public final class RunningSystem {
 
     private Healing install(LinkRule rule) {
         aim(matchesAny(rule));
+        impairing = rule.cuts() ? null : rule;
         world.install(rule);
         return () -> world.remove(rule);
     }

@@ -15,6 +15,7 @@ import dsqlsim.fault.RollingRestart;
 import dsqlsim.fault.RunningSystem;
 import dsqlsim.fault.SchemaChange;
 import dsqlsim.fault.Target;
+import dsqlsim.fault.internal.FaultTraits;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Simulation;
 import dsqlsim.report.FaultResult;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /** The faults of a scenario on a run's time line, and whether each had anything to do. */
@@ -46,6 +48,9 @@ final class FaultTimeline {
 
     private final boolean[] aimed;
     private final boolean[] hit;
+
+    /** By fault: whether the run uses the links that its first effective injection impaired. Null for a fault that impairs none. */
+    private final BooleanSupplier[] usesLinks;
 
     /** The times at which faults will begin or end. */
     private final PriorityQueue<Long> changes = new PriorityQueue<>();
@@ -69,6 +74,7 @@ final class FaultTimeline {
         injections = new long[count];
         aimed = new boolean[count];
         hit = new boolean[count];
+        usesLinks = new BooleanSupplier[count];
     }
 
     /** {@code changed} is told when a fault has done or undone what it does. */
@@ -174,6 +180,9 @@ final class FaultTimeline {
         if (stated instanceof RandomFaults || stated instanceof RollingRestart) {
             targeted.add(each);
         }
+        if (!hit[each.fault] && FaultTraits.impairment(stated).isPresent()) {
+            usesLinks[each.fault] = system.usesImpairedLinks();
+        }
         aimed[each.fault] |= system.aimed();
         hit[each.fault] |= system.hit();
     }
@@ -235,6 +244,10 @@ final class FaultTimeline {
         if (isMeaningless(fault)) {
             return Optional.of(inapplicable);
         }
+        String noEffect = fault.kind() + " (" + fault.action().describe() + ") had no effect: ";
+        if (hit[index] && usesLinks[index] != null && !usesLinks[index].getAsBoolean()) {
+            return Optional.of(noEffect + "the model sent no message over these links");
+        }
         if (maintenance.rejection(index).isPresent() || !aimed[index] || hit[index]) {
             return maintenance.rejection(index);
         }
@@ -247,7 +260,7 @@ final class FaultTimeline {
         if (fault.action().targets().stream().anyMatch(each -> Roles.APPLICATION.equals(each.role()))) {
             why += "; only a workload with a key such as 'application: {standby: none}' has instances";
         }
-        return Optional.of(fault.kind() + " (" + fault.action().describe() + ") had no effect: " + why);
+        return Optional.of(noEffect + why);
     }
 
     private boolean knowsRoles(Fault fault) {

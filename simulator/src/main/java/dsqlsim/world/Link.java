@@ -48,6 +48,13 @@ final class Link {
 
     private int version = -1;
     private boolean cut;
+
+    /** True once a message has used this link. */
+    boolean carried;
+
+    /** True once a node has tested this link during a fault, in place of sending a message. */
+    private boolean probed;
+
     private LinkRule[] impairments = UNIMPAIRED;
     /** Ring buffer of the departure times of the latest impaired packets. */
     private final long[] departures = new long[FAST_RETRANSMIT_PACKETS];
@@ -99,7 +106,13 @@ final class Link {
         return cut;
     }
 
+    /** Returns true if a rule's impairment can matter to what has used this link. Only a total loss fails a test of the link. */
+    boolean isSubjectTo(LinkRule rule) {
+        return (carried || (probed && rule.loss() >= 1)) && rule.matches(from, to);
+    }
+
     boolean dropsAll() {
+        probed = true;
         return isCut() || (impairments.length > 0 && Arrays.stream(impairments).anyMatch(rule -> rule.loss() >= 1));
     }
 

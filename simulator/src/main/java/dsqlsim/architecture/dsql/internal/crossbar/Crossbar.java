@@ -11,6 +11,7 @@ import dsqlsim.architecture.dsql.internal.crossbar.StreamMessages.Release;
 import dsqlsim.architecture.dsql.internal.crossbar.StreamMessages.Replay;
 import dsqlsim.architecture.dsql.internal.crossbar.StreamMessages.Report;
 import dsqlsim.architecture.dsql.internal.crossbar.StreamMessages.Resync;
+import dsqlsim.architecture.dsql.internal.crossbar.StreamMessages.SingleRelease;
 import dsqlsim.architecture.dsql.internal.journal.Entry;
 import dsqlsim.architecture.dsql.internal.journal.EntryQueue;
 import dsqlsim.architecture.dsql.internal.journal.Journal;
@@ -264,12 +265,22 @@ public final class Crossbar extends DsqlNode {
     void arrive(Release m) {
         rule(m.after <= m.upTo, "releases-forwards");
         for (DsqlNode each : subscribers) {
-            if (layout.known.hears(each, this)) {
-                each.onMembership(m.membership);
-                atLeast(each.membership().epoch(), m.membership.epoch(), "tells-the-members-with-the-stream");
-                ((Subscriber) each).onRelease(this, m.after, m.upTo, m.entries);
+            if (!layout.known.hears(each, this)) {
+                continue;
+            }
+            if (!world.impaired(this, each)) {
+                deliver(m, each);
+            } else if (world.connects(
+                    this, each)) { // A subscriber resynchronizes after a total loss, as after a partition.
+                send(each, new SingleRelease(m));
             }
         }
+    }
+
+    void deliver(Release m, DsqlNode each) {
+        each.onMembership(m.membership);
+        atLeast(each.membership().epoch(), m.membership.epoch(), "tells-the-members-with-the-stream");
+        ((Subscriber) each).onRelease(this, m.after, m.upTo, m.entries);
     }
 
     /** A subscriber missed something: it gets all that this crossbar remembers after a time. */

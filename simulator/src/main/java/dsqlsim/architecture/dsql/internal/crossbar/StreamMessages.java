@@ -252,6 +252,30 @@ public final class StreamMessages {
         }
     }
 
+    /** A release for one subscriber. It takes the link to that subscriber, because a fault impairs the link. */
+    static final class SingleRelease extends Message<DsqlNode> {
+        private final Release release;
+
+        SingleRelease(Release release) {
+            this.release = release;
+        }
+
+        @Override
+        protected void deliver() {
+            release.crossbar.deliver(release, to);
+        }
+
+        @Override
+        protected long identity() {
+            return release.upTo;
+        }
+
+        @Override
+        protected int kind() {
+            return Kinds.RELEASE;
+        }
+    }
+
     /** A subscriber has seen the stream only up to a time, and what came then did not follow on it. */
     public static final class Resync extends Message<Crossbar> {
         final DsqlNode asker;

@@ -18,7 +18,7 @@
  *
  * <ul>
  *   <li>To journal replicas: {@code Fetch}, for missing entries.
- *   <li>To storage and adjudicators: {@code Release}, and {@code Replay} after a gap.
+ *   <li>To storage and adjudicators: {@code Release}, {@code SingleRelease} over an impaired link, and {@code Replay} after a gap.
  *   <li>To query processors: {@code LeaderNews}.
  * </ul>
  *
