@@ -125,7 +125,8 @@ class Release080Test extends ReleaseSample {
                 succeeds(SEARCH + relative(copyOf("search-finished")) + " --estimate --json stored-search.json");
         assertThat(output).contains("Worst downtime: 25.1 s", "4 of 4 passing tries");
         warnsIfTheModelDiffers(output);
-        keepsKeys(release, "search.json", "stored-search.json");
+        // The folder does not store the kinds that its generator omitted. A new search still lists them.
+        keepsKeys(release, "search.json", "stored-search.json", ".omitted[]");
     }
 
     @Test
