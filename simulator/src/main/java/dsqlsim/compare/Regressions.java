@@ -17,6 +17,7 @@ import dsqlsim.report.internal.DiffOutcome;
 import dsqlsim.report.internal.DiffOutcome.ChangeKind;
 import dsqlsim.report.internal.DiffOutcome.JudgedChange;
 import dsqlsim.report.internal.OutageDrift;
+import dsqlsim.report.internal.PoolBacklog;
 import dsqlsim.report.internal.SampledRuns;
 import dsqlsim.report.internal.Significance;
 import dsqlsim.report.internal.StudySummary;
@@ -37,6 +38,7 @@ public final class Regressions {
     private final RunResult now;
     private final double tolerance;
     private final Significance test;
+    private final PoolBacklog backlog;
     private final List<JudgedChange> changes = new ArrayList<>();
     private final List<String> noisy = new ArrayList<>();
     private int compared;
@@ -51,6 +53,7 @@ public final class Regressions {
         boolean sameRequests = paired && Objects.equals(a.workloadFingerprint(), b.workloadFingerprint());
         double drift = new OutageDrift(before, now).share(paired);
         test = new Significance(series(before), series(now), paired, !sameRequests, drift);
+        backlog = PoolBacklog.between(before, now);
         verdicts();
         test.a().scalars().forEach(each -> figure(each.name()));
     }
@@ -167,14 +170,15 @@ public final class Regressions {
             compared++;
         }
         directed &= !name.startsWith(COMMIT_WAIT) || reachesClients(name) || reachesClients(COMMIT_WAIT + "mean");
-        int trend = test.trend(name);
+        boolean byChance = backlog.explains(name);
+        int trend = byChance ? 0 : test.trend(name);
         boolean open = a.isOpen(name) || b.isOpen(name);
         double slack = List.of("s", "share").contains(metric.unit().symbol()) ? 0.001 : 1;
         double tolerated = metric.topic() == Topic.LOSS ? 0 : Math.max(slack, tolerance * Math.abs(a.mean(name)));
         // An endpoint that stays down does no harm if its clients have left.
         boolean unrecovered = a.isOpen(name) != b.isOpen(name) && !metric.name().equals("endpoint-rto");
         boolean large = (unrecovered && trend != 0) || trend * (b.mean(name) - a.mean(name)) > tolerated;
-        if (directed && Math.abs(b.mean(name) - a.mean(name)) > tolerated && test.isTooNoisy(name)) {
+        if (directed && Math.abs(b.mean(name) - a.mean(name)) > tolerated && (byChance || test.isTooNoisy(name))) {
             noisy.add(name);
         }
         ChangeKind change = directed ? ChangeKind.ofHarm(metric.better() == Better.HIGHER ? -trend : trend) : null;

@@ -33,6 +33,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Studies say what {@code run} says, and chance is no regression. */
@@ -77,12 +78,29 @@ class StudyPropertiesTest {
             noisy("clients: {count: 12, think: 100ms}, transactions: {writes: 2, statements: 2}, keys: {space: 20}"),
             noisy("arrivals: 40/s, transactions: {writes: 2, statements: 2}, keys: {space: 10}, timeout: 2s"));
 
+    /** Systems in which a fault leaves a backlog in a pool that is over 90 % used. */
+    private static final List<String> FULL_POOLS = List.of(
+            fullPool("aurora-multi-az", 72, "for: 1s, pause: {role: writer}"),
+            fullPool("dsql-single-region", 64, "for: 1s, pause: {role: storage}"),
+            fullPool("aurora-multi-az", 71, "for: 3s, partition: {isolate: [us-east-1], clients: only}"),
+            fullPool("dsql-single-region", 65, "for: 10s, zone-outage: us-east-1a"),
+            fullPool("aurora-multi-az", 72, "for: 4s, load: {factor: 1.4}"),
+            fullPool("aurora-multi-az", 70, "crash: {role: writer}"));
+
     /** Shifts the seeds of the properties on false alarms and regressions. */
     private static final int FIRST_SEED = Integer.getInteger("dsqlsim.first-seed", 0);
 
     private static String noisy(String load) {
         return "dsqlsim: 1\nduration: 30s\ntopology: {architecture: aurora-multi-az, regions: [us-east-1]}\n"
                 + "workload: [{name: web, " + load + "}]\n";
+    }
+
+    private static String fullPool(String architecture, int rate, String fault) {
+        return "dsqlsim: 1\nduration: 60s\ntopology: {architecture: " + architecture + ", regions: [us-east-1]}\n"
+                + "settings: {adjudicator.promise-interval: 10ms}\n"
+                + "workload: [{name: web, arrivals: " + rate + "/s, connections: {pool: 5},"
+                + " transactions: {reads: 2, writes: 1, work: 60ms}}]\n"
+                + "faults: [{id: fault, at: 20s, " + fault + "}]\n";
     }
 
     private static Scenario scenario(String system, String... edits) throws InvalidScenario {
@@ -171,6 +189,50 @@ class StudyPropertiesTest {
         }
         System.out.println(alarms.size() + " of " + pairs + " pairs differ:\n" + String.join("\n", alarms));
         assertThat(alarms).hasSizeLessThanOrEqualTo(pairs / 20);
+    }
+
+    @Test
+    void atMostOneInTwentyHarmlessEditsOfAFullPoolWithAFaultDiffers() throws Exception {
+        List<String> alarms = new ArrayList<>();
+        int pairs = 0;
+        for (String system : FULL_POOLS.subList(0, Campaign.size(2, FULL_POOLS.size()))) {
+            List<RunResult> runs = new ArrayList<>();
+            for (int i = 0; i < Campaign.size(4, 10); i++) {
+                RunResult now = run(system, FIRST_SEED + i, 1, "workload.web.name=load" + i % 2);
+                double busy = now.workloads().get(0).periods().get(0).figures().connections();
+                assertThat(busy / 5).as(system).isBetween(0.8, 1.05);
+                for (RunResult before : runs) {
+                    BaselineOutcome outcome = Regressions.between(before, now, 0.1).recorded();
+                    pairs++;
+                    if (outcome.change() != DiffOutcome.ChangeKind.NOT_MEASURABLE) {
+                        alarms.add("system " + FULL_POOLS.indexOf(system) + ": " + outcome);
+                    }
+                }
+                runs.add(now);
+            }
+        }
+        System.out.println(alarms.size() + " of " + pairs + " pairs with a backlog differ:\n" + String.join("\n", alarms));
+        assertThat(alarms).hasSizeLessThanOrEqualTo(pairs / 20);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "faults.fault.for=8s, 1, 'rto: '",
+        "workload.web.connections.pool=4, 1, 'rto: '",
+        "workload.web.transactions.work=90ms, 1, latency.transaction.",
+        "engine.statement-time=2ms, 1, latency.statement.",
+        "workload.web.transactions.work=67ms, 0, latency.transaction."
+    })
+    void aBacklogHidesNoRegressionThatItCannotExplain(String edit, int seedShift, String metric) throws Exception {
+        int rounds = Campaign.size(1, 10);
+        int found = 0;
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + rounds; seed++) {
+            String system = FULL_POOLS.get(0);
+            List<String> worse = regressions(run(system, seed, 1), run(system, seed + seedShift, 1, edit));
+            found += worse.stream().anyMatch(each -> each.startsWith(metric)) ? 1 : 0;
+        }
+        System.out.println(found + " of " + rounds + " regressions found with " + edit);
+        assertThat(found).isGreaterThanOrEqualTo(rounds - rounds / 10);
     }
 
     @Test

@@ -151,8 +151,21 @@ record BatchMeans(RunResult run, String series, String metric) {
         return steps == 0 ? 1 : Math.max(1, Math.min(BATCHES, 4 * spread / steps - 1));
     }
 
+    /** Returns the workload or region that a metric names; the whole metric if it has no argument. */
+    static String subjectOf(String metric) {
+        return metric.replaceFirst("^[^(]*\\(([^,/)]*).*", "$1");
+    }
+
+    static boolean isClosedLoop(RunResult run, WorkloadResult workload) {
+        RunInputs inputs = run.scenario().inputs();
+        return inputs != null
+                && inputs.workloads().stream()
+                        .anyMatch(each -> each.name().equals(workload.name())
+                                && each.load().matches("\\S+ client.*"));
+    }
+
     private List<WorkloadResult> workloads() {
-        String subject = metric.replaceFirst("^[^(]*\\(([^,/)]*).*", "$1");
+        String subject = subjectOf(metric);
         List<WorkloadResult> named = run.workloads().stream()
                 .filter(each -> subject.equals(each.name()) || subject.equals(each.region()))
                 .toList();
@@ -174,18 +187,13 @@ record BatchMeans(RunResult run, String series, String metric) {
 
     /** The load of a closed loop follows the latency, so its changes are part of the noise. */
     private boolean loadChanges(WorkloadResult workload, double[] period) {
-        RunInputs inputs = run.scenario().inputs();
-        boolean closed = inputs != null
-                && inputs.workloads().stream()
-                        .anyMatch(each -> each.name().equals(workload.name())
-                                && each.load().matches("\\S+ client.*"));
         double seconds = (period[1] - period[0]) / BATCHES;
         double[] roots = Arrays.stream(batches(Series.OFFERED, List.of(workload), period[0], period[1]))
                 .filter(each -> each.weight > 0)
                 .mapToDouble(each -> 2 * Math.sqrt(seconds * each.mean() / scale()))
                 .toArray();
         Arrays.sort(roots);
-        return !closed && roots.length > 0 && roots[roots.length - 1] - roots[0] > LOAD_CHANGE;
+        return !isClosedLoop(run, workload) && roots.length > 0 && roots[roots.length - 1] - roots[0] > LOAD_CHANGE;
     }
 
     private double scale() {

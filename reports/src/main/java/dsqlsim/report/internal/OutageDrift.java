@@ -6,6 +6,7 @@ import dsqlsim.report.RunInputs.WorkloadInputs;
 import dsqlsim.report.RunResult;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** The part of the difference between the outages of two results that chance explains. */
 public record OutageDrift(RunResult before, RunResult now) {
@@ -45,6 +46,45 @@ public record OutageDrift(RunResult before, RunResult now) {
             drift = Math.max(drift, timers + Math.min(DRIFT_MAX, Math.abs(clients) + (paired ? 0 : SEED_DRIFT)));
         }
         return drift;
+    }
+
+    /** Returns true if chance explains all differences between the outages of two seeds, once their backlogs are left out. */
+    boolean differsOnlyInBacklogs() {
+        List<RecoveryTime> earlier = outages(before);
+        List<RecoveryTime> later = outages(now);
+        return earlier.size() == later.size()
+                && IntStream.range(0, later.size()).allMatch(i -> differsOnlyInBacklog(earlier.get(i), later.get(i)));
+    }
+
+    private static List<RecoveryTime> outages(RunResult result) {
+        return result.faults().stream().flatMap(each -> each.rto().stream()).toList();
+    }
+
+    private boolean differsOnlyInBacklog(RecoveryTime a, RecoveryTime b) {
+        // An outage that is open without a backlog has another cause.
+        if (a.recovered() != b.recovered() && backlogSeconds(a.recovered() ? b : a) == 0) {
+            return false;
+        }
+        double restA = seconds(a) - backlogSeconds(a);
+        double restB = seconds(b) - backlogSeconds(b);
+        double chance = seconds(a) == 0 || seconds(b) == 0
+                ? Significance.UNNOTICED_SECONDS
+                : Significance.JITTER_SECONDS + SEED_DRIFT * Math.min(restA, restB);
+        for (RecoveryPhase phase : RecoveryPhase.values()) {
+            chance += isRandom(phase, b) ? Math.abs(phase.secondsIn(b.parts()) - phase.secondsIn(a.parts())) : 0;
+        }
+        return Math.abs(restB - restA) <= chance;
+    }
+
+    /** An open outage counts up to the end of its run. */
+    private static double seconds(RecoveryTime time) {
+        return time.seconds() != null
+                ? time.seconds()
+                : time.parts().values().stream().mapToDouble(each -> each).sum();
+    }
+
+    private static double backlogSeconds(RecoveryTime time) {
+        return RecoveryPhase.CATCH_UP.secondsIn(time.parts()) + RecoveryPhase.SATURATION.secondsIn(time.parts());
     }
 
     /** Returns true if the same requests meet other client settings. A longer client phase is then their effect. */
