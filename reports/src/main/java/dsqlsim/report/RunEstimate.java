@@ -37,7 +37,9 @@ public record RunEstimate(
 
     /** Returns the clause for a report's first line, such as "estimate from 1/10 of the load; not checked: linearizable-reads". */
     public String label() {
-        return "estimate " + (scale > 1 ? "from 1/" + Math.round(scale) + " of the load" : "at full size")
+        String load = scale > 1 ? "from 1/" + Math.round(scale) + " of the load" : "at the real load";
+        String samples = ", with samples for " + Figures.duration(sampledSeconds()) + " of the run";
+        return "estimate " + (!shortened.isEmpty() ? load + samples : scale > 1 ? load : "at full size")
                 + (omittedChecks.isEmpty() ? "" : "; not checked: " + String.join(", ", omittedChecks));
     }
 
@@ -46,11 +48,14 @@ public record RunEstimate(
         if (scale == 1 && shortened.isEmpty() && omittedChecks.isEmpty()) {
             return "This estimate simulated every transaction, so it equals the exact run.";
         }
-        double seconds =
-                shortened.stream().mapToDouble(each -> each.to - each.from).sum();
+        double seconds = sampledSeconds();
         return "This is an estimate, so a close call is UNKNOWN."
                 + (unscaled == null ? "" : " The load was not scaled, because " + unscaled + ".")
                 + (seconds == 0 ? "" : " Samples stand for " + Figures.duration(seconds) + " of steady load.")
                 + " Exact run: " + exact;
+    }
+
+    private double sampledSeconds() {
+        return shortened.stream().mapToDouble(each -> each.to - each.from).sum();
     }
 }

@@ -33,11 +33,21 @@ public final class RunSize {
         for (WorkloadSpec each : scenario.workloads()) {
             double rate = perSecond(scenario, each);
             transactions += rate;
-            steps += rate * (each.rowsMax() + each.transactions().get(0).statements());
+            steps += rate * meanSteps(each);
         }
         double seconds = scenario.durationNanos() / 1e9;
         return steps
                 * (scenario.stopAttempts() > 0 ? Math.min(seconds, scenario.stopAttempts() / transactions) : seconds);
+    }
+
+    private static double meanSteps(WorkloadSpec workload) {
+        double weights = 0;
+        double sum = 0;
+        for (TransactionSpec type : workload.transactions()) {
+            weights += type.weight();
+            sum += type.weight() * ((double) type.rows() + type.statements());
+        }
+        return sum / weights;
     }
 
     /** Returns the share of a run that an estimate cannot shorten, apart from recoveries. This is not meant for users. */
