@@ -13,7 +13,7 @@ import java.util.List;
  * @param omittedChecks the safety checks that only the exact run makes
  * @param exact the command of the exact run
  * @param unscaled the reason why the load was not scaled, as a clause; null (and left out) if it was scaled
- * @param closeCalls the reasons why objectives are unknown that the exact run would decide, as clauses
+ * @param closeCalls the reasons why objectives or expectations are unknown that the exact run would decide, as clauses
  */
 @JsonPropertyOrder({"scale", "shortened", "omitted-checks", "exact", "unscaled", "close-calls"})
 public record RunEstimate(

@@ -47,6 +47,9 @@ final class TryScreen {
 
     /** Returns the run of a copy that passes clearly; empty if the failure needs an exact run. */
     Optional<FailureOutcome> pass(Draft draft, Scenario failure, boolean awaitsOperator) {
+        if (ScaleModel.untrustedFault(failure).isPresent()) {
+            return Optional.empty();
+        }
         Draft system = draft.copy();
         List.of("faults", "operations", "seed", "duration").forEach(system::remove);
         Scenario restricting = failure.facing(failure.faults().stream()

@@ -10,6 +10,8 @@ import dsqlsim.run.internal.scale.CopyLimits;
 import dsqlsim.run.internal.scale.EstimatedRun;
 import dsqlsim.run.internal.scale.LoadEstimate;
 import dsqlsim.run.internal.scale.RunFidelity;
+import dsqlsim.run.internal.scale.SampleGaps;
+import dsqlsim.run.internal.scale.SampleWatch;
 import dsqlsim.run.internal.scale.ScaleModel;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.WorkloadSpec;
@@ -62,6 +64,9 @@ final class Estimator {
     /** The main run and its control runs. */
     private final int runs;
 
+    /** The budget from which the run is exact. */
+    private final double exactBudget;
+
     private WorkForecast forecast;
     private ScaleModel model = ScaleModel.NONE;
     private boolean exact;
@@ -72,6 +77,9 @@ final class Estimator {
     double spent;
     private double progress;
     private List<Long> changes = List.of();
+
+    /** The watch of the latest run. */
+    private SampleWatch samples;
 
     /** Ends a run that needs much more work than was forecast. */
     private static final class OverBudget extends RuntimeException {
@@ -93,9 +101,9 @@ final class Estimator {
                 !scenario.faults().isEmpty() && scenario.workloads().stream().anyMatch(WorkloadSpec::hosted);
         runs = (1 + forecast.controlRuns()) * (hosted ? 2 : 1);
         WorkForecast sampled = new WorkForecast(scenario, true);
-        exact = scenario.stopAttempts() > 0
-                || events() + (runs - 1) * sampled.eventsAfter(0, loadEvents, 0)
-                        <= Math.max(LEAST * budget, budget - spent);
+        double needed = events() + (runs - 1) * sampled.eventsAfter(0, loadEvents, 0);
+        exactBudget = Math.min(needed / LEAST, needed + spent);
+        exact = scenario.stopAttempts() > 0 || exactBudget <= budget;
         if (!exact) {
             forecast = sampled;
             plan();
@@ -144,6 +152,15 @@ final class Estimator {
             model = ScaleModel.NONE;
         }
         limit = 2 * scale() <= most ? Math.max(share, events() / PLANNED) : Double.POSITIVE_INFINITY;
+    }
+
+    /** Returns the setting with which the real load would be simulated. It has room for a run that needs more events than its forecast. */
+    private String realLoadBudget(Experiment run) {
+        double events = forecast.eventsAfter(0, loadEvents, 0);
+        double needed = Math.min(exactBudget, PILOT_EVENTS + runs * events / PLANNED / PLANNED);
+        // At a higher budget, the earlier tries of a run without a duration spend more too.
+        needed = run.followed == null ? needed : needed / LEAST;
+        return BUDGET + "=" + 1_000_000 * (long) Math.ceil(needed / 1e6);
     }
 
     private double scale() {
@@ -239,7 +256,7 @@ final class Estimator {
                 new CopyLimits(copy(), trial),
                 result.measures,
                 weights.highest(),
-                !run.skippedChanges.isEmpty(),
+                SampleGaps.of(copy(), samples, weights, !run.skippedChanges.isEmpty(), realLoadBudget(run)),
                 other -> {
                     Experiment test = play(other, seed, options.unobserved());
                     Trial.Judgements judged = new ResultOfRun(test).trial().judged();
@@ -261,12 +278,16 @@ final class Estimator {
     }
 
     private Experiment play(Scenario copy, long seed, Options options) {
+        samples = new SampleWatch(copy, architecture.family());
         if (exact) {
             return Experiment.played(copy, architecture, seed, options);
         }
         ClientWatch watch = new ClientWatch(copy, LatencyMargin.strictestNanos(copy));
         Experiment run = new Experiment(
-                copy, architecture, seed, options.observing(watch).reporting(null));
+                copy,
+                architecture,
+                seed,
+                options.observing(watch).observing(samples).reporting(null));
         run.knownChanges = changes;
         SettleDetector detector = new SettleDetector(run, watch, copy, Shortening.SAMPLED, ShortRun.QUIET_NANOS);
         double spentBefore = spent;

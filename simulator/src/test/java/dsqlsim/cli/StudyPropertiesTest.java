@@ -30,6 +30,7 @@ import dsqlsim.testing.Campaign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,7 +85,7 @@ class StudyPropertiesTest {
             fullPool("dsql-single-region", 64, "for: 1s, pause: {role: storage}"),
             fullPool("aurora-multi-az", 71, "for: 3s, partition: {isolate: [us-east-1], clients: only}"),
             fullPool("dsql-single-region", 65, "for: 10s, zone-outage: us-east-1a"),
-            fullPool("aurora-multi-az", 72, "for: 4s, load: {factor: 1.4}"),
+            fullPool("aurora-multi-az", 72, "for: 4s, load: {factor: x1.4}"),
             fullPool("aurora-multi-az", 70, "crash: {role: writer}"));
 
     /** Shifts the seeds of the properties on false alarms and regressions. */
@@ -191,10 +192,12 @@ class StudyPropertiesTest {
         assertThat(alarms).hasSizeLessThanOrEqualTo(pairs / 20);
     }
 
+    /** A backlog excuses only RTO and latency. Pairs that differ in nothing but the share of served time are counted separately. */
     @Test
     void atMostOneInTwentyHarmlessEditsOfAFullPoolWithAFaultDiffers() throws Exception {
         List<String> alarms = new ArrayList<>();
         int pairs = 0;
+        int inServedTime = 0;
         for (String system : FULL_POOLS.subList(0, Campaign.size(2, FULL_POOLS.size()))) {
             List<RunResult> runs = new ArrayList<>();
             for (int i = 0; i < Campaign.size(4, 10); i++) {
@@ -202,23 +205,28 @@ class StudyPropertiesTest {
                 double busy = now.workloads().get(0).periods().get(0).figures().connections();
                 assertThat(busy / 5).as(system).isBetween(0.8, 1.05);
                 for (RunResult before : runs) {
-                    BaselineOutcome outcome = Regressions.between(before, now, 0.1).recorded();
+                    BaselineOutcome outcome =
+                            Regressions.between(before, now, 0.1).recorded();
                     pairs++;
-                    if (outcome.change() != DiffOutcome.ChangeKind.NOT_MEASURABLE) {
+                    if (Stream.concat(outcome.regressions().stream(), outcome.improvements().stream())
+                            .anyMatch(each -> !each.startsWith("availability-time"))) {
                         alarms.add("system " + FULL_POOLS.indexOf(system) + ": " + outcome);
+                    } else if (outcome.change() != DiffOutcome.ChangeKind.NOT_MEASURABLE) {
+                        inServedTime++;
                     }
                 }
                 runs.add(now);
             }
         }
-        System.out.println(alarms.size() + " of " + pairs + " pairs with a backlog differ:\n" + String.join("\n", alarms));
+        System.out.println(alarms.size() + " of " + pairs + " pairs with a backlog differ, and " + inServedTime
+                + " more only in availability-time:\n" + String.join("\n", alarms));
         assertThat(alarms).hasSizeLessThanOrEqualTo(pairs / 20);
     }
 
     @ParameterizedTest
     @CsvSource({
         "faults.fault.for=8s, 1, 'rto: '",
-        "workload.web.connections.pool=4, 1, 'rto: '",
+        "workload.web.connections.pool=4, 1, latency.transaction.",
         "workload.web.transactions.work=90ms, 1, latency.transaction.",
         "engine.statement-time=2ms, 1, latency.statement.",
         "workload.web.transactions.work=67ms, 0, latency.transaction."

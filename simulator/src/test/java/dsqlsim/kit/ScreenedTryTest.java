@@ -72,6 +72,13 @@ class ScreenedTryTest {
     }
 
     @Example
+    void packetLossIsNeverScreened() {
+        GeneratedFailure lossy = first(BUSY.estimated().set("objectives", "{zone: {rto: 1h}}"), "lossy-link");
+        assertThat(lossy.screened(List.of())).isEmpty();
+        assertThat(lossy.smaller()).allMatch(each -> each.screened(List.of()).isEmpty());
+    }
+
+    @Example
     void shrinkingBisectsAndRepeatsNoCandidate() {
         Dsqlsim dsql = Dsqlsim.scenario("example-property/src/test/resources/mine.yaml");
         for (String kind : List.of("slow-link", "lossy-link", "flapping", "second-fault")) {

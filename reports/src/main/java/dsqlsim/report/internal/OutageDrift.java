@@ -5,6 +5,7 @@ import dsqlsim.report.RunInputs;
 import dsqlsim.report.RunInputs.WorkloadInputs;
 import dsqlsim.report.RunResult;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
@@ -67,11 +68,10 @@ public record OutageDrift(RunResult before, RunResult now) {
         }
         double restA = seconds(a) - backlogSeconds(a);
         double restB = seconds(b) - backlogSeconds(b);
-        double chance = seconds(a) == 0 || seconds(b) == 0
-                ? Significance.UNNOTICED_SECONDS
-                : Significance.JITTER_SECONDS + SEED_DRIFT * Math.min(restA, restB);
+        double chance = Math.max(Significance.UNNOTICED_SECONDS, SEED_DRIFT * Math.min(restA, restB));
         for (RecoveryPhase phase : RecoveryPhase.values()) {
-            chance += isRandom(phase, b) ? Math.abs(phase.secondsIn(b.parts()) - phase.secondsIn(a.parts())) : 0;
+            double moved = phase.secondsIn(Outages.parts(b)) - phase.secondsIn(Outages.parts(a));
+            chance += isRandom(phase, b) ? Math.abs(moved) : 0;
         }
         return Math.abs(restB - restA) <= chance;
     }
@@ -80,11 +80,14 @@ public record OutageDrift(RunResult before, RunResult now) {
     private static double seconds(RecoveryTime time) {
         return time.seconds() != null
                 ? time.seconds()
-                : time.parts().values().stream().mapToDouble(each -> each).sum();
+                : Outages.parts(time).values().stream()
+                        .mapToDouble(each -> each)
+                        .sum();
     }
 
     private static double backlogSeconds(RecoveryTime time) {
-        return RecoveryPhase.CATCH_UP.secondsIn(time.parts()) + RecoveryPhase.SATURATION.secondsIn(time.parts());
+        Map<String, Double> parts = Outages.parts(time);
+        return RecoveryPhase.CATCH_UP.secondsIn(parts) + RecoveryPhase.SATURATION.secondsIn(parts);
     }
 
     /** Returns true if the same requests meet other client settings. A longer client phase is then their effect. */

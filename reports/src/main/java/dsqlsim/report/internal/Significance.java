@@ -34,7 +34,7 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
     static final double UNNOTICED_SECONDS = 2;
 
     /** Waiting for a heartbeat or a timeout moves the ends of a short outage by up to this much. */
-    static final double JITTER_SECONDS = 0.5;
+    private static final double JITTER_SECONDS = 0.5;
 
     private static final Pattern STATISTIC = Pattern.compile("([^( ]*)\\.(p50|p90|p99|p99\\.9|max|mean)((?:\\(| ).*|)");
     private static final List<String> QUANTILES = List.of("p50", "p90", "p99", "p99.9", "max");

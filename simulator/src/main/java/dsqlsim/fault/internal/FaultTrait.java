@@ -61,7 +61,13 @@ public enum FaultTrait {
     ALLOWS_SPARSE_HEARTBEATS,
 
     /** A clear pass of a smaller copy with sparse heartbeats also holds at full size, as {@code ScreenAgreementTest} shows. */
-    FITS_EVERY_COPY;
+    FITS_EVERY_COPY,
+
+    /**
+     * An estimate or a screened try may pass it with a smaller load. Give a kind this trait only if {@code EstimateAgreementTest} or
+     * {@code ScreenAgreementTest} shows that such a pass holds at the real load.
+     */
+    TRUSTED_AT_SMALLER_LOAD;
 
     public boolean holdsFor(Action action) {
         return FaultTraits.has(action, this);

@@ -18,6 +18,7 @@ import static dsqlsim.fault.internal.FaultTrait.NEEDS_SPARE_CONNECTIONS;
 import static dsqlsim.fault.internal.FaultTrait.ORDER;
 import static dsqlsim.fault.internal.FaultTrait.SLOWS_REQUESTS;
 import static dsqlsim.fault.internal.FaultTrait.STOPS_NODES;
+import static dsqlsim.fault.internal.FaultTrait.TRUSTED_AT_SMALLER_LOAD;
 
 import dsqlsim.fault.Action;
 import dsqlsim.fault.BlueGreen;
@@ -64,16 +65,22 @@ public final class FaultTraits {
     private static final double AGREEING_SLOWDOWN = 20;
 
     private static final List<Row<?>> ROWS = List.of(
-            row(Crash.class, STOPS_NODES, ALLOWS_SPARSE_HEARTBEATS),
-            row(Pause.class, STOPS_NODES, FITS_EVERY_COPY),
+            row(Crash.class, STOPS_NODES, ALLOWS_SPARSE_HEARTBEATS, TRUSTED_AT_SMALLER_LOAD),
+            row(Pause.class, STOPS_NODES, FITS_EVERY_COPY, TRUSTED_AT_SMALLER_LOAD),
             row(Slow.class, DEGRADES_NODES, SLOWS_REQUESTS, NEEDS_SPARE_CONNECTIONS, HINDERS_CONNECTING)
                     .when(slow -> slow.factor() <= MILD_FACTOR, MILD)
-                    .when(slow -> slow.factor() <= AGREEING_SLOWDOWN, ALLOWS_SPARSE_HEARTBEATS),
-            row(Outage.class, STOPS_NODES, CONFINED_TO_PLACES, ALLOWS_SPARSE_HEARTBEATS),
+                    .when(
+                            slow -> slow.factor() <= AGREEING_SLOWDOWN,
+                            ALLOWS_SPARSE_HEARTBEATS,
+                            TRUSTED_AT_SMALLER_LOAD),
+            row(Outage.class, STOPS_NODES, CONFINED_TO_PLACES, ALLOWS_SPARSE_HEARTBEATS, TRUSTED_AT_SMALLER_LOAD),
             row(ClockFault.class, DEGRADES_NODES, AFFECTS_CLOCKS, NEEDS_SPARE_CONNECTIONS)
-                    .when(clock -> clock.wrong() instanceof ClockFault.LoseSync, FITS_EVERY_COPY),
-            row(DiskFault.class, DEGRADES_NODES, NEEDS_SPARE_CONNECTIONS, FITS_EVERY_COPY),
-            row(Partition.class, AFFECTS_LINKS, CONFINED_TO_PLACES, FITS_EVERY_COPY)
+                    .when(
+                            clock -> clock.wrong() instanceof ClockFault.LoseSync,
+                            FITS_EVERY_COPY,
+                            TRUSTED_AT_SMALLER_LOAD),
+            row(DiskFault.class, DEGRADES_NODES, NEEDS_SPARE_CONNECTIONS, FITS_EVERY_COPY, TRUSTED_AT_SMALLER_LOAD),
+            row(Partition.class, AFFECTS_LINKS, CONFINED_TO_PLACES, FITS_EVERY_COPY, TRUSTED_AT_SMALLER_LOAD)
                     .isolates(cut -> cut.other() == null ? cut.side() : List.of())
                     .when(Partition::clients, AFFECTS_CLIENT_LINKS)
                     .when(Partition::clientsOnly, HINDERS_CONNECTING, ALLOWS_SPARSE_HEARTBEATS)
@@ -81,25 +88,58 @@ public final class FaultTraits {
             row(Impair.class)
                     .impairs(Impair::impairment)
                     .isolates(links -> links.other() == null ? links.side() : List.of()),
-            row(ConnectionFailure.class, BLOCKS_CONNECTING, HINDERS_CONNECTING, ALLOWS_SPARSE_HEARTBEATS),
-            row(Load.class, MILD, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS),
+            row(
+                    ConnectionFailure.class,
+                    BLOCKS_CONNECTING,
+                    HINDERS_CONNECTING,
+                    ALLOWS_SPARSE_HEARTBEATS,
+                    TRUSTED_AT_SMALLER_LOAD),
+            row(Load.class, MILD, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS, TRUSTED_AT_SMALLER_LOAD),
             row(HotKeys.class, MILD, NEEDS_SPARE_CONNECTIONS, NEEDS_SCENARIO),
-            row(Conflict.class, NEEDS_SPARE_CONNECTIONS, ALLOWS_SPARSE_HEARTBEATS),
-            row(SchemaChange.class, ALLOWS_SPARSE_HEARTBEATS),
-            row(Mistake.class, DATA_RECOVERY, HAS_STEPS, ENDS_BY_ITSELF, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS),
-            row(Restore.class, DATA_RECOVERY, ENDS_BY_ITSELF, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS)
+            row(Conflict.class, NEEDS_SPARE_CONNECTIONS, ALLOWS_SPARSE_HEARTBEATS, TRUSTED_AT_SMALLER_LOAD),
+            row(SchemaChange.class, ALLOWS_SPARSE_HEARTBEATS, TRUSTED_AT_SMALLER_LOAD),
+            row(
+                    Mistake.class,
+                    DATA_RECOVERY,
+                    HAS_STEPS,
+                    ENDS_BY_ITSELF,
+                    NEEDS_SCENARIO,
+                    ALLOWS_SPARSE_HEARTBEATS,
+                    TRUSTED_AT_SMALLER_LOAD),
+            row(
+                            Restore.class,
+                            DATA_RECOVERY,
+                            ENDS_BY_ITSELF,
+                            NEEDS_SCENARIO,
+                            ALLOWS_SPARSE_HEARTBEATS,
+                            TRUSTED_AT_SMALLER_LOAD)
                     .orderedAfter(Restore::decisionNanos),
-            row(RollingRestart.class, ALLOWS_SPARSE_HEARTBEATS),
-            row(Reboot.class, ALLOWS_SPARSE_HEARTBEATS),
-            row(Upgrade.class, HAS_STEPS, ENDS_BY_ITSELF, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS),
-            row(BlueGreen.class, HAS_STEPS, ENDS_BY_ITSELF, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS),
-            row(Operate.class, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS).orderedAfter(Operate::decisionNanos),
-            row(Dns.class, BLOCKS_CONNECTING, HINDERS_CONNECTING, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS),
-            row(RandomFaults.class, AFFECTS_CLOCKS, NEEDS_SPARE_CONNECTIONS)
-                    .isolates(random -> random.kinds().contains("partition")
-                                    || random.kinds().contains("impair")
-                            ? random.units()
-                            : List.of()));
+            row(RollingRestart.class, ALLOWS_SPARSE_HEARTBEATS, TRUSTED_AT_SMALLER_LOAD),
+            row(Reboot.class, ALLOWS_SPARSE_HEARTBEATS, TRUSTED_AT_SMALLER_LOAD),
+            row(
+                    Upgrade.class,
+                    HAS_STEPS,
+                    ENDS_BY_ITSELF,
+                    NEEDS_SCENARIO,
+                    ALLOWS_SPARSE_HEARTBEATS,
+                    TRUSTED_AT_SMALLER_LOAD),
+            row(
+                    BlueGreen.class,
+                    HAS_STEPS,
+                    ENDS_BY_ITSELF,
+                    NEEDS_SCENARIO,
+                    ALLOWS_SPARSE_HEARTBEATS,
+                    TRUSTED_AT_SMALLER_LOAD),
+            row(Operate.class, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS, TRUSTED_AT_SMALLER_LOAD)
+                    .orderedAfter(Operate::decisionNanos),
+            row(
+                    Dns.class,
+                    BLOCKS_CONNECTING,
+                    HINDERS_CONNECTING,
+                    NEEDS_SCENARIO,
+                    ALLOWS_SPARSE_HEARTBEATS,
+                    TRUSTED_AT_SMALLER_LOAD),
+            row(RandomFaults.class, AFFECTS_CLOCKS, NEEDS_SPARE_CONNECTIONS));
 
     private FaultTraits() {}
 
@@ -175,7 +215,8 @@ public final class FaultTraits {
                     .when(
                             action -> links.apply(action).loss() == 0
                                     && !links.apply(action).datagrams(),
-                            FITS_EVERY_COPY);
+                            FITS_EVERY_COPY,
+                            TRUSTED_AT_SMALLER_LOAD);
         }
 
         private Row<A> isolates(Function<A, List<Target>> targets) {

@@ -61,10 +61,14 @@ public record MeasuredOutage(double seconds, Map<String, Double> parts, List<Str
 
     /** Returns true if queues explain more than a tenth of the outage, so that a much lighter load would shorten it. */
     public boolean dependsOnLoad() {
+        return backlogSeconds(parts) > seconds / 10;
+    }
+
+    /** Returns the time of an outage's phases that queues explain. */
+    public static double backlogSeconds(Map<String, Double> parts) {
         return RecoveryPhase.CATCH_UP.secondsIn(parts)
-                        + RecoveryPhase.SATURATION.secondsIn(parts)
-                        + RecoveryPhase.SCALE.secondsIn(parts)
-                        + RecoveryPhase.CONNECTION_STORM.secondsIn(parts)
-                > seconds / 10;
+                + RecoveryPhase.SATURATION.secondsIn(parts)
+                + RecoveryPhase.SCALE.secondsIn(parts)
+                + RecoveryPhase.CONNECTION_STORM.secondsIn(parts);
     }
 }

@@ -62,9 +62,14 @@ public final class CloseCalls {
     private static final String FULL_POOL = "a pool is almost fully used";
 
     private static final String SKIPPED = "service changed between two samples";
+    private static final String SKIPPED_BACKLOG = "time was skipped while a fault held replication back";
+
+    /** The metrics that grow with a backlog of replication. */
+    private static final String OF_BACKLOG =
+            "replication-lag.*|stale-read-rate|versions-behind|rpo|lost|unavailable|overwritten";
 
     private final CopyLimits limits;
-    private final boolean skippedChange;
+    private final SampleGaps gaps;
     private final Function<Scenario, Trial.Judgements> rerun;
 
     /** By the verdict that it tests, the run with other limits; empty if that verdict needs none. */
@@ -81,10 +86,10 @@ public final class CloseCalls {
             CopyLimits limits,
             Measures measures,
             double weight,
-            boolean skippedChange,
+            SampleGaps gaps,
             Function<Scenario, Trial.Judgements> rerun) {
         this.limits = limits;
-        this.skippedChange = skippedChange;
+        this.gaps = gaps;
         this.rerun = rerun;
         this.scenario = limits.copy();
         this.sample = limits.result();
@@ -94,7 +99,7 @@ public final class CloseCalls {
 
     /** Returns true if the exact run could reverse a copy's pass of its objectives. The caller has tested the copy's limits. */
     public static boolean doubtsPass(CopyLimits limits, double weight) {
-        CloseCalls calls = new CloseCalls(limits, null, weight, false, null);
+        CloseCalls calls = new CloseCalls(limits, null, weight, SampleGaps.NONE, null);
         calls.tests.put(Verdict.MET, Optional.empty());
         calls.sample.faults().forEach(calls::judged);
         return !calls.reasons.isEmpty();
@@ -111,7 +116,7 @@ public final class CloseCalls {
                 .build();
     }
 
-    /** Returns a clause for each objective whose verdict {@link #judged} has withheld. */
+    /** Returns a clause for each withheld objective, and for each gap of the samples that withheld an expectation. */
     List<String> reasons() {
         return List.copyOf(reasons);
     }
@@ -120,6 +125,12 @@ public final class CloseCalls {
         ObjectiveResult objective = fault.objective();
         if (objective == null) {
             return fault;
+        }
+        if (gaps.whyNoPass() != null
+                && (objective.rtoVerdict() == Verdict.MET || objective.rpoVerdict() == Verdict.MET)) {
+            reasons.add(gaps.whyNoPass());
+            return judged(Judge.closeCall(
+                    fault, objective.rtoVerdict() == Verdict.MET, objective.rpoVerdict() == Verdict.MET));
         }
         String rto = null;
         if (objective.rto() != null && objective.rtoVerdict() != Verdict.UNKNOWN) {
@@ -135,10 +146,11 @@ public final class CloseCalls {
         if (rto != null) {
             reasons.add(rto);
         }
-        if (rpo) {
-            reasons.add("the RPO is close to its limit");
+        boolean unbounded = gaps.skippedBacklog() && objective.rpoVerdict() == Verdict.MET;
+        if (rpo || unbounded) {
+            reasons.add(unbounded ? SKIPPED_BACKLOG : "the RPO is close to its limit");
         }
-        return Judge.closeCall(fault, rto != null, rpo);
+        return Judge.closeCall(fault, rto != null, rpo || unbounded);
     }
 
     private boolean holds(Verdict verdict, Function<Trial.Judgements, Verdict> read) {
@@ -163,7 +175,7 @@ public final class CloseCalls {
 
     /** Returns the reason why a downtime can be quite different in the exact run; null without one. */
     private @Nullable String doubt(FaultResult fault, Verdict verdict, double limit) {
-        if (skippedChange) {
+        if (gaps.skippedChange()) {
             return SKIPPED;
         }
         if (weight == 1) {
@@ -269,19 +281,26 @@ public final class CloseCalls {
 
     private ExpectationResult judged(ExpectationResult found, int index) {
         Expectation stated = scenario.expectations().get(index);
+        String gap = found.verdict() == Verdict.MET ? gaps.whyNoPass() : gaps.whyNoMiss();
+        if (gap != null && found.verdict() != Verdict.UNKNOWN) {
+            reasons.add(gap);
+            return Judge.closeCall(found);
+        }
         if (found.value() == null || found.verdict() == Verdict.UNKNOWN) {
             return found;
         }
         MeasuredRange range = range(stated, found.value());
-        double nearest = Math.max(range.least(), Math.min(range.most(), stated.value()));
-        boolean met = found.verdict() == Verdict.MET;
-        boolean close = Stream.of(range.least(), nearest, range.most())
-                .anyMatch(each -> stated.comparator().holds(each, stated.value()) != met);
+        if (gaps.skippedBacklog() && stated.metric().matches(OF_BACKLOG)) {
+            range = new MeasuredRange(range.least(), Double.POSITIVE_INFINITY);
+            if (isClose(range, stated, found)) {
+                reasons.add(SKIPPED_BACKLOG);
+            }
+        }
         boolean doubtful = stated.metric().endsWith("rto")
                 && sample.faults().stream().anyMatch(each -> doubt(each, found.verdict(), stated.value()) != null);
-        return close
+        return isClose(range, stated, found)
                         || doubtful
-                        || skippedChange
+                        || gaps.skippedChange()
                         || !holds(
                                 found.verdict(),
                                 other -> other.expectations().get(index).verdict())
@@ -289,11 +308,19 @@ public final class CloseCalls {
                 : found;
     }
 
+    private static boolean isClose(MeasuredRange range, Expectation stated, ExpectationResult found) {
+        double nearest = Math.max(range.least(), Math.min(range.most(), stated.value()));
+        boolean met = found.verdict() == Verdict.MET;
+        return Stream.of(range.least(), nearest, range.most())
+                .anyMatch(each -> stated.comparator().holds(each, stated.value()) != met);
+    }
+
     /** Returns the values that a metric can have in the exact run. */
     private MeasuredRange range(Expectation of, double value) {
         return switch (of.metric()) {
             case "rto" ->
-                downtime(
+                rto(
+                        sample.faults(),
                         value,
                         sample.faults().stream()
                                 .filter(each -> each.downtime().seconds() == value)
@@ -412,7 +439,7 @@ public final class CloseCalls {
     /** An outage that began late could have begun sooner, but not before the only fault. */
     private MeasuredRange downtime(FaultResult fault) {
         double seconds = fault.downtime().seconds();
-        MeasuredRange range = downtime(seconds, statedSeconds(fault));
+        MeasuredRange range = rto(List.of(fault), seconds, statedSeconds(fault));
         double waited = Outages.longest(fault)
                 .map(each -> MeasuredOutage.of(each).waitedSeconds())
                 .orElse(0.0);
@@ -423,6 +450,23 @@ public final class CloseCalls {
         return new MeasuredRange(
                 range.least(),
                 Math.min(range.most(), downtime(seconds - waited + whole, whole).most()));
+    }
+
+    /** The real load has the timers of the exact run. Only the part of its downtime that depends on the load keeps the wide margin. */
+    private MeasuredRange rto(List<FaultResult> faults, double seconds, double stated) {
+        if (!limits.isReal()) {
+            return downtime(seconds, stated);
+        }
+        double backlog = faults.stream()
+                .flatMap(each -> each.rto().stream())
+                .mapToDouble(each -> MeasuredOutage.backlogSeconds(each.parts()))
+                .reduce(0, Math::max);
+        MeasuredRange queued = around(Math.min(backlog, seconds - stated), ERROR, 0);
+        MeasuredRange timed = around(
+                Math.max(0, seconds - stated - backlog),
+                ScaleModel.CLOSE_AT_REAL_LOAD,
+                ScaleModel.SPARSE_ERROR_SECONDS);
+        return new MeasuredRange(stated + queued.least() + timed.least(), stated + queued.most() + timed.most());
     }
 
     /** The stated length of a fault is the same in every run, so only the rest of a downtime has a margin. */

@@ -283,6 +283,14 @@ public record ScaleModel(
                 : this;
     }
 
+    /** Returns the first fault that a smaller load may not pass. A repeating fault is trusted only if it fits every copy. */
+    public static Optional<Fault> untrustedFault(Scenario scenario) {
+        return scenario.faults().stream()
+                .filter(each -> !FaultTrait.TRUSTED_AT_SMALLER_LOAD.holdsFor(each)
+                        || (each.everyNanos() > 0 && !FaultTrait.FITS_EVERY_COPY.holdsFor(each)))
+                .findFirst();
+    }
+
     private static boolean allowsSparseHeartbeats(Fault fault) {
         return fault.everyNanos() == 0 && FaultTrait.ALLOWS_SPARSE_HEARTBEATS.holdsFor(fault);
     }

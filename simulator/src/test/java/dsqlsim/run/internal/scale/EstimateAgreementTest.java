@@ -21,12 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the estimates of generated systems with their exact runs. The properties {@code dsqlsim.estimates}, {@code
  * dsqlsim.estimates.from} and {@code dsqlsim.estimates.seed} select the systems. {@code dsqlsim.estimates.cache} names a folder that keeps
- * the systems and their exact results.
+ * the systems and their exact results. {@code dsqlsim.estimates.divisors} lists the divisors of the default budget.
  */
 class EstimateAgreementTest {
     private static final List<String> TRAITS =
@@ -43,44 +44,62 @@ class EstimateAgreementTest {
             "availability-time > %.9f",
             "throughput > %.6f/s",
             "latency.commit.p50 < %.6fs",
-            "latency.transaction.p99 < %.6fs");
+            "latency.transaction.p99 < %.6fs",
+            "replication-lag.p90 < %.6fs");
+
+    /** With the budget divided by this, at least half of the systems are sampled or scaled. */
+    private static final int TIGHT = 10;
 
     @Test
     @FullOnly
     void noEstimateContradictsItsExactRun() throws Exception {
-        int count = Integer.getInteger("dsqlsim.estimates", Campaign.size(0, 40, 200));
+        int count = Integer.getInteger("dsqlsim.estimates", Campaign.size(0, 80, 400));
         int from = Integer.getInteger("dsqlsim.estimates.from", 0);
         long seed = Long.getLong("dsqlsim.estimates.seed", 1);
         List<String> contradictions = new ArrayList<>();
         int moderate = 0;
         int unknown = 0;
         int accurate = 0;
+        int tight = 0;
+        int reduced = 0;
+        int tightUnknown = 0;
+        List<Integer> divisors = Stream.of(System.getProperty("dsqlsim.estimates.divisors", "1," + TIGHT)
+                        .split(","))
+                .map(Integer::valueOf)
+                .toList();
         int probes = 0;
         int passedProbes = 0;
         for (int number = from; number < from + count; number++) {
-            String text = system(seed, number);
+            String text = number % 2 == 0 ? system(seed, number / 2) : hidingSystem(seed, number / 2);
             Campaign.running(text);
             Scenario scenario = ScenarioReader.read("system.yaml", text, List.of());
             RunResult exact = exact(text);
-            for (int divisor : List.of(1, 10)) {
+            int stated = exact.expectations().size();
+            for (int divisor : divisors) {
                 long budget = (long) scenario.settings().number(BUDGET) / divisor;
                 RunResult estimate =
                         run(text, probes(exact), List.of(Scenario.ESTIMATE + "=on", BUDGET + "=" + budget));
                 assertThat(estimate.workloads().get(0).pool().size())
                         .isEqualTo(exact.workloads().get(0).pool().size());
-                if (estimate.expectations().get(1).verdict() == Verdict.MISSED
+                if (estimate.expectations().get(stated).verdict() == Verdict.MISSED
                         || (HotRows.of(exact).isEmpty() && !HotRows.of(estimate).isEmpty())) {
                     contradictions.add("spurious failures or hot rows with " + budget + " events: " + text);
                 }
                 boolean withheld = false;
-                for (int i = 0; i < 2; i++) {
-                    Verdict found = verdicts(estimate).get(i);
-                    if (found != verdicts(exact).get(i)) {
+                for (int i = 0; i <= stated; i++) {
+                    Verdict found = verdicts(estimate, stated).get(i);
+                    if (found != verdicts(exact, stated).get(i)) {
                         withheld = true;
                         if (found != Verdict.UNKNOWN) {
                             contradictions.add(budget + " events: " + text);
                         }
                     }
+                }
+                if (divisor == TIGHT) {
+                    RunEstimate mark = estimate.run().estimate();
+                    tight++;
+                    reduced += mark.scale() > 1 || !mark.shortened().isEmpty() ? 1 : 0;
+                    tightUnknown += withheld ? 1 : 0;
                 }
                 if (divisor == 1 && LoadEstimate.rate(scenario) <= 5_000) {
                     moderate++;
@@ -90,11 +109,11 @@ class EstimateAgreementTest {
                     accurate++;
                 }
                 List<String> passed = estimate.expectations().stream()
-                        .skip(2)
+                        .skip(stated + 1L)
                         .filter(each -> each.verdict() == Verdict.MET)
                         .map(each -> each.text() + " at " + each.value())
                         .toList();
-                probes += estimate.expectations().size() - 2;
+                probes += estimate.expectations().size() - stated - 1;
                 passedProbes += passed.size();
                 System.out.println("budget/" + divisor + " " + row(exact, estimate) + (passed.isEmpty() ? "" : passed));
             }
@@ -108,9 +127,17 @@ class EstimateAgreementTest {
                 count,
                 passedProbes,
                 probes);
+        System.out.printf(
+                Locale.ROOT,
+                "budget/%d: %d of %d sampled or scaled, %d UNKNOWN%n",
+                TIGHT,
+                reduced,
+                tight,
+                tightUnknown);
         assertThat(contradictions).isEmpty();
+        assertThat(2 * reduced).isGreaterThanOrEqualTo(tight);
         assertThat(unknown).isLessThanOrEqualTo(moderate / 10);
-        assertThat(accurate).isGreaterThanOrEqualTo(count * 9 / 10);
+        assertThat(accurate).isGreaterThanOrEqualTo(divisors.contains(1) ? count * 9 / 10 : 0);
         // Another seed of the exact run would pass about half of these.
         assertThat(passedProbes).isLessThanOrEqualTo(probes / 50);
     }
@@ -123,8 +150,8 @@ class EstimateAgreementTest {
                 exact.scenario().name(),
                 mark.scale(),
                 mark.shortened().size(),
-                verdicts(exact),
-                verdicts(estimate),
+                verdicts(exact, exact.expectations().size()),
+                verdicts(estimate, exact.expectations().size()),
                 rto(exact),
                 rto(estimate),
                 exact.metrics().get("gave-up"),
@@ -219,6 +246,89 @@ class EstimateAgreementTest {
                 "");
     }
 
+    /** Returns a system with an effect that a smaller load or skipped time can hide. */
+    private static String hidingSystem(long seed, int number) {
+        SplittableRandom random = new SplittableRandom(~(seed * 1_000_003 + number));
+        String system = switch (number % 3) {
+            case 0 -> lossySystem(random);
+            case 1 -> lockingSystem(random);
+            default -> laggingSystem(random);
+        };
+        return String.join(
+                "\n",
+                "dsqlsim: 1",
+                "name: h" + number + "-"
+                        + List.of("packet-loss", "rare-locks", "lag").get(number % 3),
+                "seed: " + random.nextInt(1_000),
+                "objectives: {rto: " + oneOf(random, "10s", "45s", "2m") + ", rpo: " + oneOf(random, "0s}", "5s}"),
+                system,
+                "  - availability-time > " + oneOf(random, "80%", "95%", "99%"),
+                "  - latency.transaction.p99 < " + oneOf(random, "100ms", "500ms", "2s"),
+                "");
+    }
+
+    private static String lossySystem(SplittableRandom random) {
+        String topology = oneOf(
+                random,
+                "dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2",
+                "dsql-single-region, regions: [us-east-1]",
+                "aurora-multi-az, regions: [us-east-1]");
+        String place = topology.contains("witness") ? "us-east-1" : "us-east-1a";
+        return String.join(
+                "\n",
+                "duration: " + (topology.startsWith("dsql") ? "70s" : "150s"),
+                "topology: {architecture: " + topology + "}",
+                "workload: [{name: api, region: us-east-1, arrivals: " + random.nextInt(900, 1_500)
+                        + "/s, transactions: {reads: 1, writes: 1}, timeout: 2s}]",
+                "faults: [{at: 10s" + oneOf(random, "", ", for: 30s") + ", impair: {isolate: [" + place + "], loss: "
+                        + oneOf(random, "0.2", "1", "3", "5", "8") + "%}}]",
+                "expect:");
+    }
+
+    /** The type that locks all rows arrives between twice a second and once in ten minutes. */
+    private static String lockingSystem(SplittableRandom random) {
+        int rate = random.nextInt(200, 300);
+        double everySeconds = 0.5 * Math.pow(1_200, Math.sqrt(random.nextDouble()));
+        int workMillis = (int) Math.min(8_000, everySeconds * random.nextInt(5, 80));
+        return String.join(
+                "\n",
+                "duration: 15m",
+                "topology: {architecture: " + oneOf(random, "aurora-multi-az", "self-managed")
+                        + ", regions: [us-east-1]}",
+                "settings: {" + BUDGET + ": 10000000}",
+                "tables: {branch: {key: [1..50]}}",
+                "workload:",
+                "  - name: bank",
+                "    arrivals: " + rate + "/s",
+                "    transactions:",
+                "      - {name: pay, weight: " + (int) (rate * everySeconds)
+                        + ", steps: [{update: \"branch(random(1, 50))\"}]}",
+                "      - {name: close, weight: 1, steps: [{lock: \"branch(1..50)\"}, {work: " + workMillis + "ms}]}",
+                "faults: [{at: 30s, for: 20s, " + oneOf(random, "zone-outage: us-east-1c", "load: {factor: x1.2}")
+                        + "}]",
+                "expect:");
+    }
+
+    private static String laggingSystem(SplittableRandom random) {
+        String fault = oneOf(
+                random,
+                "partition: {between: [[us-east-1], [us-west-2]]}",
+                "partition: {isolate: [us-west-2]}",
+                "region-outage: us-west-2",
+                "zone-outage: us-east-1c");
+        return String.join(
+                "\n",
+                "duration: 15m",
+                "topology: {architecture: aurora-global, regions: [us-east-1, us-west-2]}",
+                "settings: {aurora-global.record-size: " + oneOf(random, "1KiB}", "8KiB}", "16KiB}"),
+                "workload: [{name: documents, region: us-east-1, arrivals: " + random.nextInt(120, 180)
+                        + "/s, transactions: {inserts: " + random.nextInt(4, 11) + "}, timeout: 5s}]",
+                "faults: [{at: 1m, for: " + random.nextInt(4, 12) + "m, " + fault + "}]",
+                "expect:",
+                "  - replication-lag." + oneOf(random, "p50", "p90") + " < " + oneOf(random, "5s", "30s", "2m")
+                        + oneOf(random, "", " during after"));
+    }
+
     private static String oneOf(SplittableRandom random, String... choices) {
         return choices[random.nextInt(choices.length)];
     }
@@ -264,11 +374,11 @@ class EstimateAgreementTest {
                 scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD.withoutChecks());
     }
 
-    /** Returns the verdicts on the objectives and on the availability. */
-    private static List<Verdict> verdicts(RunResult result) {
-        return List.of(
-                Judge.objectives(result.faults(), result.workloads()),
-                result.expectations().get(0).verdict());
+    /** Returns the verdicts on the objectives and on the first expectations, which the system states. */
+    private static List<Verdict> verdicts(RunResult result, int stated) {
+        List<Verdict> verdicts = new ArrayList<>(List.of(Judge.objectives(result.faults(), result.workloads())));
+        result.expectations().subList(0, stated).forEach(each -> verdicts.add(each.verdict()));
+        return verdicts;
     }
 
     private static double rto(RunResult result) {

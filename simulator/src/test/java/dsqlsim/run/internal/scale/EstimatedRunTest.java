@@ -26,6 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An estimate describes the real load and the whole duration, and withholds the verdicts that its sample cannot give. */
 @Tag("slow")
@@ -289,7 +291,7 @@ class EstimatedRunTest {
                     "duration=80s",
                     "adjudicator.promise-interval=100ms",
                     "workload=[{name: api, arrivals: 400/s, timeout: 1s, transactions: {writes: 1}}]",
-                    "faults=[{at: 5s, for: 4s, every: 20s, count: 3, connection-failure: {share: 100%, mode: drop}}]",
+                    "faults=[{at: 5s, for: 4s, every: 20s, count: 3, partition: {isolate: [us-east-1], clients: only}}]",
                     "objectives={rto: " + limit + "s}");
 
             assertThat(run(scenario).run().estimate().closeCalls())
@@ -298,18 +300,122 @@ class EstimatedRunTest {
     }
 
     @Test
-    void aCopyPassesPacketLossOnlyIfItEndsInTime() throws InvalidScenario {
-        for (int limit : List.of(5, 20)) {
-            RunResult result = run(scenario(
-                    "duration=20s",
-                    "workload.api.keys.space=1000000",
-                    "topology={architecture: aurora-multi-az, regions: [us-east-1]}",
-                    "faults=[{at: 5s, for: 8s, impair: {between: [us-east-1a, us-east-1b], loss: 1%}}]",
-                    "objectives={rto: " + limit + "s}"));
+    void aCopyPassesNothingUnderPacketLossAndNamesTheBudgetOfTheRealLoad() throws InvalidScenario {
+        RunResult copy = run(impaired("loss: 1%", 100_000));
 
-            assertThat(result.faults().get(0).objective().rtoVerdict())
-                    .isEqualTo(limit == 5 ? Verdict.UNKNOWN : Verdict.MET);
+        assertThat(copy.run().estimate().scale()).isGreaterThan(1);
+        assertThat(copy.faults().get(0).objective().rtoVerdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(copy.faults().get(0).objective().rpoVerdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(verdicts(copy)).containsExactly(Verdict.UNKNOWN, Verdict.MISSED);
+        String reason = copy.run().estimate().closeCalls().get(0);
+        RunResult real = run(impaired("loss: 1%", Long.parseLong(reason.replaceFirst(".*budget=(\\d+).*", "$1"))));
+        assertThat(real.run().estimate().scale()).isEqualTo(1);
+        assertThat(verdicts(real)).containsExactly(Verdict.MET, Verdict.MISSED);
+        assertThat(verdicts(run(impaired("delay: 1ms", 100_000)))).containsExactly(Verdict.MET, Verdict.MISSED);
+    }
+
+    @Test
+    void aStudyPassesPacketLossInACopyOnlyIfItEndsInTime() throws InvalidScenario {
+        for (int limit : List.of(5, 20)) {
+            Scenario real = impaired("loss: 1%", 100_000).exact();
+            Scenario copy = ScaleModel.of(real).apply(real, RunFidelity.SCALED);
+            Trial trial = Experiment.trial(copy, copy.topology().design(), 1, Options.STANDARD);
+
+            assertThat(new CopyLimits(copy, trial)
+                            .whyLonger(trial.result().faults().get(0), limit)
+                            .isPresent())
+                    .isEqualTo(limit == 5);
         }
+    }
+
+    private static Scenario impaired(String impairment, long budget) throws InvalidScenario {
+        return scenario(
+                BUDGET + budget,
+                "duration=20s",
+                "workload.api.keys.space=1000000",
+                "topology={architecture: aurora-multi-az, regions: [us-east-1]}",
+                "faults=[{at: 5s, for: 8s, impair: {between: [us-east-1a, us-east-1b], " + impairment + "}}]",
+                "objectives={rto: 20s, rpo: 0s}",
+                "expect=[availability > 50%, throughput < 100/s]");
+    }
+
+    private static List<Verdict> verdicts(RunResult result) {
+        return result.expectations().stream().map(ExpectationResult::verdict).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "10; [{lock: main(1..5)}, {work: 10ms}]; MET",
+                "90000; [{lock: main(1..5)}, {work: 3s}]; UNKNOWN",
+                "90000; [{work: 3s}, {lock: main(1..5)}]; MET",
+                "10; [{lock: main(1..5)}, {work: 3s, when: 'random(1, 9000) <= 1'}]; UNKNOWN"
+            })
+    void aPassNeedsEachTypeThatWorksWithLocksInTheSamples(int weight, String steps, Verdict verdict)
+            throws InvalidScenario {
+        RunResult result = run(scenario(
+                "duration=20m",
+                "topology={architecture: aurora-multi-az, regions: [us-east-1]}",
+                "tables={main: {key: [1..5]}}",
+                "workload=[{name: bank, arrivals: 30/s, transactions: [{name: pay, weight: " + weight
+                        + ", steps: [{update: 'main(random(1, 5))'}]}, {name: close, weight: 1, steps: " + steps
+                        + "}]}]",
+                "faults=[]",
+                "expect=[latency.transaction.p50 < 500ms]"));
+
+        assertThat(result.run().estimate().label()).startsWith("estimate at the real load, with samples for ");
+        assertThat(verdicts(result)).containsExactly(verdict);
+        assertThat(result.run().estimate().closeCalls().toString().contains("bank/close"))
+                .isEqualTo(verdict == Verdict.UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'partition: {isolate: [us-west-2]}', UNKNOWN", "'zone-outage: us-east-1c', MET"})
+    void lagHasNoUpperBoundIfTimeWasSkippedWhileReplicationWasHeldBack(String fault, Verdict verdict)
+            throws InvalidScenario {
+        RunResult result = run(scenario(
+                "duration=15m",
+                "topology={architecture: aurora-global, regions: [us-east-1, us-west-2]}",
+                "workload=[{name: api, arrivals: 30/s, transactions: {inserts: 1}, timeout: 5s}]",
+                "faults=[{at: 20s, for: 10m, " + fault + "}]",
+                "objectives={rpo: 1m}",
+                "expect=[replication-lag.p50 < 1m during after, availability > 90%]"));
+
+        assertThat(result.run().estimate().shortened()).anyMatch(each -> each.to() < 620);
+        assertThat(verdicts(result)).containsExactly(verdict, Verdict.MET);
+        assertThat(result.faults().get(0).objective().rpoVerdict()).isEqualTo(verdict);
+    }
+
+    @Test
+    void anRtoAtTheRealLoadIsCloseOnlyWithinATenth() throws InvalidScenario {
+        Scenario crash = crashWithin(600);
+        double exact = run(crash.exact()).faults().get(0).downtime().seconds();
+        for (double factor : List.of(0.75, 0.97, 1.08, 1.3)) {
+            RunResult result = run(crashWithin(Math.round(factor * exact)));
+            Verdict verdict = factor < 0.9 ? Verdict.MISSED : factor < 1.1 ? Verdict.UNKNOWN : Verdict.MET;
+
+            assertThat(result.run().estimate().shortened()).isNotEmpty();
+            assertThat(result.faults().get(0).objective().rtoVerdict()).isEqualTo(verdict);
+            assertThat(verdicts(result)).containsExactly(verdict);
+        }
+    }
+
+    private static Scenario crashWithin(long seconds) throws InvalidScenario {
+        return scenario(
+                "duration=10m",
+                "topology={architecture: aurora-multi-az, regions: [us-east-1]}",
+                "workload=[{name: api, arrivals: 30/s, transactions: {writes: 1}, timeout: 2s, connections: {pool: 50}}]",
+                "faults=[{at: 20s, crash: {role: writer}}]",
+                "objectives={rto: " + seconds + "s}",
+                "expect=[rto < " + seconds + "s]");
+    }
+
+    @Test
+    void theExpectedWorkWeighsEachTypeByItsRate() throws InvalidScenario {
+        String small = "workload.api.transactions=[{name: small, weight: 100000, writes: 1}";
+        assertThat(RunSize.steps(scenario(small + ", {name: large, weight: 1, writes: 1000}]")))
+                .isCloseTo(RunSize.steps(scenario(small + "]")), withinPercentage(1));
     }
 
     @Test

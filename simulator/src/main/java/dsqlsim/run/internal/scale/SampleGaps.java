@@ -1,0 +1,43 @@
+package dsqlsim.run.internal.scale;
+
+import dsqlsim.measure.internal.SampleWeights;
+import dsqlsim.run.internal.scale.SampleWatch.RareType;
+import dsqlsim.scenario.Scenario;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an estimate cannot show, however far its figures are from their limits.
+ *
+ * @param whyNoPass the reason why no objective and no expectation passes, as a clause; null without one
+ * @param whyNoMiss the reason why no expectation fails; null without one
+ * @param skippedChange true if service changed between two samples
+ * @param skippedBacklog true if time was skipped while a fault held replication back
+ */
+public record SampleGaps(
+        @Nullable String whyNoPass, @Nullable String whyNoMiss, boolean skippedChange, boolean skippedBacklog) {
+    static final SampleGaps NONE = new SampleGaps(null, null, false, false);
+
+    /** Reads the gaps of a finished run. {@code realLoadBudget} is the setting with which its load would not be scaled. */
+    public static SampleGaps of(
+            Scenario copy, SampleWatch watch, SampleWeights weights, boolean skippedChange, String realLoadBudget) {
+        Optional<String> untrusted = ScaleModel.untrustedFault(copy)
+                .filter(each -> !copy.settings().scale().isReal())
+                .map(each -> "a smaller load cannot pass the fault " + each.id() + " (--set " + realLoadBudget
+                        + " would simulate the real load)");
+        List<RareType> rare = watch.rareTypes(weights);
+        return new SampleGaps(
+                untrusted.orElse(firstReason(rare)),
+                firstReason(rare.stream().filter(RareType::occurred).toList()),
+                skippedChange,
+                watch.skippedBacklog(weights));
+    }
+
+    private static @Nullable String firstReason(List<RareType> rare) {
+        return rare.isEmpty()
+                ? null
+                : "the samples have too few transactions of " + rare.get(0).name()
+                        + ", which holds locks during client work";
+    }
+}
