@@ -139,7 +139,11 @@ public final class FaultTraits {
                     NEEDS_SCENARIO,
                     ALLOWS_SPARSE_HEARTBEATS,
                     TRUSTED_AT_SMALLER_LOAD),
-            row(RandomFaults.class, AFFECTS_CLOCKS, NEEDS_SPARE_CONNECTIONS));
+            row(RandomFaults.class, AFFECTS_CLOCKS, NEEDS_SPARE_CONNECTIONS)
+                    .isolates(random -> random.kinds().contains("partition")
+                                    || random.kinds().contains("impair")
+                            ? random.units()
+                            : List.of()));
 
     private FaultTraits() {}
 
