@@ -101,9 +101,16 @@ public final class AssessmentReport {
         return JUnitReport.suite(result.scenario().name(), properties, cases);
     }
 
-    /** Returns the verdict and the findings in brief, for a terminal that has already shown the cells. */
+    /** Returns the verdict and the findings in brief, for a terminal. {@link #matrix} belongs below its head. */
     public static ComposedReport summary(AssessmentResult result) {
         return new AssessmentSections(result).summary(AssessmentSections.ROOM);
+    }
+
+    /** Returns a table of the cells of each architecture, for a terminal. */
+    public static String matrix(AssessmentResult result, boolean colour) {
+        return result.architectures().stream()
+                .map(each -> MatrixLines.table(result, each.name(), new Ink(colour)))
+                .collect(Collectors.joining("\n\n"));
     }
 
     /** Returns the document's title of an option, such as {@code Option 2: lowest cost}. */

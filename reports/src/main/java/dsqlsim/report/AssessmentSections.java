@@ -50,7 +50,7 @@ final class AssessmentSections {
                 first.titleBlock(warnings),
                 first.changes(),
                 DrillSections.measured(result),
-                first.problems(false),
+                first.problems(),
                 first.picture(),
                 options.fix(ROOM),
                 MatrixSections.nowAndFixed(result, options.cells()),
@@ -90,7 +90,7 @@ final class AssessmentSections {
                 List.of(
                         first.changes(),
                         DrillSections.measured(result),
-                        first.problems(true),
+                        first.problems(),
                         first.picture(),
                         options.fix(room),
                         MatrixSections.withFix(result, options.cells()),

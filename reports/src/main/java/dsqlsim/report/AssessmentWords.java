@@ -71,15 +71,17 @@ final class AssessmentWords {
                             ? ", if the assumed facts hold."
                             : ".");
         }
+        boolean allJudged = judged.size() == result.column(result.own().name()).size();
+        String all = Figures.counted(judged.size(), allJudged ? failure : "judged failure");
         String problem = missed.isEmpty()
                 ? name + " cannot be verified in "
                         + (judged.size() == 1
                                 ? "the " + failure
-                                : unknown.size() + " of " + Figures.counted(judged.size(), failure))
+                                : unknown.size() + " of " + all)
                 : name + " misses its objectives in "
                         + (judged.size() == 1
                                 ? "the one " + failure + " that has an objective"
-                                : missed.size() + " of " + Figures.counted(judged.size(), failure));
+                                : missed.size() + " of " + all);
         if (!missed.isEmpty() && !unknown.isEmpty()) {
             problem += ", and cannot be verified in " + unknown.size() + " more";
         }

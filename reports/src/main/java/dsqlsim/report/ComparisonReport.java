@@ -78,10 +78,15 @@ public final class ComparisonReport {
 
     /** Returns the report for a terminal: the answer, one table, causes and ranges. Lists are cut to fit one screen, but causes never are. */
     public static ComposedReport brief(Comparison comparison) {
+        return brief(comparison, false);
+    }
+
+    /** Returns the same. If the whole report is {@code written} to a file, it omits the advice on how to get one. */
+    public static ComposedReport brief(Comparison comparison, boolean written) {
         ComparisonReport report = new ComparisonReport(comparison);
         ReportHead head = report.head();
         List<Section> sections = new ArrayList<>(List.of(report.summary()));
-        sections.addAll(report.belowTable());
+        sections.addAll(report.belowTable(written));
         for (int most : new int[] {8, 6, 4, 3, 2, 1, 0}) {
             for (String id : List.of("by-fault", "notes", "certainty")) {
                 String text = TerminalReport.render(new ComposedReport(head, sections), false, SCREEN_COLUMNS);
@@ -98,12 +103,12 @@ public final class ComparisonReport {
     public static ComposedReport certainty(Comparison comparison) {
         ComparisonReport report = new ComparisonReport(comparison);
         String assumed = report.summary.assumedVerdict().strip();
-        List<Section> sections = new ArrayList<>(report.belowTable());
+        List<Section> sections = new ArrayList<>(report.belowTable(false));
         sections.add(0, new Section("assumed", "", assumed.isEmpty() ? List.of() : List.of(new ReportText(assumed))));
         return new ComposedReport(null, sections);
     }
 
-    private List<Section> belowTable() {
+    private List<Section> belowTable(boolean written) {
         List<Section> sections = new ArrayList<>(List.of(new MissCauses(comparison, true).section()));
         if (summary.stated().isEmpty()) {
             sections.add(DowntimeByFault.brief(comparison));
@@ -120,27 +125,31 @@ public final class ComparisonReport {
                 ranges));
         sections.add(
                 new Section("notes", "", caveats().stream().map(ReportText::new).toList()));
-        sections.add(new Section(
-                "again",
-                "",
-                List.of(
-                        new ReportText(
-                                "For all metrics, guarantees and notes, add --html FILE, --markdown FILE or --json FILE."),
-                        new CommandToRepeat(comparison.reproduce()))));
+        ReportText more =
+                new ReportText("For all metrics, guarantees and notes, add --html FILE, --markdown FILE or --json FILE.");
+        CommandToRepeat again = new CommandToRepeat(comparison.reproduce());
+        sections.add(new Section("again", "", written ? List.of(again) : List.of(more, again)));
         return sections;
     }
 
-    /** The recommendation can depend on what the comparison added to the scenario, such as a restore. */
+    /** The recommendation can depend on what the comparison added to the scenario, such as a restore. Every RTO includes its operator's time. */
     private List<String> caveats() {
         List<String> caveats = comparison.caveats(false);
         String best = comparison.passing().stream()
                 .map(WorstCase::architecture)
                 .findFirst()
                 .orElse("");
-        comparison.designs().stream()
-                .filter(each ->
-                        each.architecture().equals(best) && !each.adaptations().isEmpty())
-                .forEach(each -> caveats.add(0, best + " " + String.join(". It ", each.adaptations()) + "."));
+        int position = 0;
+        for (ComparedDesign design : comparison.designs()) {
+            boolean isBest = design.architecture().equals(best);
+            List<String> added = design.adaptations().stream()
+                    .filter(each -> isBest || each.contains(" operator "))
+                    .toList();
+            if (!added.isEmpty()) {
+                caveats.add(isBest ? 0 : position, design.architecture() + " " + String.join(". It ", added) + ".");
+                position++;
+            }
+        }
         return caveats;
     }
 

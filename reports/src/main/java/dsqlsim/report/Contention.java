@@ -91,10 +91,23 @@ public record Contention(
     /** The committed row writes of a table, and the aborts blamed on its rows. */
     public record TableAborts(@JsonProperty(required = true) String table, long writes, long aborts) {}
 
-    /** The aborts blamed on one row. */
-    public record RowAborts(@JsonProperty(required = true) String table, List<Long> key, long aborts) {
+    /**
+     * The aborts blamed on one row.
+     *
+     * @param leader the region of the row's leader at the end of the run; null (and left out) unless clients of several regions conflict on it
+     */
+    public record RowAborts(
+            @JsonProperty(required = true) String table,
+            List<Long> key,
+            long aborts,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String leader) {
         public RowAborts {
             key = Frozen.list(key);
+        }
+
+        /** Creates the aborts of a row that one region writes. */
+        public RowAborts(String table, List<Long> key, long aborts) {
+            this(table, key, aborts, null);
         }
     }
 

@@ -72,12 +72,28 @@ final class ContentionReport {
         String end = FigureOverRuns.firstRun(result) + ".";
         List<RowAborts> hot = HotRows.of(result);
         if (!hot.isEmpty()) {
-            lines.add(new SummaryLine("Hot rows", shares(hot, ROWS_SHOWN) + end));
+            lines.add(new SummaryLine("Hot rows", shares(hot, ROWS_SHOWN) + end + leaders(hot)));
         }
         if (hasTypes() && aborts > HotRows.BURST) {
             lines.add(new SummaryLine("Conflict", worstPair() + end));
         }
         return isProminent() ? lines : List.of();
+    }
+
+    /** Returns a sentence on the leaders of the rows that several regions write; empty if there are none. */
+    private String leaders(List<RowAborts> hot) {
+        Map<String, List<String>> rows = new LinkedHashMap<>();
+        hot.stream()
+                .filter(each -> each.leader() != null)
+                .forEach(each -> rows.computeIfAbsent(each.leader(), region -> new ArrayList<>())
+                        .add(label(each)));
+        List<String> led = new ArrayList<>();
+        rows.forEach((region, labels) -> led.add(region + " leads "
+                + (labels.size() > ROWS_SHOWN ? labels.size() + " of these rows" : Story.listed(labels))));
+        return led.isEmpty()
+                ? ""
+                : " Several regions write there. " + (result.faults().isEmpty() ? "" : "At the end of the run, ")
+                        + String.join("; ", led) + ".";
     }
 
     /** A pair is a finding only among several tables, or among the types of a mix. */

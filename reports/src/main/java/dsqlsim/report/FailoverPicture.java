@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.event.EventTypes;
 import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.Timeline.SystemMap.PlacedRegion;
 import dsqlsim.report.TopologyPicture.ClientArrow;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The topology before, during and after one fault, with the steps between them, as markup for a page. */
 final class FailoverPicture {
@@ -155,7 +157,7 @@ final class FailoverPicture {
         return html.length() == 0 ? "" : "<div class=\"failover\">" + html + "</div>";
     }
 
-    /** Returns the routes of each workload at a time: those that are cut, and those that served it last. */
+    /** Returns the routes of each workload at a time: those that are cut, and those that it used last. */
     private List<ClientArrow> clients(double at) {
         Map<List<String>, ClientArrow> arrows = new LinkedHashMap<>();
         for (WorkloadResult load : result.workloads()) {
@@ -168,18 +170,47 @@ final class FailoverPicture {
                     .reduce(0, Math::max);
             for (ClientRoute each : begun) {
                 if (each.to() >= Math.min(at, last) - RECENT_SECONDS) {
-                    Marking marking = each.cut()
-                            ? new Marking("cut", "cannot reach " + each.region())
-                            : each.crossesFrom() == null
-                                    ? new Marking("up", "uses " + each.region())
-                                    : new Marking("crosses", "uses " + each.region() + ", across the cut");
                     arrows.put(
                             List.of(load.name(), each.region()),
-                            new ClientArrow(load.name(), load.region(), each.region(), marking));
+                            new ClientArrow(load.name(), load.region(), each.region(), marking(load, each, at)));
                 }
             }
         }
         return arrows.values().stream().limit(ROUTES_SHOWN).toList();
+    }
+
+    private Marking marking(WorkloadResult load, ClientRoute route, double at) {
+        if (route.cut()) {
+            return new Marking("cut", "cannot reach " + route.region());
+        }
+        if (!serves(load, route, at)) {
+            return new Marking("unserved", "not served by " + route.region());
+        }
+        return route.crossesFrom() == null
+                ? new Marking("up", "uses " + route.region())
+                : new Marking("crosses", "uses " + route.region() + ", across the cut");
+    }
+
+    /** Returns true if a route had commits under the faults of a time, and no outage of its workload stopped them at that time. */
+    private boolean serves(WorkloadResult load, ClientRoute route, double at) {
+        boolean down = result.faults().stream()
+                .flatMap(each -> Stream.concat(each.rto().stream(), each.workloadRto().stream()))
+                .filter(each -> load.name().equals(each.workload()) && !each.operation().equals("connect"))
+                .filter(each -> each.downtime() != null && each.from() != null && each.from() <= at)
+                .filter(each -> each.seconds() == null || at < each.from() + each.seconds())
+                .anyMatch(each -> !each.downtime().partial() || at > route.to());
+        return !down
+                && ServiceScope.routes(result, load).stream()
+                        .anyMatch(each -> !each.cut()
+                                && each.region().equals(route.region())
+                                && changesUpTo(each.from()) == changesUpTo(at));
+    }
+
+    private long changesUpTo(double at) {
+        return result.events().stream()
+                .filter(each -> each.at() <= at
+                        && (each.type().equals(EventTypes.FAULT_INJECTED) || each.type().equals(EventTypes.FAULT_HEALED)))
+                .count();
     }
 
     /** Explains slower commits if an eviction has left only one region and the witness; empty otherwise. */

@@ -78,11 +78,10 @@ final class FirstPage {
         return new Section("changes", "Changes since the baseline", "", blocks);
     }
 
-    /** A terminal needs the ids of the rows, because its table has no titles. */
-    Section problems(boolean withIds) {
+    Section problems() {
         List<ReportText> findings = result.findingsOf(result.own().name()).stream()
                 .map(each -> new ReportText(Tone.STRONG, each.number() + ". " + each.title() + ".")
-                        .then(Tone.PLAIN, evidence(each, withIds) + unverifiedRemedy(each)))
+                        .then(Tone.PLAIN, evidence(each) + unverifiedRemedy(each)))
                 .toList();
         if (!findings.isEmpty()) {
             return new Section("problems", "What fails, and why", findings);
@@ -101,11 +100,8 @@ final class FirstPage {
     }
 
     /** Returns the rows of a finding and the measurements that explain it. The table has the downtime and the limit. */
-    private String evidence(AssessmentFinding finding, boolean withIds) {
+    private String evidence(AssessmentFinding finding) {
         String rows = "It affects " + FailureTitles.quoted(result, finding.failures());
-        if (withIds && !finding.failures().stream().allMatch(each -> each.equals(FailureTitles.of(each)))) {
-            rows += " (" + String.join(", ", finding.failures()) + ")";
-        }
         if (finding.mechanism() == null) {
             return rows + ". " + FindingSections.explanation(result, finding);
         }

@@ -5,40 +5,96 @@ import dsqlsim.report.AssessmentResult.MatrixCell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The matrix of an assessment in a terminal. Rows are printed as they arrive, so the columns have fixed widths. */
+/** The matrix of an assessment in a terminal. */
 final class MatrixLines {
     private static final int WIDTH = 100;
+    private static final List<String> HEADER =
+            List.of("Failure", "Verdict", "Downtime", "Data loss", "Aborts", "Objective");
+
+    /** The widths of a row that is printed alone. */
     private static final List<Integer> COLUMNS = List.of(13, 12, 18, 18, 15);
+
+    /** The widest column. It holds the title of every standard row. */
+    private static final int COLUMN_MAX = 22;
 
     private MatrixLines() {}
 
     static String header() {
-        return row("Failure", "Verdict", "Downtime", "Data loss", "Aborts", "Objective");
+        return row(HEADER, COLUMNS);
+    }
+
+    static String of(MatrixCell cell, List<StatedObjective> objectives, Ink ink) {
+        return lines(cell, cells(cell.failure(), cell, objectives, ink), COLUMNS);
+    }
+
+    /** Returns the table of one architecture. Its rows have the titles that the sentences use. */
+    static String table(AssessmentResult result, String architecture, Ink ink) {
+        List<MatrixCell> column = result.column(architecture);
+        List<List<String>> rows = column.stream()
+                .map(each -> cells(FailureTitles.of(result, each.failure()), each, result.objectives(), ink))
+                .toList();
+        List<Integer> widths = IntStream.range(0, COLUMNS.size())
+                .mapToObj(i -> Stream.concat(Stream.of(HEADER), rows.stream())
+                        .mapToInt(each -> Math.min(COLUMN_MAX, TextTable.width(each.get(i)) + 2))
+                        .reduce(0, Math::max))
+                .toList();
+        List<String> lines = new ArrayList<>(List.of(Ink.safe(DatabaseName.of(result, architecture)), row(HEADER, widths)));
+        for (int i = 0; i < rows.size(); i++) {
+            String failure = column.get(i).failure();
+            lines.add(lines(column.get(i), rows.get(i), widths));
+            if (architecture.equals(result.own().name())
+                    && result.drills().stream().anyMatch(each -> each.missed() && each.failure().equals(failure))) {
+                lines.add(" ".repeat(2 + widths.get(0)) + "missed in a drill");
+            }
+        }
+        scaleModel(result, column).ifPresent(lines::add);
+        return String.join("\n", lines);
+    }
+
+    /** Returns a sentence on the rows whose figures come from a scale model; empty if there are none. */
+    private static Optional<String> scaleModel(AssessmentResult result, List<MatrixCell> column) {
+        List<MatrixCell> simulated = column.stream().filter(each -> each.effect() != null).toList();
+        List<String> scaled = simulated.stream()
+                .filter(each -> each.effect().detail().scale() != null)
+                .map(MatrixCell::failure)
+                .toList();
+        if (scaled.isEmpty()) {
+            return Optional.empty();
+        }
+        Screen screen = new Screen(WIDTH);
+        screen.wrap(
+                Ink.safe("A scale model with a smaller load gave the figures of "
+                        + (scaled.size() == simulated.size() ? "every row" : FailureTitles.quoted(result, scaled))
+                        + ". To simulate the real load, use --full."),
+                "  ");
+        return Optional.of(screen.text().stripTrailing());
+    }
+
+    private static List<String> cells(String name, MatrixCell cell, List<StatedObjective> objectives, Ink ink) {
+        FailureEffect effect = cell.effect();
+        return List.of(
+                Ink.safe(name),
+                ink.tone(AssessmentWords.tone(cell), AssessmentWords.status(cell)),
+                effect == null ? "none" : fitted(AssessmentWords.downtime(effect)),
+                effect == null ? "none" : fitted(AssessmentWords.dataLoss(effect)),
+                StateReport.abortRates(cell),
+                AssessmentWords.objective(objectives, cell).orElse(Figures.NONE));
     }
 
     /** Returns a row, and below it whatever qualifies its figures. A long name gets a line of its own. */
-    static String of(MatrixCell cell, List<StatedObjective> objectives, Ink ink) {
+    private static String lines(MatrixCell cell, List<String> cells, List<Integer> widths) {
         Screen screen = new Screen(WIDTH);
-        String name = Ink.safe(cell.failure());
-        if (TextTable.width(name) >= COLUMNS.get(0)) {
-            screen.wrap(name, "  ");
-            name = "";
+        List<String> rest = new ArrayList<>(cells);
+        if (TextTable.width(cells.get(0)) >= widths.get(0)) {
+            screen.wrap(rest.set(0, ""), "  ");
         }
-        FailureEffect effect = cell.effect();
-
-        screen.wrap(
-                row(
-                        name,
-                        ink.tone(AssessmentWords.tone(cell), AssessmentWords.status(cell)),
-                        effect == null ? "none" : fitted(AssessmentWords.downtime(effect)),
-                        effect == null ? "none" : fitted(AssessmentWords.dataLoss(effect)),
-                        StateReport.abortRates(cell),
-                        AssessmentWords.objective(objectives, cell).orElse(Figures.NONE)),
-                "");
+        screen.wrap(row(rest, widths), "");
         Stream.concat(notes(cell).stream(), StateReport.note(cell).stream())
-                .forEach(each -> screen.wrap(Ink.safe(each), " ".repeat(2 + COLUMNS.get(0))));
+                .forEach(each -> screen.wrap(Ink.safe(each), " ".repeat(2 + widths.get(0))));
         return screen.text().stripTrailing();
     }
 
@@ -73,11 +129,11 @@ final class MatrixLines {
         return notes;
     }
 
-    private static String row(String... cells) {
+    private static String row(List<String> cells, List<Integer> widths) {
         StringBuilder line = new StringBuilder("  ");
-        for (int i = 0; i < COLUMNS.size(); i++) {
-            line.append(cells[i]).append(" ".repeat(Math.max(1, COLUMNS.get(i) - TextTable.width(cells[i]))));
+        for (int i = 0; i < widths.size(); i++) {
+            line.append(cells.get(i)).append(" ".repeat(Math.max(1, widths.get(i) - TextTable.width(cells.get(i)))));
         }
-        return line + cells[COLUMNS.size()];
+        return line + cells.get(widths.size());
     }
 }

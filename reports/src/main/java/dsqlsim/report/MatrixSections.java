@@ -46,7 +46,7 @@ final class MatrixSections {
                         || CellChange.same(each, now)
                                 .filter(AssessmentWords::isUnmet)
                                 .isPresent())
-                .map(each -> " " + each.failure() + " "
+                .map(each -> " '" + FailureTitles.of(result, each.failure()) + "' "
                         + figures(each).phrases().stream().map(Phrase::text).collect(Collectors.joining(" ")) + ".")
                 .collect(Collectors.joining());
         return new Section(

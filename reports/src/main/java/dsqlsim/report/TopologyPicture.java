@@ -25,6 +25,8 @@ final class TopologyPicture {
     private static final double CLIENT_ROW = 30;
     private static final double CELL = 13;
     private static final int LEADERS_NAMED = 2;
+    private static final int LABEL_LENGTH = 13;
+    private static final int LABEL_HEAD = 4;
 
     /** The order of the rows follows a commit. Other roles come last. */
     private static final List<String> ORDER =
@@ -170,24 +172,46 @@ final class TopologyPicture {
                         -10.0 * (other - i));
             }
         }
+        List<String> workloads = clients.stream().map(ClientArrow::workload).toList();
         for (int i = 0; i < clients.size(); i++) {
-            arrow(svg, clients.get(i), bottom + 32 + i * CLIENT_ROW);
+            arrow(svg, clients.get(i), workloads, bottom + 32 + i * CLIENT_ROW);
         }
         return svg.picture(
                 "places", left(regions.size()), bottom + 24 + lines * CLIENT_ROW, "Topology: " + moment.text());
     }
 
-    private void arrow(Svg svg, ClientArrow arrow, double y) {
+    private void arrow(Svg svg, ClientArrow arrow, List<String> workloads, double y) {
         List<String> names = regions.stream().map(PlacedRegion::name).toList();
         double from = names.contains(arrow.from) ? middle(names.indexOf(arrow.from)) - 14 : LEFT + PAD;
         double to = middle(Math.max(0, names.indexOf(arrow.to))) + 14;
         svg.open("class=\"route " + arrow.marking.style + "\"")
                 .title(arrow.workload + " in " + arrow.from)
-                .text("role", "end", LEFT - 5, y + 3, arrow.workload.replaceFirst("(.{12}).{2,}", "$1\u2026"))
+                .text("role", "end", LEFT - 5, y + 3, shortened(arrow.workload, workloads))
                 .path("arc", String.format(Locale.ROOT, "M%.1f %.1fH%.1fv-10m-3 4l3 -4l3 4", from, y, to))
                 .circle("clients", from, y, 3.5)
                 .text("use", "middle", (from + to) / 2, y + 14, arrow.marking.label)
                 .close();
+    }
+
+    /** Returns a label that fits beside an arrow. It keeps the start of a name, and the part that tells it from the most similar one. */
+    static String shortened(String name, List<String> all) {
+        if (name.length() <= LABEL_LENGTH) {
+            return name;
+        }
+        int shared = 0;
+        for (String other : all) {
+            while (!other.equals(name) && shared < name.length() && other.startsWith(name.substring(0, shared + 1))) {
+                shared++;
+            }
+        }
+        if (shared < LABEL_LENGTH - 1) {
+            return name.substring(0, LABEL_LENGTH - 1) + "\u2026";
+        }
+        int tail = LABEL_LENGTH - LABEL_HEAD - 1;
+        String head = name.substring(0, LABEL_HEAD) + "\u2026";
+        return shared + tail >= name.length()
+                ? head + name.substring(name.length() - tail)
+                : head + name.substring(shared, shared + tail - 1) + "\u2026";
     }
 
     private void region(Svg svg, Map<String, Marking> markings, int index) {

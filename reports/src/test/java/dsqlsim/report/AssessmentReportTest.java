@@ -169,6 +169,24 @@ class AssessmentReportTest {
     }
 
     @Test
+    void theTerminalNamesARowByItsTitle() {
+        assertThat(AssessmentReport.matrix(result(), false))
+                .containsPattern("\n  Zone lost +FAIL +90 s")
+                .doesNotContain("  zone ", "scale model");
+    }
+
+    @Test
+    void theTerminalNamesTheScaleModel() {
+        FailureEffect scaled = down(5).with(0.0, null, new EffectDetail(false, null, null, null, 10L));
+        cells = List.of(
+                new MatrixCell("zone", OWN, "zone", Verdict.MET, "c.yaml", "", List.of(), scaled, 1, 1, null, null, List.of()),
+                cells.get(1));
+
+        assertThat(AssessmentReport.matrix(result(), false).replaceAll("\\s+", " "))
+                .contains("A scale model with a smaller load gave the figures of 'Zone lost'.");
+    }
+
+    @Test
     void longNamesStayWithinTheTerminal() {
         for (int length = 1; length < 230; length++) {
             name = "q".repeat(length);

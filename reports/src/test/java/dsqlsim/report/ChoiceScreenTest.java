@@ -133,6 +133,21 @@ class ChoiceScreenTest {
                 .contains("100 h 1 min", "a warning", "more in the result file");
     }
 
+    @Test
+    void theScreenStatesEveryOperatorsTimeAndNoAdviceThatWasFollowed() {
+        String operator = "fails over to b; an operator decides this 60s after the primary fails";
+        Comparison comparison = comparison(design("fast", 1, 0, 1), design("slow", 245, 0, 2)).toBuilder()
+                .designs(List.of(
+                        new Comparison.ComparedDesign("fast", List.of(), List.of()),
+                        new Comparison.ComparedDesign("slow", List.of("has no witness", operator), List.of())))
+                .build();
+
+        assertThat(screen(ComparisonReport.brief(comparison, true)))
+                .contains("slow " + operator)
+                .doesNotContain("--html", "no witness");
+        assertThat(screen(ComparisonReport.brief(comparison))).contains("--html");
+    }
+
     private static String answer(WorstCase... designs) {
         return new ComparisonSummary(comparison(designs), false).headline();
     }

@@ -105,6 +105,11 @@ public interface Deployment {
         return node.role.equals(role);
     }
 
+    /** Returns the region whose leader now certifies the writes of a row; empty unless rows have leaders of their own. */
+    default Optional<String> leaderRegion(int row) {
+        return Optional.empty();
+    }
+
     /** The durable state of a node is gone. Does nothing to a node that has none. */
     void loseDisk(Node node);
 

@@ -13,14 +13,13 @@ import dsqlsim.cli.Terminal.Progress;
 import dsqlsim.compare.Fit;
 import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
-import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentStage;
+import dsqlsim.report.ComposedReport;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
+import dsqlsim.report.Gist;
 import dsqlsim.report.RiskResult;
-import dsqlsim.report.StatedObjective;
 import dsqlsim.report.Verdict;
-import dsqlsim.report.internal.RdsDeployment;
 import dsqlsim.risk.RiskFolder;
 import dsqlsim.risk.RiskStudy;
 import dsqlsim.run.ModelId;
@@ -29,7 +28,6 @@ import dsqlsim.run.internal.ModelOrigin;
 import dsqlsim.run.internal.scale.ScaleModel;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.internal.RdsInstance;
 import dsqlsim.study.StudyStore;
 import dsqlsim.yaml.Problem;
 import dsqlsim.yaml.Shape;
@@ -199,7 +197,7 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         Output out = new Output(spec);
         AssessmentResult result;
         try {
-            result = assess(request, store, out);
+            result = assess(request, store);
             if (risk) {
                 result = result.withRisk(risk(request, result.model()));
             }
@@ -242,17 +240,12 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         }
     }
 
-    private AssessmentResult assess(AssessmentRequest request, AssessmentFolder store, Output out)
+    private AssessmentResult assess(AssessmentRequest request, AssessmentFolder store)
             throws IOException, InterruptedException, InvalidScenario {
         Progress progress = options.progress(request.scenario().name());
 
         AssessmentFiles files = store == null ? null : store.finished(request).orElse(null);
-        CellPrinter printer = new CellPrinter(
-                RdsInstance.of(request.scenario()),
-                out,
-                progress,
-                store,
-                files == null ? request.objectives() : files.result().objectives());
+        StageWriter writer = new StageWriter(progress, store);
         if (files != null) {
             Output.warnOfOrigin(
                     spec,
@@ -260,16 +253,15 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
             if (store.hasOtherText(request)) {
                 Output.error(spec.commandLine().getErr(), "warning: The bundled scenario has changed too.");
             }
-            files.result().cells().forEach(each -> printer.cell(each, ""));
         } else {
             if (store != null && store.storedRuns() > 0 && !options.quiet()) {
                 Output.error(spec.commandLine().getErr(), "resuming: " + store.storedRuns() + " runs are in " + folder);
             }
             try {
                 files = new SharedRunner(options.threads(), workers, store == null ? StudyStore.inMemory() : store)
-                        .assess(request, printer);
+                        .assess(request, writer);
                 if (risk) { // The final document waits for that study.
-                    printer.stageEnded(files);
+                    writer.stageEnded(files);
                 }
             } catch (UncheckedIOException e) {
                 throw e.getCause();
@@ -277,13 +269,7 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
                 progress.close();
             }
         }
-        AssessmentResult result = stored(files, store);
-        if (!measured.isEmpty()) {
-            result.cells()
-                    .forEach(each -> printer.print(
-                            each, missedInDrill(result, each) ? "\n" + " ".repeat(15) + "missed in a drill" : ""));
-        }
-        return result;
+        return stored(files, store);
     }
 
     /** Writes a stage to the folder, if there is one, and returns its result with the drills. */
@@ -294,32 +280,14 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         return measured.addDrills(files, folder);
     }
 
-    private static boolean missedInDrill(AssessmentResult result, MatrixCell cell) {
-        return cell.architecture().equals(result.own().name())
-                && result.drills().stream()
-                        .anyMatch(each -> each.missed() && each.failure().equals(cell.failure()));
-    }
-
-    /** Prints each cell as it arrives, below the name of its architecture. Writes the document of each stage. */
-    private final class CellPrinter implements AssessmentListener {
-        private final Output out;
+    /** Shows the progress, and writes the document of each stage. */
+    private final class StageWriter implements AssessmentListener {
         private final Progress progress;
         private final AssessmentFolder store;
-        private final List<StatedObjective> objectives;
-        private final RdsDeployment rds;
-        private String architecture;
 
-        CellPrinter(
-                RdsDeployment rds,
-                Output out,
-                Progress progress,
-                AssessmentFolder store,
-                List<StatedObjective> objectives) {
-            this.rds = rds;
-            this.objectives = objectives;
-            this.store = store;
-            this.out = out;
+        StageWriter(Progress progress, AssessmentFolder store) {
             this.progress = progress;
+            this.store = store;
         }
 
         @Override
@@ -330,14 +298,12 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         }
 
         @Override
-        public void cell(MatrixCell cell, String scenario) {
-            if (measured.isEmpty()) { // Otherwise the verdict is not final yet.
-                print(cell, "");
-            }
-        }
-
-        @Override
         public void stageEnded(AssessmentFiles files) {
+            // The later stages can take minutes, so a person at a terminal gets the verdict now. Drills can still change it.
+            if (files.result().stage() == AssessmentStage.MATRIX && Terminal.hasWidth() && !options.quiet() && measured.isEmpty()) {
+                progress.close();
+                Output.error(spec.commandLine().getErr(), Gist.of(files.result()));
+            }
             List<DocumentFile> replaceable = outputs.files(folder).stream()
                     .filter(each -> !outputs.isStream(each.path()) && !review.isBaseline(each.path()))
                     .toList();
@@ -360,19 +326,6 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
                 String saved = stage == AssessmentStage.END ? "assessment without the annual risk" : stage.label();
                 Output.error(spec.commandLine().getErr(), "saved the " + saved + "; Ctrl-C keeps this document");
             }
-        }
-
-        void print(MatrixCell cell, String remark) {
-            if (options.quiet()) {
-                return;
-            }
-            progress.close();
-            if (!cell.architecture().equals(architecture)) {
-                architecture = cell.architecture();
-                out.line(architecture.equals(RdsDeployment.ARCHITECTURE) ? rds.titleOr(architecture) : architecture);
-                out.verbatim(AssessmentReport.header());
-            }
-            out.verbatim(AssessmentReport.line(cell, objectives, Terminal.hasColours()) + remark);
         }
     }
 
@@ -407,8 +360,10 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
 
     private void report(Scenario scenario, AssessmentResult result, Output out) throws UnwritableOutputException {
         if (!options.quiet()) {
-            out.line("");
-            out.report(AssessmentReport.summary(result), scenario);
+            ComposedReport summary = AssessmentReport.summary(result);
+            out.report(new ComposedReport(summary.head(), List.of()));
+            out.verbatim("\n" + AssessmentReport.matrix(result, Terminal.hasColours()) + "\n");
+            out.report(new ComposedReport(null, summary.sections()), scenario);
         }
         for (DocumentFile each : outputs.files(folder)) {
             each.write(result);

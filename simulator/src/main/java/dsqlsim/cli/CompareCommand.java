@@ -124,7 +124,7 @@ public final class CompareCommand implements Callable<Integer> {
             String again = architectures.isEmpty()
                     ? comparison.reproduce().replaceFirst(" --architectures \\S+", "")
                     : comparison.reproduce();
-            out.report(comparison.reproducedBy(again), scenario);
+            out.report(comparison.reproducedBy(again), scenario, files.wantReport());
         }
         files.write(comparison, LabAddress.link(scenario, options.seed(scenario)), out);
     }

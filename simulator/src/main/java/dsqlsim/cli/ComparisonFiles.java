@@ -37,6 +37,10 @@ final class ComparisonFiles {
         }
     }
 
+    boolean wantReport() {
+        return files.wantReport();
+    }
+
     void write(Comparison comparison, String link, Output out) throws UnwritableOutputException {
         files.write(comparison, ComparisonReport.of(comparison), comparison.version(), link, out);
         if (share != null) {

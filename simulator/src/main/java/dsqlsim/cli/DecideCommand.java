@@ -168,7 +168,7 @@ public final class DecideCommand implements Callable<Integer> {
         Output out = new Output(spec);
         Comparison comparison = run(designs, scenario).withoutPrimary().reproducedBy(again(scenario));
         if (!options.quiet()) {
-            out.report(comparison, scenario);
+            out.report(comparison, scenario, files.wantReport());
         }
         files.write(comparison, LabAddress.link(scenario, options.seed(scenario)), out);
         if (save != null) {

@@ -1,6 +1,7 @@
 package dsqlsim.measure;
 
 import java.util.List;
+import java.util.Optional;
 
 /** The transactions, tables and rows of a run, on which its aborts are blamed. */
 public interface ContentionSubjects {
@@ -23,6 +24,11 @@ public interface ContentionSubjects {
     int tableOf(int row);
 
     List<Long> keyOf(int row);
+
+    /** Returns the region whose leader now certifies the writes of a row; empty if there is none. */
+    default Optional<String> leaderRegion(int row) {
+        return Optional.empty();
+    }
 
     /** True if a workload is a mix of transactions with steps, so that each deserves metrics of its own. */
     boolean hasMixOfSteps(int workload);

@@ -47,8 +47,9 @@ final class ClientRoutes {
         extendCuts();
         for (int w = 0; w < current.length; w++) {
             for (int region = 0; region < current[w].length; region++) {
-                current[w][region] =
-                        current[w][region] != null && isCut(workloads.get(w), region) ? begin(w, region, true) : null;
+                boolean wanted = current[w][region] != null
+                        || workloads.get(w).routing().failover().contains(places.regionName(region));
+                current[w][region] = wanted && isCut(workloads.get(w), region) ? begin(w, region, true) : null;
             }
         }
     }

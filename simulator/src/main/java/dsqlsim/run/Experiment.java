@@ -152,7 +152,7 @@ public final class Experiment {
         faults.schedule(simulation, observer, this::faultsChanged);
         world.quotas().endStartUpAt(ScenarioTimers.startUpNanos(scenario));
         if (listeners.recorder != null) {
-            listeners.recorder.blameOn(new WorkloadSubjects(scenario.workloads(), keyspace, clients));
+            listeners.recorder.blameOn(new WorkloadSubjects(scenario.workloads(), keyspace, clients, deployment));
             if (architecture.family() == Architecture.Family.DSQL) {
                 listeners.recorder.watchSize(facts.initialSize());
             }

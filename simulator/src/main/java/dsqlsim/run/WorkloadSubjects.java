@@ -1,5 +1,6 @@
 package dsqlsim.run;
 
+import dsqlsim.architecture.Deployment;
 import dsqlsim.measure.ContentionSubjects;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.Clients;
@@ -9,15 +10,21 @@ import dsqlsim.workload.TableSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import java.util.List;
+import java.util.Optional;
 
 /** The transactions and tables of a run's workloads, for the contention report. */
-record WorkloadSubjects(List<WorkloadSpec> workloads, Keyspace keyspace, Clients clients)
+record WorkloadSubjects(List<WorkloadSpec> workloads, Keyspace keyspace, Clients clients, Deployment deployment)
         implements ContentionSubjects {
     @Override
     public List<String> transactions(int workload) {
         return workloads.get(workload).transactions().stream()
                 .map(TransactionSpec::name)
                 .toList();
+    }
+
+    @Override
+    public Optional<String> leaderRegion(int row) {
+        return deployment.leaderRegion(row);
     }
 
     @Override

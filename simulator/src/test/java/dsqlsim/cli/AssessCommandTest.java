@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.ResultJson;
 import dsqlsim.testing.Campaign;
 import java.io.IOException;
@@ -138,7 +137,7 @@ class AssessCommandTest {
                 .allMatch(each -> Files.exists(out.resolve(each)));
 
         String title = "A restore goes back too far, because no recent log is archived";
-        assertThat(printed).contains(title, "aurora-multi-az\n" + AssessmentReport.header() + "\n  instance");
+        assertThat(printed).containsSubsequence("Assessment of", "aurora-multi-az\n  Failure ", "\n  Server lost ", title);
         assertThat(files.get("assessment.html")).contains(title).doesNotContain("<script>");
         assertThat(files.get("assessment.md")).contains(title, "\\| \\*why\\*").doesNotContain("<script>");
         var junit = DocumentBuilderFactory.newInstance()

@@ -126,7 +126,7 @@ class MeasuredAssessmentTest {
     @Test
     void aFolderKeepsAMissUntilADrillPasses() throws Exception {
         assertThat(assess(zone(80, 0.9))).as(printed).isOne();
-        assertThat(printed).contains("zone FAIL", "missed in a drill").doesNotContain("zone PASS");
+        assertThat(printed).contains("Zone lost FAIL", "missed in a drill").doesNotContain("Zone lost PASS");
         String document = Files.readString(folder.resolve("o/assessment.json"));
         assertThat(assess()).isOne();
         assertThat(folder.resolve("o/assessment.json")).hasContent(document);

@@ -96,7 +96,7 @@ class StruckScenarioTest {
         assertThat(decided.order()).hasToString("failover to us-east-2");
         assertThat(strikes.get(1).notes())
                 .containsExactly("fails over to us-east-2; an operator decides this 60s after the primary fails"
-                        + " (operator.decision-time)");
+                        + " (operator.decision-time, assumed)");
     }
 
     @Test

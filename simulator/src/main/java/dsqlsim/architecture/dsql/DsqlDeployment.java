@@ -38,6 +38,8 @@ import dsqlsim.txn.internal.IdleTimers;
 import dsqlsim.world.Node;
 import dsqlsim.world.World;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -244,6 +246,14 @@ final class DsqlDeployment implements Deployment, Survivors, DeadlineSource, Idl
             };
         }
         return node.role.equals(role);
+    }
+
+    @Override
+    public Optional<String> leaderRegion(int row) {
+        return Arrays.stream(layout.adjudicators[layout.shardOf(row)])
+                .filter(each -> each.up() && each.leader() != null)
+                .max(Comparator.comparingLong(each -> each.leader().epoch()))
+                .map(each -> world.geography().regionName(each.region));
     }
 
     @Override

@@ -200,6 +200,7 @@ final class AssessmentDraft {
         added.removeIf(each -> before.regions().contains(each) || each.equals(before.witness()));
         if (!added.isEmpty()) {
             caveats.add("Check that your data may be stored in " + String.join(" and ", added)
+                    + (added.contains(after.witness()) ? ", the new witness" : "")
                     + ". New regions were chosen by latency alone.");
         }
         return List.copyOf(caveats);

@@ -354,7 +354,8 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
         List<ScheduledOrder> orders = new ArrayList<>(scenario.around().operations());
         orders.add(new ScheduledOrder(at, order, 0));
         String note = what + "; an operator decides this " + scenario.settings().text(DECISION_TIME)
-                + " after the primary fails (" + settingName(scenario.settings()) + ")";
+                + " after the primary fails (" + settingName(scenario.settings())
+                + (scenario.settings().overridden(DECISION_TIME) ? ")" : ", assumed)");
         long shown = Math.max(scenario.durationNanos(), at + OUTCOME_NANOS);
         return new OperatorPolicy(scenario.answered(orders).lasting(shown), List.of(note));
     }

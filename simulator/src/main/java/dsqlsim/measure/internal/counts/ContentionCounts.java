@@ -1,5 +1,6 @@
 package dsqlsim.measure.internal.counts;
 
+import dsqlsim.kernel.RowTable;
 import dsqlsim.measure.ContentionSubjects;
 import dsqlsim.measure.MeasurePlan;
 import dsqlsim.measure.Metric;
@@ -53,12 +54,17 @@ public final class ContentionCounts {
     private final long[] gaveUp;
     private final long[] writes;
     private final Map<Blame, long[]> blames = new LinkedHashMap<>();
+    /** By row, a bit for each region whose clients lost or won a conflict on it. */
+    private final RowTable regionsOfRow = new RowTable(1);
+
+    private final int[] regionOfWorkload;
     private long injected;
 
     public ContentionCounts(ContentionSubjects subjects, MeasurePlan plan, Phases phases) {
         this.subjects = subjects;
         this.phases = phases;
         this.warmupNanos = plan.warmupNanos();
+        regionOfWorkload = plan.workloads().stream().mapToInt(each -> each.region()).toArray();
         numberOfKind = new int[plan.workloads().size()][];
         for (int workload = 0; workload < numberOfKind.length; workload++) {
             List<String> kinds = subjects.transactions(workload);
@@ -121,6 +127,11 @@ public final class ContentionCounts {
                     ? UNKNOWN
                     : numberOfKind[subjects.workloadOf(attempt.winner)][subjects.kindOf(attempt.winner)];
             blames.computeIfAbsent(new Blame(transaction, step, winner, table), key -> new long[1])[0] += weight;
+            if (row != UNKNOWN) {
+                int rival = attempt.winner < 0 ? plan.workload : subjects.workloadOf(attempt.winner);
+                long regions = (1L << regionOfWorkload[plan.workload]) | (1L << regionOfWorkload[rival]);
+                regionsOfRow.set(regionsOfRow.reach(row), regionsOfRow.get(row) | regions);
+            }
         } else if (attempt.outcome == Outcome.ABORTED_OCC_DATA) {
             injected += weight;
         }
@@ -180,7 +191,8 @@ public final class ContentionCounts {
         List<RowAborts> rows = hotRows.hottest().stream()
                 .filter(each -> each.aborts() > 0)
                 .map(each -> new RowAborts(
-                        tables.get(subjects.tableOf(each.row())), subjects.keyOf(each.row()), each.aborts()))
+                        tables.get(subjects.tableOf(each.row())), subjects.keyOf(each.row()), each.aborts(),
+                        Long.bitCount(regionsOfRow.get(each.row())) > 1 ? subjects.leaderRegion(each.row()).orElse(null) : null))
                 .toList();
         return new Contention(
                 names.stream().map(this::transaction).toList(),
