@@ -75,9 +75,7 @@ final class AssessmentWords {
         String all = Figures.counted(judged.size(), allJudged ? failure : "judged failure");
         String problem = missed.isEmpty()
                 ? name + " cannot be verified in "
-                        + (judged.size() == 1
-                                ? "the " + failure
-                                : unknown.size() + " of " + all)
+                        + (judged.size() == 1 ? "the " + failure : unknown.size() + " of " + all)
                 : name + " misses its objectives in "
                         + (judged.size() == 1
                                 ? "the one " + failure + " that has an objective"

@@ -125,8 +125,8 @@ public final class ComparisonReport {
                 ranges));
         sections.add(
                 new Section("notes", "", caveats().stream().map(ReportText::new).toList()));
-        ReportText more =
-                new ReportText("For all metrics, guarantees and notes, add --html FILE, --markdown FILE or --json FILE.");
+        ReportText more = new ReportText(
+                "For all metrics, guarantees and notes, add --html FILE, --markdown FILE or --json FILE.");
         CommandToRepeat again = new CommandToRepeat(comparison.reproduce());
         sections.add(new Section("again", "", written ? List.of(again) : List.of(more, again)));
         return sections;

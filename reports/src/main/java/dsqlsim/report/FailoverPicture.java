@@ -195,7 +195,8 @@ final class FailoverPicture {
     private boolean serves(WorkloadResult load, ClientRoute route, double at) {
         boolean down = result.faults().stream()
                 .flatMap(each -> Stream.concat(each.rto().stream(), each.workloadRto().stream()))
-                .filter(each -> load.name().equals(each.workload()) && !each.operation().equals("connect"))
+                .filter(each ->
+                        load.name().equals(each.workload()) && !each.operation().equals("connect"))
                 .filter(each -> each.downtime() != null && each.from() != null && each.from() <= at)
                 .filter(each -> each.seconds() == null || at < each.from() + each.seconds())
                 .anyMatch(each -> !each.downtime().partial() || at > route.to());
@@ -209,7 +210,8 @@ final class FailoverPicture {
     private long changesUpTo(double at) {
         return result.events().stream()
                 .filter(each -> each.at() <= at
-                        && (each.type().equals(EventTypes.FAULT_INJECTED) || each.type().equals(EventTypes.FAULT_HEALED)))
+                        && (each.type().equals(EventTypes.FAULT_INJECTED)
+                                || each.type().equals(EventTypes.FAULT_HEALED)))
                 .count();
     }
 

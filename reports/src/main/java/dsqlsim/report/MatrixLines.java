@@ -42,12 +42,14 @@ final class MatrixLines {
                         .mapToInt(each -> Math.min(COLUMN_MAX, TextTable.width(each.get(i)) + 2))
                         .reduce(0, Math::max))
                 .toList();
-        List<String> lines = new ArrayList<>(List.of(Ink.safe(DatabaseName.of(result, architecture)), row(HEADER, widths)));
+        List<String> lines =
+                new ArrayList<>(List.of(Ink.safe(DatabaseName.of(result, architecture)), row(HEADER, widths)));
         for (int i = 0; i < rows.size(); i++) {
             String failure = column.get(i).failure();
             lines.add(lines(column.get(i), rows.get(i), widths));
             if (architecture.equals(result.own().name())
-                    && result.drills().stream().anyMatch(each -> each.missed() && each.failure().equals(failure))) {
+                    && result.drills().stream()
+                            .anyMatch(each -> each.missed() && each.failure().equals(failure))) {
                 lines.add(" ".repeat(2 + widths.get(0)) + "missed in a drill");
             }
         }
@@ -57,7 +59,8 @@ final class MatrixLines {
 
     /** Returns a sentence on the rows whose figures come from a scale model; empty if there are none. */
     private static Optional<String> scaleModel(AssessmentResult result, List<MatrixCell> column) {
-        List<MatrixCell> simulated = column.stream().filter(each -> each.effect() != null).toList();
+        List<MatrixCell> simulated =
+                column.stream().filter(each -> each.effect() != null).toList();
         List<String> scaled = simulated.stream()
                 .filter(each -> each.effect().detail().scale() != null)
                 .map(MatrixCell::failure)

@@ -179,7 +179,8 @@ class AssessmentReportTest {
     void theTerminalNamesTheScaleModel() {
         FailureEffect scaled = down(5).with(0.0, null, new EffectDetail(false, null, null, null, 10L));
         cells = List.of(
-                new MatrixCell("zone", OWN, "zone", Verdict.MET, "c.yaml", "", List.of(), scaled, 1, 1, null, null, List.of()),
+                new MatrixCell(
+                        "zone", OWN, "zone", Verdict.MET, "c.yaml", "", List.of(), scaled, 1, 1, null, null, List.of()),
                 cells.get(1));
 
         assertThat(AssessmentReport.matrix(result(), false).replaceAll("\\s+", " "))

@@ -299,8 +299,12 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
 
         @Override
         public void stageEnded(AssessmentFiles files) {
-            // The later stages can take minutes, so a person at a terminal gets the verdict now. Drills can still change it.
-            if (files.result().stage() == AssessmentStage.MATRIX && Terminal.hasWidth() && !options.quiet() && measured.isEmpty()) {
+            // The later stages can take minutes, so a person at a terminal gets the verdict now. Drills can still
+            // change it.
+            if (files.result().stage() == AssessmentStage.MATRIX
+                    && Terminal.hasWidth()
+                    && !options.quiet()
+                    && measured.isEmpty()) {
                 progress.close();
                 Output.error(spec.commandLine().getErr(), Gist.of(files.result()));
             }

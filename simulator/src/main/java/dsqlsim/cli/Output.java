@@ -76,8 +76,8 @@ final class Output {
 
     /** Prints a comparison. Its last line, the command, continues on further lines if it is too long. */
     void report(Comparison comparison, Scenario scenario, boolean written) {
-        String screen =
-                TerminalReport.render(ComparisonReport.brief(comparison, written), Terminal.hasColours(), Terminal.width());
+        String screen = TerminalReport.render(
+                ComparisonReport.brief(comparison, written), Terminal.hasColours(), Terminal.width());
         String text = Reproduction.here(screen, Terminal.command(), scenario).stripTrailing();
         int last = text.lastIndexOf('\n') + 1;
         verbatim(text.substring(0, last) + continued(text.substring(last), Terminal.width()));

@@ -22,7 +22,8 @@ class RegionsInReportsTest {
     private static final Pattern ARROW =
             Pattern.compile("(?s)class=\"route (\\w+)\".*?class=\"role\"[^>]*>([^<]*)<.*?class=\"use\"[^>]*>([^<]*)<");
 
-    private static final String PEERS = """
+    private static final String PEERS =
+            """
             dsqlsim: 1
             duration: 20s
             topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2, shards: 1}
@@ -35,10 +36,9 @@ class RegionsInReportsTest {
     @Test
     void thePictureShowsStrandedClientsAndTheirCut() throws InvalidScenario {
         RunResult result = new LoggedRun(PEERS.formatted(1000)
-                        + "faults: [{at: 2s, partition: {isolate: [us-east-2], clients: true}}]")
+                        + "faults: [{at: 2s, partition: {between: [[us-east-1], [us-east-2]], clients: true}}]")
                 .result;
-        List<List<String>> scenes = Stream.of(HtmlReport.render(result)
-                        .split("<figure>", -1))
+        List<List<String>> scenes = Stream.of(HtmlReport.render(result).split("<figure>", -1))
                 .map(scene -> ARROW.matcher(scene)
                         .results()
                         .map(each -> each.group(1) + " " + each.group(2) + " " + each.group(3))
@@ -66,7 +66,8 @@ class RegionsInReportsTest {
 
     @Test
     void aRowThatOneRegionWritesNamesNoLeader() throws InvalidScenario {
-        RunResult result = new LoggedRun(PEERS.formatted(1), "workload.checkout-service-ohio.transactions={reads: 1}").result;
+        RunResult result =
+                new LoggedRun(PEERS.formatted(1), "workload.checkout-service-ohio.transactions={reads: 1}").result;
 
         assertThat(result.contention().rows()).extracting(RowAborts::leader).containsOnlyNulls();
     }

@@ -137,7 +137,8 @@ class AssessCommandTest {
                 .allMatch(each -> Files.exists(out.resolve(each)));
 
         String title = "A restore goes back too far, because no recent log is archived";
-        assertThat(printed).containsSubsequence("Assessment of", "aurora-multi-az\n  Failure ", "\n  Server lost ", title);
+        assertThat(printed)
+                .containsSubsequence("Assessment of", "aurora-multi-az\n  Failure ", "\n  Server lost ", title);
         assertThat(files.get("assessment.html")).contains(title).doesNotContain("<script>");
         assertThat(files.get("assessment.md")).contains(title, "\\| \\*why\\*").doesNotContain("<script>");
         var junit = DocumentBuilderFactory.newInstance()

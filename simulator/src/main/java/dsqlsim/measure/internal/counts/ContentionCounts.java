@@ -64,7 +64,8 @@ public final class ContentionCounts {
         this.subjects = subjects;
         this.phases = phases;
         this.warmupNanos = plan.warmupNanos();
-        regionOfWorkload = plan.workloads().stream().mapToInt(each -> each.region()).toArray();
+        regionOfWorkload =
+                plan.workloads().stream().mapToInt(each -> each.region()).toArray();
         numberOfKind = new int[plan.workloads().size()][];
         for (int workload = 0; workload < numberOfKind.length; workload++) {
             List<String> kinds = subjects.transactions(workload);
@@ -191,8 +192,12 @@ public final class ContentionCounts {
         List<RowAborts> rows = hotRows.hottest().stream()
                 .filter(each -> each.aborts() > 0)
                 .map(each -> new RowAborts(
-                        tables.get(subjects.tableOf(each.row())), subjects.keyOf(each.row()), each.aborts(),
-                        Long.bitCount(regionsOfRow.get(each.row())) > 1 ? subjects.leaderRegion(each.row()).orElse(null) : null))
+                        tables.get(subjects.tableOf(each.row())),
+                        subjects.keyOf(each.row()),
+                        each.aborts(),
+                        Long.bitCount(regionsOfRow.get(each.row())) > 1
+                                ? subjects.leaderRegion(each.row()).orElse(null)
+                                : null))
                 .toList();
         return new Contention(
                 names.stream().map(this::transaction).toList(),
