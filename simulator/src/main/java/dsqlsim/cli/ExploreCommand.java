@@ -8,6 +8,7 @@ import dsqlsim.explore.KillTable;
 import dsqlsim.explore.Request;
 import dsqlsim.explore.StateFile;
 import dsqlsim.explore.Totals;
+import dsqlsim.explore.internal.MissFiles;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
@@ -192,16 +193,15 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
                     "warning: --verify does not repeat the runs that --out already holds. Use a new folder to verify them");
         }
         Output.warnOfOrigin(spec, new ModelOrigin(state.version(), state.model()));
-        if (state.otherModel().isEmpty()) {
-            explore(request, totals, state);
-        }
+        Exploration exploration = state.otherModel().isEmpty()
+                ? explore(request, totals, state, folder)
+                : new Exploration(request, totals, each -> {});
         ExploreOutput output = new ExploreOutput(spec, request, totals, folder, state, !unshrunk, quiet, json);
         if (!objectives) {
             return output.violations();
         }
-        String command = Reproduction.of("explore", request.base(), seed) + " --objectives --runs " + totals.runs()
-                + Reproduction.repeated("--kinds", kinds) + Reproduction.repeated("--exclude", excluded);
-        return output.objectives(command, html, junit);
+        String command = Reproduction.of("explore", request.base(), seed) + exploration.searchOptions();
+        return output.objectives(exploration, command, html, junit);
     }
 
     // ---- what is asked for
@@ -314,14 +314,14 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
     // ---- exploring
 
     /** Adds runs to the totals, and saves them if there is an {@code --out} folder. */
-    private void explore(Request request, Totals totals, StateFile state)
+    private Exploration explore(Request request, Totals totals, StateFile state, Path folder)
             throws UnwritableOutputException, InterruptedException {
         Progress progress =
                 new Progress(spec.commandLine().getErr(), "explore", System::nanoTime, Terminal.isWatched());
         boolean watched = Terminal.isWatched() && !quiet;
         long started = System.nanoTime();
         List<UnwritableOutputException> unsaved = new ArrayList<>();
-        new Exploration(request, totals, now -> {
+        Exploration exploration = new Exploration(request, totals, now -> {
                     if (watched) {
                         progress.accept(share(request, now, System.nanoTime() - started));
                     }
@@ -329,12 +329,18 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
                         save(state, now, unsaved);
                     }
                 })
-                .by(workers)
-                .run();
+                .by(workers);
+        if (objectives) {
+            exploration.saving(new MissFiles(folder, "miss", Terminal.command(), (error, text) -> {
+                throw new ParameterException(spec.commandLine(), error.getMessage(), error);
+            }));
+        }
+        exploration.run();
         progress.close();
         if (out != null) {
             state.write(totals);
         }
+        return exploration;
     }
 
     private Path folder() {

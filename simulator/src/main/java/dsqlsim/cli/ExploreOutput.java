@@ -88,11 +88,10 @@ record ExploreOutput(
     }
 
     /** Reports a search for missed objectives, and returns the exit status. {@code html} and {@code junit} may be null. */
-    int objectives(String command, Path html, Path junit) throws UnwritableOutputException {
-        Exploration search = new Exploration(request, totals, each -> {});
+    int objectives(Exploration search, String command, Path html, Path junit) throws UnwritableOutputException {
         SearchResult result = state.otherModel().isPresent()
                 ? search.stored(state, command)
-                : search.reproduced(shrinks, this::writeMiss, command);
+                : search.saved(shrinks, command);
         Output output = new Output(spec);
         if (quiet) {
             output.line(result.report().head().answer() + search.omittedChecks());
@@ -111,17 +110,5 @@ record ExploreOutput(
             ReportFiles.write(junit, result.junit(), output);
         }
         return result.exitStatus();
-    }
-
-    /** Writes the scenario of a finding, and returns the command that runs it. */
-    private String writeMiss(FailureTry tried) {
-        String text = tried.file();
-        try {
-            Path file = ViolationFile.writeNumbered(folder, "miss", each -> text.getBytes(StandardCharsets.UTF_8));
-            return Reproduction.quoted(Terminal.command()) + " " + tried.command() + " "
-                    + Reproduction.quoted(file.toString());
-        } catch (UnwritableOutputException e) {
-            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
-        }
     }
 }

@@ -3,6 +3,7 @@ package dsqlsim.explore;
 import dsqlsim.explore.Totals.ExploredRun;
 import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
 import dsqlsim.explore.internal.GeneratedFailure.SystemFailures;
+import dsqlsim.explore.internal.MissStore;
 import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.check.DeterminismCheck;
 import dsqlsim.explore.internal.check.Violation;
@@ -44,6 +45,9 @@ public final class Exploration {
     /** Null for the threads of this process. */
     private Workers workers;
 
+    /** Null unless {@link #saving} has set it. */
+    private MissStore misses;
+
     private volatile int last;
     private Throwable failure;
 
@@ -62,6 +66,12 @@ public final class Exploration {
     /** The same with runs that other processes do; null for the threads of this one. */
     public Exploration by(Workers others) {
         workers = others;
+        return this;
+    }
+
+    /** Saves each finding of a search of objectives as soon as it is found. Returns this exploration. The type is internal to dsqlsim. */
+    public Exploration saving(MissStore store) {
+        misses = store;
         return this;
     }
 
@@ -87,7 +97,17 @@ public final class Exploration {
 
     /** Does the same with commands that also repeat a miss which no plain run confirms. The type of a try is internal to dsqlsim. */
     public SearchResult reproduced(boolean shrinks, Function<FailureTry, String> store, String command) {
-        return search.result(totals, shrinks, store, command);
+        return search.result(totals, shrinks, (finding, tried) -> store.apply(tried), command);
+    }
+
+    /** Does the same with the store of {@link #saving}, which also receives each smaller form of a finding. */
+    public SearchResult saved(boolean shrinks, String command) {
+        return search.result(totals, shrinks, misses, command);
+    }
+
+    /** Returns the options of {@code explore} that repeat a search of objectives, after a space. */
+    public String searchOptions() {
+        return search.options(totals);
     }
 
     /** Returns the result of a search that another model has finished, from its totals alone. */
@@ -109,12 +129,17 @@ public final class Exploration {
             threads[i].setDaemon(true);
             threads[i].start();
         }
-        if (workers == null) {
-            for (Thread each : threads) {
-                each.join();
+        try {
+            if (workers == null) {
+                for (Thread each : threads) {
+                    each.join();
+                }
+            } else {
+                awaitLast();
             }
-        } else {
-            awaitLast();
+        } catch (InterruptedException e) {
+            last = 0; // Otherwise the threads would continue beside later tests.
+            throw e;
         }
         if (failure != null) {
             throw new IllegalStateException("a generated scenario could not be run", failure);
@@ -194,7 +219,11 @@ public final class Exploration {
         early.put(outcome.number(), outcome);
         while (early.containsKey(totals.runs()) && totals.runs() < last) {
             ExploredRun due = early.remove(totals.runs());
+            int known = totals.findings().size();
             totals.add(due);
+            if (misses != null && totals.findings().size() > known) {
+                misses.keep(due.number(), due.text());
+            }
             if (request.untilFound() && !due.violations().isEmpty()) {
                 last = totals.runs();
             }

@@ -3,6 +3,7 @@ package dsqlsim.explore;
 import dsqlsim.assess.internal.FailureCell;
 import dsqlsim.explore.Totals.ExploredRun;
 import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
+import dsqlsim.explore.internal.MissStore;
 import dsqlsim.explore.internal.PassEvidence;
 import dsqlsim.explore.internal.check.Coverage;
 import dsqlsim.explore.internal.check.Violation;
@@ -15,6 +16,7 @@ import dsqlsim.report.SearchResult.TargetCoverage;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.ModelId;
 import dsqlsim.run.ProgramVersion;
+import dsqlsim.run.Reproduction;
 import dsqlsim.run.internal.scale.ScaleModel;
 import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
@@ -49,13 +51,12 @@ final class ObjectiveSearch {
     ExploredRun explore(int number) {
         VariedFailure failure = generator.generate(request.seed(), number);
         String pass = failure.needsApplication(request.base()) ? UNPLACED : failure.label() + " " + Verdict.MET;
-        boolean screens = request.base().isEstimate();
-        Optional<FailureTry> clear = screens ? failure.screened(List.of()) : failure.passWithSparseHeartbeats();
-        FailureTry tried = clear.orElseGet(() -> failure.simulate(List.of()));
+        Optional<FailureTry> sparse = request.base().isEstimate() ? Optional.empty() : failure.passWithSparseHeartbeats();
+        FailureTry tried = sparse.orElseGet(() -> failure.attempt(List.of()));
         if (tried.verdict() == Verdict.MET) {
-            Map<String, Long> counts = PassEvidence.of(tried, screens && clear.isPresent());
+            Map<String, Long> counts = PassEvidence.of(tried);
             counts.put(pass, 1L);
-            if (!screens && clear.isPresent()) {
+            if (sparse.isPresent()) {
                 counts.put(SPARSE, 1L);
             }
             return new ExploredRun(number, List.of(), counts, new Coverage(), 0, null);
@@ -66,7 +67,7 @@ final class ObjectiveSearch {
         List<Violation> misses =
                 tried.cause() == null ? List.of() : List.of(new Violation(tried.cause(), failure.kind(), List.of()));
         Map<String, Long> count = Map.of(failure.label() + " " + tried.verdict(), 1L);
-        return new ExploredRun(number, misses, count, new Coverage(), 0, null);
+        return new ExploredRun(number, misses, count, new Coverage(), 0, misses.isEmpty() ? null : tried.file());
     }
 
     /** Returns the sentences that name the safety checks which some tries omitted, after a space; empty if none did. */
@@ -86,13 +87,31 @@ final class ObjectiveSearch {
                 : List.of();
     }
 
-    SearchResult result(Totals totals, boolean shrinks, Function<FailureTry, String> store, String command) {
+    /** Returns the options of {@code explore} that repeat the tries of some totals, after a space. */
+    String options(Totals totals) {
+        List<String> kinds = request.failureKinds();
+        List<String> chosen = kinds.stream().filter(each -> !each.startsWith("-")).toList();
+        List<String> excluded = kinds.stream()
+                .filter(each -> each.startsWith("-"))
+                .map(each -> each.substring(1))
+                .toList();
+        return " --objectives --runs " + totals.runs() + Reproduction.repeated("--kinds", chosen)
+                + Reproduction.repeated("--exclude", excluded);
+    }
+
+    SearchResult result(Totals totals, boolean shrinks, MissStore store, String command) {
         Map<String, SearchFinding> byCause = new LinkedHashMap<>();
         for (Totals.Finding each : totals.findings()) {
             VariedFailure failure = generator.generate(request.seed(), each.number());
-            FailureTry found = remembered.computeIfAbsent(each.number(), number -> failure.simulate(List.of()));
-            FailureTry smallest = shrinks ? failure.shrink(found) : found;
-            byCause.computeIfAbsent(smallest.cause(), cause -> failure.explainQuickly(smallest, store));
+            FailureTry found = remembered.computeIfAbsent(each.number(), number -> failure.attempt(List.of()));
+            FailureTry smallest =
+                    shrinks ? failure.shrink(found, tried -> store.keep(each.number(), tried.file())) : found;
+            if (byCause.containsKey(smallest.cause())) {
+                store.discard(each.number());
+            } else {
+                byCause.put(
+                        smallest.cause(), failure.explainQuickly(smallest, tried -> store.command(each.number(), tried)));
+            }
         }
         List<TargetCoverage> coverage = new ArrayList<>();
         for (FailureGenerator.TargetedKind each : generator.sources()) {

@@ -49,6 +49,14 @@ public record Request(
         this(seed, runs, nanos, budget, bug, base, architecture, untilFound, verify, threads, null);
     }
 
+    /** Returns a request to search for missed objectives of a system, on all cores. */
+    public static Request ofObjectives(Scenario system, List<String> failureKinds, int runs, long seed) {
+        String design = system.topology().design().name();
+        int cores = Runtime.getRuntime().availableProcessors();
+        return new Request(
+                seed, runs, 0, Budget.SURVIVABLE, PlantedBug.NONE, system, design, false, false, cores, failureKinds);
+    }
+
     /** Returns true if the architecture under test is DSQL. */
     public boolean dsql() {
         return design().family() == Family.DSQL;

@@ -12,9 +12,11 @@ import dsqlsim.report.Verdict;
 import dsqlsim.run.internal.LatencyMargin;
 import dsqlsim.run.internal.scale.CloseCalls;
 import dsqlsim.run.internal.scale.CopyLimits;
+import dsqlsim.run.internal.scale.JudgedFaults;
 import dsqlsim.run.internal.scale.RunFidelity;
 import dsqlsim.run.internal.scale.ScaleModel;
 import dsqlsim.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,16 +47,20 @@ final class TryScreen {
         return failure.settings().overridden(Scenario.ESTIMATE) ? failure.isEstimate() : enabled;
     }
 
-    /** Returns the run of a copy that passes clearly; empty if the failure needs an exact run. */
-    Optional<FailureOutcome> pass(Draft draft, Scenario failure, boolean awaitsOperator) {
-        if (ScaleModel.untrustedFault(failure).isPresent()) {
-            return Optional.empty();
-        }
+    /** A failure in the scale model. {@code factor} is the number of real transactions per simulated one. */
+    record ScaledFailure(Scenario scenario, double factor) {}
+
+    /** The last run of a failure's copies. Unless it passes clearly, the failure needs an exact run. */
+    record CopyRun(FailureOutcome outcome, boolean passesClearly) {}
+
+    /** Returns the copies of a failure, starting with the smallest. */
+    List<ScaledFailure> copies(Draft draft, Scenario failure) {
         Draft system = draft.copy();
         List.of("faults", "operations", "seed", "duration").forEach(system::remove);
         Scenario restricting = failure.facing(failure.faults().stream()
                 .filter(each -> !fitsEveryCopy(each, failure))
                 .toList());
+        List<ScaledFailure> copies = new ArrayList<>();
         double previous = Double.POSITIVE_INFINITY;
         for (double rate : RATES) {
             ScaleModel model = models.computeIfAbsent(
@@ -65,8 +71,23 @@ final class TryScreen {
                 break;
             }
             previous = factor;
-            Scenario copy = model.apply(failure, RunFidelity.SCALED);
-            FailureOutcome outcome = FailureCell.simulate(copy, awaitsOperator); // This also tests the copy's limits.
+            copies.add(new ScaledFailure(model.apply(failure, RunFidelity.SCALED), factor));
+        }
+        return copies;
+    }
+
+    /** Runs the copies of a failure until one passes clearly, or a larger one would not. Returns empty if none can pass. */
+    Optional<CopyRun> run(Draft draft, Scenario failure, boolean awaitsOperator) {
+        if (ScaleModel.untrustedFault(failure).isPresent()) {
+            return Optional.empty();
+        }
+        CopyRun last = null;
+        for (ScaledFailure copy : copies(draft, failure)) {
+            if (copy.factor > 1 && needsRealLoad(failure)) {
+                continue;
+            }
+            // This also tests the copy's limits.
+            FailureOutcome outcome = FailureCell.simulate(copy.scenario, awaitsOperator);
             RunSample sample = outcome.sample();
             boolean roomy = sample.verdict() == Verdict.MET
                     && outcome.judged().verdict() == RunVerdict.MET
@@ -74,23 +95,33 @@ final class TryScreen {
             if (roomy
                     && !sample.needsFullSize()
                     && !CloseCalls.doubtsPass(
-                            new CopyLimits(copy, outcome.last().trial()), factor)) {
-                return Optional.of(outcome).filter(each -> factor == 1 || !dependsOnNewConnections(failure, each));
+                            new CopyLimits(copy.scenario, outcome.last().trial()), copy.factor)) {
+                return Optional.of(new CopyRun(outcome, copy.factor == 1 || !dependsOnNewConnections(outcome)));
             }
+            last = new CopyRun(outcome, false);
             if (!roomy && !sample.queued()) {
                 break;
             }
         }
-        return Optional.empty();
+        return Optional.ofNullable(last);
+    }
+
+    /** Returns true if any pass of a smaller load would be doubted, so that its run would be wasted. */
+    private static boolean needsRealLoad(Scenario failure) {
+        boolean hasRto = failure.faults().stream().anyMatch(each -> JudgedFaults.rtoNanos(failure, each) >= 0);
+        return blocksNewConnections(failure) || (hasRto && CloseCalls.feelsRareStalls(failure));
+    }
+
+    static boolean blocksNewConnections(Scenario failure) {
+        return failure.faults().stream().anyMatch(each -> each.lasts() && each.action() instanceof ConnectionFailure);
     }
 
     /** An outage of new connections ends only when a pool happens to open one, and the pools of a copy do so at other times. */
-    private static boolean dependsOnNewConnections(Scenario failure, FailureOutcome outcome) {
-        return failure.faults().stream().anyMatch(each -> each.lasts() && each.action() instanceof ConnectionFailure)
-                || outcome.result().faults().stream()
-                        .anyMatch(each -> each.healed() == null
-                                && each.downtime().seconds()
-                                        > CloseCalls.requestSeconds(each) + ScaleModel.SPARSE_ERROR_SECONDS);
+    private static boolean dependsOnNewConnections(FailureOutcome outcome) {
+        return outcome.result().faults().stream()
+                .anyMatch(each -> each.healed() == null
+                        && each.downtime().seconds()
+                                > CloseCalls.requestSeconds(each) + ScaleModel.SPARSE_ERROR_SECONDS);
     }
 
     /**

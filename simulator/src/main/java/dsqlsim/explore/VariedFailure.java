@@ -1,12 +1,14 @@
 package dsqlsim.explore;
 
 import dsqlsim.assess.internal.FailureCell;
+import dsqlsim.explore.TryScreen.CopyRun;
 import dsqlsim.explore.internal.GeneratedFailure;
 import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
 import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.generator.Draft;
 import dsqlsim.explore.internal.shrink.FaultReductions;
 import dsqlsim.failure.internal.FailureOutcome;
+import dsqlsim.failure.internal.FailureRun;
 import dsqlsim.failure.internal.OverrideEdit;
 import dsqlsim.fault.Fault;
 import dsqlsim.report.FaultResult;
@@ -32,6 +34,7 @@ import dsqlsim.yaml.Document;
 import dsqlsim.yaml.internal.YamlMap;
 import dsqlsim.yaml.internal.YamlNode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +43,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A generated variation of a cell. The draft lists the cell's own fault first.
@@ -147,15 +151,16 @@ record VariedFailure(String kind, FailureCell cell, Draft draft, TryScreen scree
     }
 
     /** Returns the smallest try that fails in the same way. A fault that fails alone may do so for another cause. */
-    FailureTry shrink(FailureTry best) {
+    FailureTry shrink(FailureTry best, Consumer<FailureTry> smallestSoFar) {
+        smallestSoFar.accept(best);
         for (GeneratedFailure candidate : smaller()) {
-            FailureTry next = candidate.screened(List.of()).orElseGet(() -> candidate.simulate(List.of()));
+            FailureTry next = candidate.attempt(List.of());
             boolean fewer =
                     next.result().faults().size() < best.result().faults().size();
             if (next.verdict() == best.verdict()
                     && next.result().verdict() == best.result().verdict()
                     && (fewer || best.cause().equals(next.cause()))) {
-                return ((VariedFailure) candidate).shrink(next);
+                return ((VariedFailure) candidate).shrink(next, smallestSoFar);
             }
         }
         return best;
@@ -168,7 +173,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft, TryScreen scree
 
     @Override
     public FailureTry simulate(List<String> overrides) {
-        return judged(with(overrides));
+        return judged(with(overrides), this::once);
     }
 
     private Draft with(List<String> overrides) {
@@ -178,33 +183,63 @@ record VariedFailure(String kind, FailureCell cell, Draft draft, TryScreen scree
     }
 
     @Override
-    public Optional<FailureTry> screened(List<String> overrides) {
+    public FailureTry attempt(List<String> overrides) {
         Draft varied = with(overrides);
+        Map<String, FailureOutcome> copyRuns = new HashMap<>();
+        return screened(varied, copyRuns)
+                .orElseGet(() -> judged(varied, each -> once(lengthened(each, copyRuns.get(each.text())))));
+    }
+
+    @Override
+    public Optional<FailureTry> screened(List<String> overrides) {
+        return screened(with(overrides), new HashMap<>());
+    }
+
+    /** Also notes the run of each copy, under the text of the real scenario. */
+    private Optional<FailureTry> screened(Draft varied, Map<String, FailureOutcome> copyRuns) {
         Scenario scenario = read(varied.text());
         if (!screen.appliesTo(scenario)) {
             return Optional.empty();
         }
         if (!needsRepair(varied)) {
-            return clearPass(varied);
+            return clearPass(varied, copyRuns);
         }
         long seconds = repairSeconds(scenario);
         if (seconds <= LATE_REPAIR_SECONDS) {
-            return clearPass(repaired(varied, seconds));
+            return clearPass(repaired(varied, seconds), copyRuns);
         }
         // A late repair is brought forward to the time at which the run without it has settled.
-        return clearPass(varied)
-                .flatMap(lasting -> clearPass(repaired(
-                        varied, Math.min(seconds, (long) lasting.result().run().simulated()))));
+        return clearPass(varied, copyRuns)
+                .map(lasting -> Math.min(seconds, (long) lasting.result().run().simulated()))
+                .flatMap(sooner -> clearPass(repaired(varied, sooner), copyRuns));
     }
 
-    private Optional<FailureTry> clearPass(Draft varied) {
-        return screen.pass(varied, read(varied.text()), cell.awaitsOperator())
+    private Optional<FailureTry> clearPass(Draft varied, Map<String, FailureOutcome> copyRuns) {
+        Optional<CopyRun> run = screen.run(varied, read(varied.text()), cell.awaitsOperator());
+        run.ifPresent(each -> copyRuns.put(varied.text(), each.outcome()));
+        return run.filter(CopyRun::passesClearly)
+                .map(CopyRun::outcome)
                 .filter(outcome -> outcome.result().faults().stream().anyMatch(each -> each.noEffect() == null))
                 // Only the first run has the safety checks.
                 .map(outcome -> outcome.result().toBuilder()
                         .safety(outcome.first().trial().result().safety())
                         .build())
-                .map(result -> new FailureTry(varied.text(), varied.text(), result, Verdict.MET, null, replay()));
+                .map(result -> new FailureTry(varied.text(), varied.text(), result, Verdict.MET, null, replay(), true));
+    }
+
+    /**
+     * Returns a failure with the duration that its copy needed. An outage of new connections has no copy, and often outlasts the usual
+     * duration. It gets twice that, which costs nothing if the run settles sooner.
+     */
+    private Draft lengthened(Draft varied, @Nullable FailureOutcome copy) {
+        Scenario real = read(varied.text());
+        boolean blocked = screen.appliesTo(real) && TryScreen.blocksNewConnections(real);
+        long nanos = copy != null
+                ? FailureRun.startingNanos(real, copy)
+                : FailureRun.startingNanos(real, blocked ? 2 * real.durationNanos() : 0);
+        return nanos == real.durationNanos()
+                ? varied
+                : varied.copy().put("duration", FaultReductions.text(nanos / 1_000_000));
     }
 
     private String replay() {
@@ -225,20 +260,21 @@ record VariedFailure(String kind, FailureCell cell, Draft draft, TryScreen scree
                 .filter(tried -> tried.result().faults().stream().noneMatch(ScaleModel::isCloseCall));
     }
 
-    private FailureTry judged(Draft varied) {
+    /** {@code run} makes one exact run of a draft. */
+    private FailureTry judged(Draft varied, Function<Draft, FailureTry> run) {
         Map<String, Object> first = varied.list("faults").get(0);
         if (needsRepair(varied)) {
-            return degraded(varied);
+            return degraded(varied, run);
         }
-        FailureTry tried = once(varied);
+        FailureTry tried = run.apply(varied);
         if (tried.cause() != null
                 && tried.result().verdict() != RunVerdict.VIOLATED
                 && hasSurge(varied)
                 && !carriesSurge(varied)) {
             List<Draft> lighter = FaultReductions.milder(varied);
             return lighter.isEmpty()
-                    ? new FailureTry(tried.input(), tried.text(), tried.result(), null, null, tried.command())
-                    : judged(lighter.get(lighter.size() - 1));
+                    ? new FailureTry(tried.input(), tried.text(), tried.result(), null, null, tried.command(), false)
+                    : judged(lighter.get(lighter.size() - 1), run);
         }
         if (tried.verdict() == Verdict.UNKNOWN && first.containsKey("every") && first.containsKey("count")) {
             // The engine extends only a run without repeating faults.
@@ -251,11 +287,11 @@ record VariedFailure(String kind, FailureCell cell, Draft draft, TryScreen scree
      * Repairs degraded links after one and a half RTOs, because rare stalls without an end would add up to any limit. With a long RTO, a
      * run without a repair is much shorter, and is enough if it passes, or misses before the repair is due.
      */
-    private FailureTry degraded(Draft lasting) {
+    private FailureTry degraded(Draft lasting, Function<Draft, FailureTry> run) {
         Scenario scenario = read(lasting.text());
         long seconds = repairSeconds(scenario);
         if (seconds > LATE_REPAIR_SECONDS) {
-            FailureTry tried = once(lasting);
+            FailureTry tried = run.apply(lasting);
             if (tried.cause() == null || LoadEstimate.rate(scenario) * seconds > CONFIRMING_TRANSACTIONS) {
                 return tried;
             }
@@ -269,7 +305,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft, TryScreen scree
                 }
             }
         }
-        return once(repaired(lasting, seconds));
+        return run.apply(repaired(lasting, seconds));
     }
 
     private boolean needsRepair(Draft varied) {
@@ -315,13 +351,14 @@ record VariedFailure(String kind, FailureCell cell, Draft draft, TryScreen scree
                 && (!violated || !outcome.extended())
                 && outcome.shortfall() == null
                 && (violated || Judge.objectives(plain.faults(), plain.workloads()) == outcome.verdict())
+                && scenario.settings().scale().isReal()
                 && scenario.settings().scale().heartbeatNanos() == 0;
         Draft whole = varied.copy().put("duration", (long) Math.ceil(outcome.seconds()) + "s");
         if (scenario.isEstimate()) {
             whole.set(Scenario.ESTIMATE + "=off"); // Otherwise 'run' would estimate a finding.
         }
         String command = exact ? "run" : replay();
-        return new FailureTry(varied.text(), whole.text(), exact ? plain : result, verdict, cause, command);
+        return new FailureTry(varied.text(), whole.text(), exact ? plain : result, verdict, cause, command, false);
     }
 
     private String cause(Scenario scenario, FailureOutcome outcome) {
@@ -359,15 +396,17 @@ record VariedFailure(String kind, FailureCell cell, Draft draft, TryScreen scree
             Function<FailureTry, String> command,
             Consumer<String> progress,
             Function<Draft, FailureTry> run) {
+        boolean scaled = missesInCopy(tried, progress);
         List<FailureTry> failed = new ArrayList<>(List.of(tried));
         for (int i = 1; i <= OTHER_SEEDS; i++) {
-            progress.accept("other seed " + i + " of " + OTHER_SEEDS);
-            Draft other = Draft.of(tried.input());
-            failed.add(run.apply(
-                    other.put("seed", String.valueOf(tried.result().run().seed() ^ i))));
+            progress.accept("other seed " + i + " of " + OTHER_SEEDS + (scaled ? ", in the scale model" : ""));
+            Draft other = Draft.of(tried.input())
+                    .put("seed", String.valueOf(tried.result().run().seed() ^ i));
+            failed.add(scaled ? inCopy(other).orElseThrow() : run.apply(other));
         }
         failed.removeIf(each -> each.verdict() != tried.verdict());
         Optional<FailureTry> confirmed = failed.stream()
+                .limit(scaled ? 1 : failed.size()) // A copy's try cannot become the finding.
                 .filter(each -> each.cause().equals(tried.cause()))
                 .flatMap(each -> confirmed(each, progress).stream())
                 .findFirst();
@@ -393,10 +432,30 @@ record VariedFailure(String kind, FailureCell cell, Draft draft, TryScreen scree
                 missed.map(each -> assumptions(result, each)).orElse(List.of()),
                 OTHER_SEEDS,
                 failed.size() - 1,
-                command.apply(shown));
+                command.apply(shown),
+                scaled);
     }
 
-    /** Explains a try, with sparse heartbeats for the other seeds. The figures still come from real ones. */
+    /** Returns true if a screened failure misses for the same cause in its smallest copy. A copy omits some safety checks. */
+    private boolean missesInCopy(FailureTry tried, Consumer<String> progress) {
+        if (tried.verdict() != Verdict.MISSED
+                || tried.result().verdict() == RunVerdict.VIOLATED
+                || !screen.appliesTo(read(tried.input()))) {
+            return false;
+        }
+        progress.accept("its own seed, in the scale model");
+        return inCopy(Draft.of(tried.input()))
+                .filter(copy -> copy.verdict() == Verdict.MISSED && copy.cause().equals(tried.cause()))
+                .isPresent();
+    }
+
+    private Optional<FailureTry> inCopy(Draft varied) {
+        return screen.copies(varied, read(varied.text())).stream()
+                .findFirst()
+                .map(copy -> once(varied, copy.scenario()));
+    }
+
+    /** Explains a try. Other seeds that need the real load get sparse heartbeats. The figures come from real ones. */
     SearchFinding explainQuickly(FailureTry tried, Function<FailureTry, String> command) {
         boolean violated = tried.result().verdict() == RunVerdict.VIOLATED;
         return explain(
@@ -420,7 +479,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft, TryScreen scree
         return Judge.of(plain).verdict() == tried.verdict()
                         && Judge.of(plain).violated()
                                 == Judge.of(tried.result()).violated()
-                ? Optional.of(new FailureTry(tried.input(), tried.text(), plain, tried.verdict(), tried.cause(), "run"))
+                ? Optional.of(new FailureTry(tried.input(), tried.text(), plain, tried.verdict(), tried.cause(), "run", false))
                 : Optional.empty();
     }
 

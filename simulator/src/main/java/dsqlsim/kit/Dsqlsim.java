@@ -7,6 +7,8 @@ import dsqlsim.assess.internal.AssessmentRequest;
 import dsqlsim.assess.internal.SharedRunner;
 import dsqlsim.explore.Budget;
 import dsqlsim.explore.Exploration;
+import dsqlsim.explore.Request;
+import dsqlsim.explore.Totals;
 import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.Experiment;
@@ -48,6 +50,8 @@ import java.util.stream.Stream;
 public final class Dsqlsim implements Outcome.OutcomeSource {
     /** The warnings that this JVM has printed, each with its scenario. A property would repeat them in every try. */
     private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
+
+    private static final int PROGRESS_TRIES = 10;
 
     private final Library.Text text;
     /** False if the text has no file or bundled name that a command could refer to. */
@@ -99,13 +103,19 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
         try (InputStream stream = url.openStream()) {
             return url.getProtocol().equals("file")
                     ? loaded(
-                            Path.of(url.toURI()).toString(),
+                            fromWorkingFolder(Path.of(url.toURI())),
                             TextInput.read(Path.of(url.toURI()), Document.LENGTH_MAX),
                             true)
                     : loaded(name, TextInput.read(name, stream, Document.LENGTH_MAX), false);
         } catch (IOException | URISyntaxException | TextInput.UnreadableText e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
+    }
+
+    /** A relative path also works outside the machine that ran the build. */
+    private static String fromWorkingFolder(Path file) {
+        Path here = Path.of("").toAbsolutePath();
+        return (file.startsWith(here) ? here.relativize(file) : file).toString();
     }
 
     private static Dsqlsim loaded(String path, String content, boolean stored) {
@@ -202,6 +212,40 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("the assessment was interrupted", e);
+        }
+    }
+
+    /**
+     * Searches for failures in which the system misses its objectives, as {@code dsqlsim explore --objectives} does, on all cores. Each miss is
+     * saved in the build's folder as soon as it is found. Use {@link #estimated} for a heavy load.
+     *
+     * @param seed determines the tries, whatever the number of cores
+     * @param kinds the kinds of failure, such as {@code zone}. A leading minus sign excludes one, as in {@code -lossy-link}. Default: all.
+     * @throws IllegalArgumentException if the system has no objectives, or a kind is unknown or not covered
+     */
+    public SearchOutcome explore(int tries, long seed, String... kinds) {
+        if (tries < 1 || seed < 0) {
+            throw new IllegalArgumentException(
+                    "expected at least one try and a seed of 0 or more, not " + tries + " tries and the seed " + seed);
+        }
+        Scenario system = readAndWarn();
+        Exploration.failures(system, List.of(kinds)); // Refuses a search that could prove nothing.
+        Request request = Request.ofObjectives(system, List.of(kinds), tries, seed);
+        Exploration search = new Exploration(request, new Totals(), Dsqlsim::printProgress)
+                .saving(new BuildFolder(this + "" + seed + List.of(kinds)));
+        try {
+            search.run();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the search was interrupted", e);
+        }
+        String command = stored ? Reproduction.of("explore", system, seed) : Reproduction.piped("explore", system, seed);
+        return new SearchOutcome(search.saved(true, command + search.searchOptions()));
+    }
+
+    private static void printProgress(Totals totals) {
+        if (totals.runs() % PROGRESS_TRIES == 0) {
+            System.out.println("dsqlsim: " + totals.runs() + " tries done, " + totals.violated() + " failed");
         }
     }
 

@@ -32,6 +32,7 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
     private final boolean estimated;
     private int timedTries;
     private double spentSeconds;
+    private double exactSeconds;
     private boolean warned;
     private Random source;
     private long seed;
@@ -68,8 +69,9 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
     }
 
     /** Records the time of a try, or of its exact repetition. Returns a warning the first time that all tries would take over two minutes. */
-    synchronized Optional<String> slownessWarning(double seconds, boolean repeated) {
+    synchronized Optional<String> slownessWarning(double seconds, boolean screened, boolean repeated) {
         spentSeconds += seconds;
+        exactSeconds += screened ? 0 : seconds;
         timedTries += repeated ? 0 : 1;
         double total = (spentSeconds - WARM_UP_SECONDS) / timedTries * tries;
         if (warned || total <= SLOW_SECONDS || timedTries >= tries) {
@@ -77,15 +79,22 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
         }
         warned = true;
         return Optional.of("dsqlsim: at this speed, " + tries + " tries take about " + Math.round(total / 60) + " min. "
-                + (repeated
-                        ? "To save the exact runs, call only hasNoViolation() and meetsObjectives()."
-                        : estimated
-                                ? "Even with estimated(), a try runs exactly unless it passes clearly. Lower 'tries', or omit slow kinds with failuresExcept()."
-                                : "To screen them in the scale model, call estimated() on the scenario."));
+                + advice(repeated));
+    }
+
+    private String advice(boolean repeated) {
+        if (repeated) {
+            return "To save the exact runs, call only hasNoViolation() and meetsObjectives().";
+        } else if (!estimated) {
+            return "To screen them in the scale model, call estimated() on the scenario.";
+        }
+        return exactSeconds > spentSeconds / 2
+                ? "Even with estimated(), a try runs exactly unless it passes clearly. Lower 'tries', or omit slow kinds with failuresExcept()."
+                : "Screened tries take most of that time. Lower 'tries', or use all cores with Dsqlsim.explore().";
     }
 
     /** Counts a try in the property's report. A try that tested nothing is discarded, because it neither passes nor fails. */
-    void count(String target, String remark, FailureTry made, boolean screened) {
+    void count(String target, String remark, FailureTry made) {
         Assume.that(made.verdict() != null);
         try {
             StatisticsCollector report = Statistics.label("failures tried").collect(target + remark);
@@ -95,7 +104,7 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
                             PassEvidence.class, Lifespan.PROPERTY, TreeMap::new)
                     .get();
             if (made.verdict() == Verdict.MET) {
-                PassEvidence.add(evidence, PassEvidence.of(made, screened));
+                PassEvidence.add(evidence, PassEvidence.of(made));
             }
             if (tried.isEmpty()) {
                 // jqwik calls this once, after the property has passed.

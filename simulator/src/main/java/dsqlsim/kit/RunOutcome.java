@@ -25,14 +25,14 @@ public final class RunOutcome extends Outcome {
      * One run and the means to report it.
      *
      * @param command gives the command that reproduces the run. It may write a file.
-     * @param explanation null unless a generated failure did not pass
+     * @param miss gives the error of a generated failure that did not pass, and may write a file; null for any other run
      * @param generated true if the run is one try of a search
      */
     record FinishedRun(
             RunResult result,
             Dsqlsim scenario,
             Supplier<String> command,
-            Supplier<String> explanation,
+            Supplier<AssertionError> miss,
             boolean generated) {}
 
     private FinishedRun run;
@@ -133,8 +133,8 @@ public final class RunOutcome extends Outcome {
     }
 
     private RunOutcome requireNoMiss() {
-        if (run.explanation != null) {
-            throw new MissedObjectiveError(run.explanation);
+        if (run.miss != null) {
+            throw run.miss.get();
         }
         RunResult result = run.result;
         Verdict objectives = Judge.objectives(result.faults(), result.workloads());
@@ -162,7 +162,7 @@ public final class RunOutcome extends Outcome {
     }
 
     /** An error whose message takes further runs. It is built on demand, because shrinking discards most errors unread. */
-    private static final class MissedObjectiveError extends AssertionError {
+    static final class MissedObjectiveError extends AssertionError {
         private static final long serialVersionUID = 1;
 
         private final transient Supplier<String> explanation;

@@ -4,6 +4,7 @@ import dsqlsim.assess.internal.FailureCell;
 import dsqlsim.explore.internal.GeneratedFailure;
 import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
 import dsqlsim.kit.RunOutcome.FinishedRun;
+import dsqlsim.kit.RunOutcome.MissedObjectiveError;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SearchResult.SearchFinding;
@@ -12,11 +13,7 @@ import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.Summary;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.Scenario;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.jqwik.api.Shrinkable;
@@ -36,6 +33,9 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
 
     private @Nullable List<Shrinkable<Dsqlsim>> smaller;
     private boolean missed;
+
+    /** Holds the one file of a miss and all its smaller forms. Only the original failure has one, from its first miss on. */
+    private @Nullable BuildFolder folder;
 
     /** The scenario as it was simulated, with its final duration and repair; the generated one before that. */
     private String ran;
@@ -79,11 +79,9 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
     }
 
     RunOutcome run(Scenario scenario) {
-
         long started = System.nanoTime();
         List<String> overrides = scenario.source().overrides();
-        Optional<FailureTry> screened = failure.screened(overrides);
-        FailureTry tried = screened.orElseGet(() -> failure.simulate(overrides));
+        FailureTry tried = failure.attempt(overrides);
         progress(
                 parent == null ? "try" : "shrinking",
                 String.join(
@@ -92,13 +90,13 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
                                         .map(Story::what)
                                         .toList()) + ": "
                         + (tried.verdict() == null ? "not tested" : PassStatus.of(tried.verdict()))
-                        + (screened.isPresent() ? " (screened)" : ""));
+                        + (tried.screened() ? " (screened)" : ""));
         boolean unplaced = scenario.workloads().stream().anyMatch(each -> each.application() == null);
         recordTime(tried, started, false);
-        sequence.count(failure.label(), unplaced ? " (database only)" : "", tried, screened.isPresent());
+        sequence.count(failure.label(), unplaced ? " (database only)" : "", tried);
         return new RunOutcome(
                 finished(tried, scenario),
-                screened.isEmpty()
+                !tried.screened()
                         ? null
                         : () -> {
                             progress("exact run", "a screened try answers only hasNoViolation() and meetsObjectives()");
@@ -111,7 +109,7 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
 
     private void recordTime(FailureTry tried, long startNanos, boolean repeated) {
         if (parent == null && tried.cause() == null) {
-            sequence.slownessWarning((System.nanoTime() - startNanos) / 1e9, repeated)
+            sequence.slownessWarning((System.nanoTime() - startNanos) / 1e9, tried.screened(), repeated)
                     .ifPresent(System.out::println);
         }
     }
@@ -120,18 +118,36 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
         ran = tried.text();
         missed = tried.cause() != null;
         Dsqlsim whole = Dsqlsim.yaml(tried.text());
-        Supplier<String> explanation = missed ? () -> message(tried) : null;
+        Supplier<AssertionError> miss = missed ? () -> savedMiss(tried) : null;
         // A miss must not shrink to a failure that only lacks a key.
         if (!missed && parent == null && failure.needsApplication(scenario)) {
-            explanation = () -> FailureCell.applicationRequest(scenario) + ".";
+            miss = () -> new MissedObjectiveError(() -> FailureCell.applicationRequest(scenario) + ".");
         }
         boolean violated = tried.result().verdict() == RunVerdict.VIOLATED;
         return new FinishedRun(
                 Reproduction.withCommand(tried.result(), Reproduction.piped(whole.read(), scenario.seed())),
                 whole,
-                () -> violated ? command(tried) : command("run", tried.text()),
-                explanation,
+                () -> violated
+                        ? BuildFolder.commandFor(tried.command(), tried.file())
+                        : BuildFolder.commandFor("run", tried.text()),
+                miss,
                 true);
+    }
+
+    /** Saves a miss at once, because a job can time out while it shrinks or is explained. */
+    private AssertionError savedMiss(FailureTry tried) {
+        progress("saved", folder(tried).again(0, tried));
+        return new MissedObjectiveError(() -> message(tried));
+    }
+
+    private BuildFolder folder(FailureTry tried) {
+        if (parent != null) {
+            return parent.folder(tried);
+        }
+        if (folder == null) {
+            folder = new BuildFolder(tried.input());
+        }
+        return folder;
     }
 
     private String message(FailureTry tried) {
@@ -139,42 +155,15 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
         if (superseded) {
             return heading
                     + GeneratedFailure.inSearch(Summary.of(tried.result()).headline())
-                    + "\nA milder form fails too.\nagain: " + command(tried);
+                    + "\nA milder form fails too, and has replaced this one in the saved file.";
         }
         SearchFinding found = failure.explain(
-                tried, shown -> command(shown) + remedies(shown.text()), step -> progress("confirming", step));
+                tried, shown -> folder(shown).command(0, shown), step -> progress("confirming", step));
         // A summary explains only downtime that was measured.
         boolean explained = tried.verdict() == Verdict.MISSED
                 && !Summary.of(tried.result()).cause().isEmpty();
         return heading + (explained ? "" : tried.cause() + ".\n") + String.join("\n", found.lines()) + "\nagain: "
                 + found.reproduce();
-    }
-
-    private static String remedies(String text) {
-        List<String> rows = FailureCell.rowsOfOwnFaults(Dsqlsim.yaml(text).read());
-        return "\nremedies: " + command("assess", text) + " --only " + Reproduction.quoted(String.join(",", rows))
-                + (rows.size() > 1
-                        ? "\nThat command tests each fault alone. Test its remedies with this property."
-                        : "");
-    }
-
-    private static String command(FailureTry tried) {
-        return command(tried.command(), tried.file());
-    }
-
-    /** Writes a scenario to the build's folder, and returns a command for it. The name depends on the text, so tests can run in parallel. */
-    private static String command(String subcommand, String text) {
-        boolean gradle = !Files.exists(Path.of("target")) && Files.isDirectory(Path.of("build"));
-        String name = "miss-" + Integer.toHexString(text.hashCode()) + ".yaml";
-        Path file = Path.of(gradle ? "build" : "target", "dsqlsim", name).toAbsolutePath();
-        try {
-            Files.createDirectories(file.getParent());
-            Files.writeString(file, text);
-            return "dsqlsim " + subcommand + " " + Reproduction.quoted(file.toString());
-        } catch (IOException e) {
-            System.out.println("dsqlsim: cannot write " + file + ". Save this as " + name + ":\n" + text);
-            return "dsqlsim " + subcommand + " " + name;
-        }
     }
 
     private void progress(String stage, String step) {

@@ -9,7 +9,6 @@ import dsqlsim.testing.Campaign;
 import dsqlsim.testing.FullOnly;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,39 +24,63 @@ class ScreenAgreementTest {
             "aurora-multi-az, regions: [us-east-1]",
             "self-managed, regions: [us-east-1]");
 
+    private static final long SEED = Long.getLong("dsqlsim.estimates.seed", 1);
+
+    private final SplittableRandom random = new SplittableRandom(SEED);
+    private final List<String> disagreements = new ArrayList<>();
+    private int screened;
+    private int missed;
+
     @Test
     @FullOnly
     void noScreenedTryPassesWhereTheExactOneDoesNot() throws InvalidScenario {
-        SplittableRandom random = new SplittableRandom(Long.getLong("dsqlsim.estimates.seed", 1));
-        List<String> falsePasses = new ArrayList<>();
-        int screened = 0;
-        int missed = 0;
-        int systems = Campaign.size(0, 20, 200);
+        int systems = Integer.getInteger("dsqlsim.screen.systems", Campaign.size(0, 20, 200));
         for (int number = 0; number < systems; number++) {
             String text = system(random, number);
             Campaign.running(text);
             FailureGenerator generator = new FailureGenerator(CheckedRun.read(text), List.of());
             // The first tries are the widest outages, and the generated kinds follow them.
             for (int index : List.of(0, 1, random.nextInt(2, 14), random.nextInt(14, 22), random.nextInt(22, 40))) {
-                VariedFailure failure = generator.generate(number, index);
-                Optional<FailureTry> pass = failure.screened(List.of());
-                FailureTry exact = failure.simulate(List.of());
-                System.out.println(exact.result().scenario().name() + ", " + failure.label() + ": exact "
-                        + figures(exact) + ", screened "
-                        + pass.map(ScreenAgreementTest::figures).orElse("-"));
-                if (pass.isPresent()) {
-                    screened++;
-                    requireNoPassBelow(failure, exact);
-                }
-                if (exact.cause() != null) {
-                    missed++;
-                    pass.ifPresent(each -> falsePasses.add(each.text()));
-                }
+                compare(generator.generate(SEED + number, index));
             }
         }
-        assertThat(falsePasses).isEmpty();
+        assertThat(disagreements).isEmpty();
         assertThat(screened).isGreaterThan(systems);
         assertThat(missed).isGreaterThan(systems / 4);
+    }
+
+    @Test
+    @FullOnly
+    void norDoesOneWhosePoolsRefillAtTheConnectionQuota() throws InvalidScenario {
+        int systems = Integer.getInteger("dsqlsim.screen.systems", Campaign.size(0, 10, 100));
+        for (int number = 0; number < systems; number++) {
+            String text = refillingSystem(random, number);
+            Campaign.running(text);
+            // Each of these kinds breaks connections, or sends the clients to a region without any.
+            for (String kind : List.of(text.contains("us-east-2") ? "region" : "restart", "zone", "second-fault")) {
+                compare(new FailureGenerator(CheckedRun.read(text), List.of(kind)).generate(SEED + number, 0));
+            }
+        }
+        assertThat(disagreements).isEmpty();
+        assertThat(screened).isPositive();
+        assertThat(missed).isPositive();
+    }
+
+    /** An exact try that started with the length of its copy must also have the verdict of one that did not. */
+    private void compare(VariedFailure failure) {
+        FailureTry tried = failure.attempt(List.of());
+        boolean differs = tried.screened() || !tried.input().equals(failure.text());
+        FailureTry exact = differs ? failure.simulate(List.of()) : tried;
+        System.out.println(exact.result().scenario().name() + ", " + failure.label() + ": exact " + figures(exact)
+                + (!differs ? "" : (tried.screened() ? ", screened " : ", other length ") + figures(tried)));
+        missed += exact.cause() == null ? 0 : 1;
+        if (tried.screened() ? exact.cause() != null : tried.verdict() != exact.verdict()) {
+            disagreements.add(tried.input());
+        }
+        if (tried.screened()) {
+            screened++;
+            requireNoPassBelow(failure, exact);
+        }
     }
 
     @Test
@@ -96,6 +119,29 @@ class ScreenAgreementTest {
                 + tried.result().faults().stream()
                         .map(each -> each.downtime().text())
                         .toList();
+    }
+
+    /** The start uses between a part and all of the burst allowance, and a whole pool takes up to two minutes at the rate limit. */
+    private static String refillingSystem(SplittableRandom random, int number) {
+        boolean standby = number % 2 == 0;
+        int rate = random.nextInt(120, Campaign.size(0, 300, 2_000));
+        int pool = (int) (rate * random.nextDouble(0.6, 1.2));
+        int rto = random.nextInt(20, 70);
+        return String.join(
+                "\n",
+                "dsqlsim: 1",
+                "name: r" + number + "-refill",
+                "topology: {architecture: " + TOPOLOGIES.get(standby ? 0 : 3) + "}",
+                "settings: {measure.estimate: on, router.connect-burst: " + (int) (pool * random.nextDouble(0.3, 1.3)) + ",",
+                "  router.connect-rate: " + Math.max(1, pool / random.nextInt(8, 120)) + "/s}",
+                "workload:",
+                "  - {name: api, region: us-east-1, arrivals: " + rate + "/s, timeout: " + random.nextInt(2, 6) + "s,",
+                random.nextBoolean() ? "     client: hikaricp," : "",
+                "     transactions: {reads: 1, writes: 1, work: " + random.nextInt(100, 300) + "ms},",
+                "     connections: {pool: " + pool + "}, keys: {space: 1000000},",
+                "     application: external" + (standby ? ", routing: {failover: [us-east-2]}}" : "}"),
+                "objectives: {infrastructure: {rto: " + rto + "s}, zone: {rto: " + rto + "s}"
+                        + (standby ? ", region: {rto: " + 2 * rto + "s}}" : "}"));
     }
 
     private static String system(SplittableRandom random, int number) {

@@ -2,14 +2,22 @@ package dsqlsim.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dsqlsim.explore.Exploration;
 import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult.RunVerdict;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -52,9 +60,41 @@ class FailuresOfTest {
                 .hasMessageNotContaining("other seeds");
     }
 
+    @Example
+    void aMissIsSavedBeforeItsMessageIsReadAndReplacedAsItShrinks() throws IOException {
+        String name = "saved-" + UUID.randomUUID();
+        Dsqlsim flawed = SOUND.set("workload.0.application", "{}").set("name", name);
+        Shrinkable<Dsqlsim> found = AnyScenario.failuresOf(flawed, "second-fault").generator(1).stream(new Random(1))
+                .limit(4)
+                .filter(each -> each.value().run().result().verdict() != RunVerdict.MET)
+                .findFirst()
+                .orElseThrow();
+        assertThat(savedTexts(name)).as("no assertion has failed").isEmpty();
+        assertThrows(AssertionError.class, () -> found.value().run().meetsObjectives());
+        assertThat(savedTexts(name)).singleElement().asString().contains("first-fault");
+        Dsqlsim smaller = found.shrink().findFirst().orElseThrow().value();
+        assertThrows(AssertionError.class, () -> smaller.run().meetsObjectives());
+        assertThat(savedTexts(name)).singleElement().asString().doesNotContain("first-fault");
+    }
+
+    private static List<String> savedTexts(String name) throws IOException {
+        List<String> texts = new ArrayList<>();
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(Files.createDirectories(Path.of("target", "dsqlsim")), "miss-*.yaml")) {
+            for (Path each : files) {
+                try {
+                    texts.add(Files.readString(each));
+                } catch (NoSuchFileException e) {
+                    // A test that runs beside this one has replaced its own file.
+                }
+            }
+        }
+        return texts.stream().filter(each -> each.contains(name)).toList();
+    }
+
     private static void commandsWork(String message) {
         Matcher commands = Pattern.compile(
-                        "again: dsqlsim run '?(.*target.*yaml)'?\nremedies: dsqlsim assess '?\\1'? --only (.+)")
+                        "again: dsqlsim run '?(target.*yaml)'?\nremedies: dsqlsim assess '?\\1'? --only (.+)")
                 .matcher(message);
         assertThat(commands.find()).as(message).isTrue();
         Dsqlsim file = Dsqlsim.scenario(commands.group(1));

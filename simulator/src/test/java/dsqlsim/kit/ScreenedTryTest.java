@@ -53,8 +53,8 @@ class ScreenedTryTest {
                 .isEqualTo(run(BUSY).result().workloads());
         assertThat(BUSY.estimated().run().result().run().estimate()).isNotNull();
 
-        Map<String, Long> total = PassEvidence.of(pass, true);
-        PassEvidence.add(total, PassEvidence.of(pass, false));
+        Map<String, Long> total = PassEvidence.of(pass);
+        PassEvidence.add(total, PassEvidence.of(new FailureTry("", "", pass.result(), pass.verdict(), null, "run", false)));
         assertThat(String.join(" ", PassEvidence.downtime(total)))
                 .contains("2 of 2", Figures.duration(seconds) + " of ");
         assertThat(PassEvidence.screening(total)).contains("1 of 2", "No safety check was omitted");
@@ -107,14 +107,18 @@ class ScreenedTryTest {
 
     @Example
     void aSlowPropertyWarnsOnce() {
-        assertThat(new FailureSequence(null, 10, false).slownessWarning(8, false))
+        assertThat(new FailureSequence(null, 10, false).slownessWarning(8, false, false))
                 .isEmpty();
         FailureSequence slow = new FailureSequence(null, 50, false);
-        assertThat(slow.slownessWarning(8, false).orElseThrow()).contains("5 min", "estimated()");
-        assertThat(slow.slownessWarning(8, false)).isEmpty();
+        assertThat(slow.slownessWarning(8, false, false).orElseThrow()).contains("5 min", "estimated()");
+        assertThat(slow.slownessWarning(8, false, false)).isEmpty();
         FailureSequence screened = new FailureSequence(null, 50, true);
-        assertThat(screened.slownessWarning(2, false)).isEmpty();
-        assertThat(screened.slownessWarning(6, true).orElseThrow()).contains("5 min", "call only");
+        assertThat(screened.slownessWarning(2, true, false)).isEmpty();
+        assertThat(screened.slownessWarning(6, false, true).orElseThrow()).contains("5 min", "call only");
+        assertThat(new FailureSequence(null, 50, true).slownessWarning(8, true, false).orElseThrow())
+                .doesNotContain("exact");
+        assertThat(new FailureSequence(null, 50, true).slownessWarning(8, false, false).orElseThrow())
+                .contains("runs exactly");
     }
 
     @Example
@@ -126,7 +130,7 @@ class ScreenedTryTest {
                 List.<UnaryOperator<RunOutcome>>of(RunOutcome::hasNoViolation, RunOutcome::meetsObjectives)) {
             RunOutcome screened = assertion.apply(new RunOutcome(
                     new FinishedRun(pass, BUSY, () -> "", null, true),
-                    () -> new FinishedRun(violated, BUSY, () -> "exact", () -> "again: exact", true)));
+                    () -> new FinishedRun(violated, BUSY, () -> "exact", () -> new AssertionError("again: exact"), true)));
             assertThatThrownBy(screened::result).hasMessageContaining("again: exact");
         }
     }

@@ -28,8 +28,11 @@ public interface GeneratedFailure {
     /** Simulates the failure with {@code --set} overrides, until its outcome is known. */
     FailureTry simulate(List<String> overrides);
 
-    /** Returns a clear pass of the scale model; empty if {@code measure.estimate} is off, or the failure needs {@link #simulate}. */
+    /** Returns a clear pass of the scale model; empty if {@code measure.estimate} is off, or the failure needs an exact run. */
     Optional<FailureTry> screened(List<String> overrides);
+
+    /** Returns that pass, or else an exact run. The exact run starts with the length that its copy needed. */
+    FailureTry attempt(List<String> overrides);
 
     /**
      * Explains a try that did not pass, which takes further runs. {@code command} gives the command that repeats a try, and
@@ -60,8 +63,10 @@ public interface GeneratedFailure {
      * @param verdict null if the try tested nothing: no fault had an effect, or the system carries no surge
      * @param cause a title that is equal for misses with one cause; null if the try did not fail
      * @param command the subcommand, with its options, that repeats this simulation from {@link #file}
+     * @param screened true for a clear pass of the scale model
      */
-    record FailureTry(String input, String text, RunResult result, Verdict verdict, String cause, String command) {
+    record FailureTry(
+            String input, String text, RunResult result, Verdict verdict, String cause, String command, boolean screened) {
 
         /** Returns true if {@code run} makes the same simulation. */
         public boolean exact() {

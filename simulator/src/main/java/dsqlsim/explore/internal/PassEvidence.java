@@ -22,7 +22,7 @@ public final class PassEvidence {
     private PassEvidence() {}
 
     /** Returns the counts of one passing try. */
-    public static Map<String, Long> of(FailureTry tried, boolean screened) {
+    public static Map<String, Long> of(FailureTry tried) {
         Map<String, Long> counts = new TreeMap<>(Map.of(PASSED, 1L));
         for (FaultResult fault : tried.result().faults()) {
             long millis = Math.round(1_000 * fault.downtime().seconds());
@@ -36,7 +36,7 @@ public final class PassEvidence {
                         Math::max);
             }
         }
-        if (screened) {
+        if (tried.screened()) {
             counts.put(SCREENED, 1L);
             if (tried.result().safety().stream().noneMatch(each -> LoadScale.READ_CHECKS.contains(each.check()))) {
                 counts.put(UNCHECKED, 1L);

@@ -106,6 +106,25 @@ public final class FailureRun {
         return JudgedFaults.canViolateSafety(scenario) ? Options.STANDARD : Options.STANDARD.withoutChecks();
     }
 
+    /** Returns the duration with which a scenario can start, so that it need not repeat the shorter tries of its copy. */
+    public static long startingNanos(Scenario real, FailureOutcome copy) {
+        // The real run can settle a little later than its copy.
+        long needed = (long) Math.ceil(copy.result().run().simulated()) * SECOND
+                + (copy.last().settled() ? CONFIRMATION_NANOS : 0);
+        return startingNanos(real, copy.extended() ? needed : 0);
+    }
+
+    /** Returns the duration that is closest to a wanted one, between the scenario's own and the time that its RTO objectives need. */
+    public static long startingNanos(Scenario real, long wantedNanos) {
+        long verdictEnd = real.faults().stream()
+                .filter(each -> JudgedFaults.rtoNanos(real, each) >= 0)
+                .mapToLong(each -> endAfter(each.atNanos() / 1e9 + JudgedFaults.rtoNanos(real, each) / 1e9))
+                .reduce(0, Math::max);
+        long nanos = Math.min(wantedNanos, verdictEnd);
+        boolean affordable = LoadEstimate.rate(real) * nanos / 1e9 <= RunExtension.JUDGING_TRANSACTIONS;
+        return Math.max(affordable ? nanos : 0, real.durationNanos());
+    }
+
     /** Runs the failure. Unless the request says otherwise, the faults determine how the run ends. It may be shorter than the scenario. */
     public FailureOutcome simulate() {
         FailureOutcome outcome = untested();

@@ -211,9 +211,7 @@ public final class CloseCalls {
         if (sparesOpenConnections(fault) && downtime(lasted, lasted).most() > limit) {
             return BY_CHANCE;
         }
-        if (LatencyMargin.strictestNanos(scenario) <= RARE_STALL_NANOS
-                || scenario.workloads().stream()
-                        .anyMatch(each -> Math.min(each.timeoutNanos(), each.deadlineNanos()) <= RARE_STALL_NANOS)) {
+        if (feelsRareStalls(scenario)) {
             return "a rare stall can exceed a timeout or the latency margin";
         }
         if (failsOften(fault)) {
@@ -222,6 +220,13 @@ public final class CloseCalls {
         boolean uncovered = fault.objective() != null
                 && sample.faults().stream().anyMatch(each -> each.objective() == null && disturbs(each));
         return uncovered ? "a fault without an objective may cause an outage" : null;
+    }
+
+    /** Returns true if a stall that a smaller load does not show can exceed a timeout or the latency margin. */
+    public static boolean feelsRareStalls(Scenario scenario) {
+        return LatencyMargin.strictestNanos(scenario) <= RARE_STALL_NANOS
+                || scenario.workloads().stream()
+                        .anyMatch(each -> Math.min(each.timeoutNanos(), each.deadlineNanos()) <= RARE_STALL_NANOS);
     }
 
     /** Returns true if most requests failed for longer than a limit. A pool that is slightly too small only delays most of them. */

@@ -1,0 +1,109 @@
+package dsqlsim.explore.internal;
+
+import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
+import dsqlsim.report.FileOutput;
+import dsqlsim.report.FileOutput.UnwritableOutputException;
+import dsqlsim.run.Reproduction;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+/**
+ * Keeps one file {@code NAME-N.yaml} for each finding from its first miss on, so that a job that is stopped still leaves it. A file that
+ * was there before is reused only if it has the same content.
+ */
+public final class MissFiles implements MissStore {
+    /** Parallel tests can write to one folder. */
+    private static final Object FOLDERS = new Object();
+
+    private final Path folder;
+    private final String name;
+    private final String program;
+    private final BiConsumer<UnwritableOutputException, String> unwritable;
+    private final Map<Integer, Path> files = new TreeMap<>();
+
+    /** {@code unwritable} receives the error and the text if a file that a command names cannot be written. */
+    public MissFiles(
+            Path folder, String name, String program, BiConsumer<UnwritableOutputException, String> unwritable) {
+        this.folder = folder;
+        this.name = name;
+        this.program = program;
+        this.unwritable = unwritable;
+    }
+
+    @Override
+    public void keep(int finding, String text) {
+        write(finding, text, (error, unused) -> {}); // The search continues, and the final write reports the error.
+    }
+
+    @Override
+    public void discard(int finding) {
+        synchronized (FOLDERS) {
+            deleteIfUnused(files.remove(finding));
+        }
+    }
+
+    @Override
+    public String command(int finding, FailureTry tried) {
+        return command(finding, tried.command(), tried.file());
+    }
+
+    /** Replaces the file of a finding, and returns a command for it. */
+    public String command(int finding, String subcommand, String text) {
+        return Reproduction.quoted(program) + " " + subcommand + " "
+                + Reproduction.quoted(write(finding, text, unwritable).toString());
+    }
+
+    private Path write(int finding, String text, BiConsumer<UnwritableOutputException, String> onError) {
+        synchronized (FOLDERS) {
+            Path earlier = files.remove(finding);
+            Path file = placeFor(text, files.containsValue(earlier) ? null : earlier);
+            try {
+                FileOutput.makeFolder(folder);
+                FileOutput.write(file, text.getBytes(StandardCharsets.UTF_8));
+                files.put(finding, file);
+                deleteIfUnused(earlier);
+            } catch (UnwritableOutputException e) {
+                onError.accept(e, text);
+            }
+            return file;
+        }
+    }
+
+    /** Returns the file that already has the text. Otherwise returns the first that is free or may be replaced. */
+    private Path placeFor(String text, Path replaceable) {
+        Path place = null;
+        for (int number = 1; ; number++) {
+            Path file = folder.resolve(name + "-" + number + ".yaml");
+            if (!Files.exists(file)) {
+                return place == null ? file : place;
+            } else if (hasContent(file, text)) {
+                return file;
+            } else if (file.equals(replaceable)) {
+                place = file;
+            }
+        }
+    }
+
+    private static boolean hasContent(Path file, String text) {
+        try {
+            return Files.readString(file).equals(text);
+        } catch (IOException e) {
+            return false; // An unreadable file is left alone.
+        }
+    }
+
+    private void deleteIfUnused(Path file) {
+        try {
+            if (file != null && !files.containsValue(file)) {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            // The remaining file is a valid miss too.
+        }
+    }
+}
