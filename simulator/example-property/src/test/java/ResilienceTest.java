@@ -9,13 +9,16 @@ class ResilienceTest {
         return AnyScenario.failuresExcept(Dsqlsim.scenario("mine.yaml").estimated(), "slow-link", "lossy-link");
     }
 
-    @Property(tries = 50, shrinking = ShrinkingMode.FULL)
+    @Property(tries = 50, seed = "1", shrinking = ShrinkingMode.FULL)
     void meetsItsObjectives(@ForAll("failures") Dsqlsim failure) {
         failure.run().hasNoViolation().meetsObjectives();
     }
 
-    @Property(tries = 10, shrinking = ShrinkingMode.FULL)
+    @Property(tries = 10, seed = "1", shrinking = ShrinkingMode.FULL)
     void abortsStayRare(@ForAll @IntRange(min = 5, max = 50) int rate) {
-        Dsqlsim.scenario("mine.yaml").set("workload.0.arrivals", rate + "/s").run().meets("abort-rate < 5%");
+        Dsqlsim.scenario("mine.yaml")
+                .set("workload.0.arrivals", rate + "/s")
+                .run()
+                .meets("abort-rate < 5%");
     }
 }

@@ -8,7 +8,6 @@ import dsqlsim.explore.StateFile;
 import dsqlsim.explore.Totals;
 import dsqlsim.explore.Totals.Finding;
 import dsqlsim.explore.ViolationFile;
-import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.report.ReportPage;
 import dsqlsim.report.SearchResult;
@@ -16,13 +15,11 @@ import dsqlsim.report.internal.ExplorationSummary;
 import dsqlsim.report.internal.ExplorationSummary.FoundViolation;
 import dsqlsim.run.ProgramVersion;
 import dsqlsim.run.Reproduction;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 /**
  * Writes the findings and the reports of a finished exploration. The findings of another model are neither shrunk nor run again.
@@ -89,9 +86,8 @@ record ExploreOutput(
 
     /** Reports a search for missed objectives, and returns the exit status. {@code html} and {@code junit} may be null. */
     int objectives(Exploration search, String command, Path html, Path junit) throws UnwritableOutputException {
-        SearchResult result = state.otherModel().isPresent()
-                ? search.stored(state, command)
-                : search.saved(shrinks, command);
+        SearchResult result =
+                state.otherModel().isPresent() ? search.stored(state, command) : search.saved(shrinks, command);
         Output output = new Output(spec);
         if (quiet) {
             output.line(result.report().head().answer() + search.omittedChecks());

@@ -51,7 +51,8 @@ final class ObjectiveSearch {
     ExploredRun explore(int number) {
         VariedFailure failure = generator.generate(request.seed(), number);
         String pass = failure.needsApplication(request.base()) ? UNPLACED : failure.label() + " " + Verdict.MET;
-        Optional<FailureTry> sparse = request.base().isEstimate() ? Optional.empty() : failure.passWithSparseHeartbeats();
+        Optional<FailureTry> sparse =
+                request.base().isEstimate() ? Optional.empty() : failure.passWithSparseHeartbeats();
         FailureTry tried = sparse.orElseGet(() -> failure.attempt(List.of()));
         if (tried.verdict() == Verdict.MET) {
             Map<String, Long> counts = PassEvidence.of(tried);
@@ -90,7 +91,8 @@ final class ObjectiveSearch {
     /** Returns the options of {@code explore} that repeat the tries of some totals, after a space. */
     String options(Totals totals) {
         List<String> kinds = request.failureKinds();
-        List<String> chosen = kinds.stream().filter(each -> !each.startsWith("-")).toList();
+        List<String> chosen =
+                kinds.stream().filter(each -> !each.startsWith("-")).toList();
         List<String> excluded = kinds.stream()
                 .filter(each -> each.startsWith("-"))
                 .map(each -> each.substring(1))
@@ -110,7 +112,8 @@ final class ObjectiveSearch {
                 store.discard(each.number());
             } else {
                 byCause.put(
-                        smallest.cause(), failure.explainQuickly(smallest, tried -> store.command(each.number(), tried)));
+                        smallest.cause(),
+                        failure.explainQuickly(smallest, tried -> store.command(each.number(), tried)));
             }
         }
         List<TargetCoverage> coverage = new ArrayList<>();

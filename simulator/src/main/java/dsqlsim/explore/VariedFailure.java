@@ -479,7 +479,8 @@ record VariedFailure(String kind, FailureCell cell, Draft draft, TryScreen scree
         return Judge.of(plain).verdict() == tried.verdict()
                         && Judge.of(plain).violated()
                                 == Judge.of(tried.result()).violated()
-                ? Optional.of(new FailureTry(tried.input(), tried.text(), plain, tried.verdict(), tried.cause(), "run", false))
+                ? Optional.of(new FailureTry(
+                        tried.input(), tried.text(), plain, tried.verdict(), tried.cause(), "run", false))
                 : Optional.empty();
     }
 

@@ -54,7 +54,8 @@ final class BuildFolder implements MissStore {
         String assess = tried.file().equals(tried.text())
                 ? files.command(finding, "assess", tried.text())
                 : commandFor("assess", tried.text());
-        List<String> rows = FailureCell.rowsOfOwnFaults(Dsqlsim.yaml(tried.text()).read());
+        List<String> rows =
+                FailureCell.rowsOfOwnFaults(Dsqlsim.yaml(tried.text()).read());
         return again + "\nremedies: " + assess + " --only " + Reproduction.quoted(String.join(",", rows))
                 + (rows.size() > 1 ? "\nThat command tests each fault alone. Check its remedies with this test." : "");
     }

@@ -239,7 +239,8 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("the search was interrupted", e);
         }
-        String command = stored ? Reproduction.of("explore", system, seed) : Reproduction.piped("explore", system, seed);
+        String command =
+                stored ? Reproduction.of("explore", system, seed) : Reproduction.piped("explore", system, seed);
         return new SearchOutcome(search.saved(true, command + search.searchOptions()));
     }
 

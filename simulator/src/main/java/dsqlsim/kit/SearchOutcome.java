@@ -50,7 +50,9 @@ public final class SearchOutcome {
                 .count();
         lines.add((number > 0 ? "\n" : "") + "The search tested " + tested + " of "
                 + result.coverage().size() + " targets"
-                + (result.omitted().isEmpty() ? "." : ". Untested kinds: " + String.join(", ", result.omitted()) + "."));
+                + (result.omitted().isEmpty()
+                        ? "."
+                        : ". Untested kinds: " + String.join(", ", result.omitted()) + "."));
         lines.add(result.limits());
         lines.add("whole search: " + result.reproduce());
         return String.join("\n", lines);

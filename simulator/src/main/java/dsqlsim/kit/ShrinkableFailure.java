@@ -157,8 +157,8 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
                     + GeneratedFailure.inSearch(Summary.of(tried.result()).headline())
                     + "\nA milder form fails too, and has replaced this one in the saved file.";
         }
-        SearchFinding found = failure.explain(
-                tried, shown -> folder(shown).command(0, shown), step -> progress("confirming", step));
+        SearchFinding found =
+                failure.explain(tried, shown -> folder(shown).command(0, shown), step -> progress("confirming", step));
         // A summary explains only downtime that was measured.
         boolean explained = tried.verdict() == Verdict.MISSED
                 && !Summary.of(tried.result()).cause().isEmpty();

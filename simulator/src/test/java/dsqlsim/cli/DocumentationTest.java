@@ -191,9 +191,13 @@ class DocumentationTest {
                 .replace("MINE", "\"mine.yaml\"")
                 .replace("seed = \"1\"", "shrinking = ShrinkingMode.FULL");
         assertThat(tested).containsIgnoringWhitespaces(firstReadmeBlock("java"));
-        assertThat(Files.readString(Path.of("../docs/JAVA-API.md")))
+        assertThat(Files.readString(Path.of("../docs/JAVA-API.md")).replace("seed = \"1\", ", ""))
                 .containsIgnoringWhitespaces(tested.substring(tested.indexOf("Property(tries")));
-        for (String file : List.of("pom.xml", "src/test/resources/mine.yaml", "src/test/java/ResilienceTest.java")) {
+        for (String file : List.of(
+                "pom.xml",
+                "src/test/resources/mine.yaml",
+                "src/test/java/ResilienceTest.java",
+                "src/test/java/NightlySearch.java")) {
             assertThat(Path.of("../docs/JAVA-API.md"))
                     .content()
                     .contains(Files.readString(Path.of("example-property", file)));

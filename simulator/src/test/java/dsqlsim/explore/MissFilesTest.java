@@ -58,7 +58,9 @@ class MissFilesTest {
         Request request = Request.ofObjectives(CheckedRun.read(flawed), List.of("second-fault"), 2, 1);
         Path file = folder.resolve("miss-1.yaml");
         Exploration search = new Exploration(
-                        request, new Totals(), now -> assertThat(Files.exists(file)).isEqualTo(now.violated() > 0))
+                        request,
+                        new Totals(),
+                        now -> assertThat(Files.exists(file)).isEqualTo(now.violated() > 0))
                 .saving(files(folder));
         search.run();
         assertThat(file).content().contains("first-fault");

@@ -68,8 +68,8 @@ class SavedRunsTest {
 
     @Test
     void aTryThatNoCopyCanPassStartsNone() throws InvalidScenario {
-        for (VariedFailure each :
-                List.of(first(DSQL, "endpoint", ""), first(DSQL.replace("timeout: 5s", "timeout: 300ms"), "zone", ""))) {
+        for (VariedFailure each : List.of(
+                first(DSQL, "endpoint", ""), first(DSQL.replace("timeout: 5s", "timeout: 300ms"), "zone", ""))) {
             Scenario failure = CheckedRun.read(each.text());
             assertThat(each.screen().copies(each.draft(), failure)).isNotEmpty();
             assertThat(each.screen().run(each.draft(), failure, false)).isEmpty();
@@ -97,7 +97,8 @@ class SavedRunsTest {
         VariedFailure zone = first(LONG_TTL.replace("region: {rto: 3m}", "infrastructure: {rto: 3m}"), "instance", "");
         FailureTry pass = zone.simulate(List.of());
         assertThat(pass.verdict()).isEqualTo(Verdict.MET);
-        FailureTry realOnly = new FailureTry(pass.input(), pass.text(), pass.result(), Verdict.MISSED, "A queue", "run", false);
+        FailureTry realOnly =
+                new FailureTry(pass.input(), pass.text(), pass.result(), Verdict.MISSED, "A queue", "run", false);
         SearchFinding finding = zone.explain(realOnly, FailureTry::command, step -> {});
         assertThat(finding.lines()).contains("0 of 4 other seeds fail too.");
     }

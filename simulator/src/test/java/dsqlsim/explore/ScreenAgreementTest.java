@@ -132,7 +132,8 @@ class ScreenAgreementTest {
                 "dsqlsim: 1",
                 "name: r" + number + "-refill",
                 "topology: {architecture: " + TOPOLOGIES.get(standby ? 0 : 3) + "}",
-                "settings: {measure.estimate: on, router.connect-burst: " + (int) (pool * random.nextDouble(0.3, 1.3)) + ",",
+                "settings: {measure.estimate: on, router.connect-burst: " + (int) (pool * random.nextDouble(0.3, 1.3))
+                        + ",",
                 "  router.connect-rate: " + Math.max(1, pool / random.nextInt(8, 120)) + "/s}",
                 "workload:",
                 "  - {name: api, region: us-east-1, arrivals: " + rate + "/s, timeout: " + random.nextInt(2, 6) + "s,",

@@ -54,7 +54,8 @@ class ScreenedTryTest {
         assertThat(BUSY.estimated().run().result().run().estimate()).isNotNull();
 
         Map<String, Long> total = PassEvidence.of(pass);
-        PassEvidence.add(total, PassEvidence.of(new FailureTry("", "", pass.result(), pass.verdict(), null, "run", false)));
+        PassEvidence.add(
+                total, PassEvidence.of(new FailureTry("", "", pass.result(), pass.verdict(), null, "run", false)));
         assertThat(String.join(" ", PassEvidence.downtime(total)))
                 .contains("2 of 2", Figures.duration(seconds) + " of ");
         assertThat(PassEvidence.screening(total)).contains("1 of 2", "No safety check was omitted");
@@ -115,9 +116,13 @@ class ScreenedTryTest {
         FailureSequence screened = new FailureSequence(null, 50, true);
         assertThat(screened.slownessWarning(2, true, false)).isEmpty();
         assertThat(screened.slownessWarning(6, false, true).orElseThrow()).contains("5 min", "call only");
-        assertThat(new FailureSequence(null, 50, true).slownessWarning(8, true, false).orElseThrow())
+        assertThat(new FailureSequence(null, 50, true)
+                        .slownessWarning(8, true, false)
+                        .orElseThrow())
                 .doesNotContain("exact");
-        assertThat(new FailureSequence(null, 50, true).slownessWarning(8, false, false).orElseThrow())
+        assertThat(new FailureSequence(null, 50, true)
+                        .slownessWarning(8, false, false)
+                        .orElseThrow())
                 .contains("runs exactly");
     }
 
@@ -130,7 +135,8 @@ class ScreenedTryTest {
                 List.<UnaryOperator<RunOutcome>>of(RunOutcome::hasNoViolation, RunOutcome::meetsObjectives)) {
             RunOutcome screened = assertion.apply(new RunOutcome(
                     new FinishedRun(pass, BUSY, () -> "", null, true),
-                    () -> new FinishedRun(violated, BUSY, () -> "exact", () -> new AssertionError("again: exact"), true)));
+                    () -> new FinishedRun(
+                            violated, BUSY, () -> "exact", () -> new AssertionError("again: exact"), true)));
             assertThatThrownBy(screened::result).hasMessageContaining("again: exact");
         }
     }

@@ -27,7 +27,8 @@ class ServiceFiguresTest {
                 .isEqualTo(whole.downtime().seconds());
 
         long end = (long) (whole.at() + whole.downtime().seconds()) + 4;
-        FaultResult cut = SYSTEM.set("duration", end + "s").run().result().faults().get(0);
+        FaultResult cut =
+                SYSTEM.set("duration", end + "s").run().result().faults().get(0);
         assertThat(cut.rto()).allMatch(each -> each.seconds() != null);
         assertThat(cut.rtoUnknown()).isNull();
         assertThat(cut.downtime().kind()).isEqualTo(ExtentKind.AT_LEAST);

@@ -66,7 +66,13 @@ public interface GeneratedFailure {
      * @param screened true for a clear pass of the scale model
      */
     record FailureTry(
-            String input, String text, RunResult result, Verdict verdict, String cause, String command, boolean screened) {
+            String input,
+            String text,
+            RunResult result,
+            Verdict verdict,
+            String cause,
+            String command,
+            boolean screened) {
 
         /** Returns true if {@code run} makes the same simulation. */
         public boolean exact() {

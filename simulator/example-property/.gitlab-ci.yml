@@ -1,0 +1,30 @@
+.dsqlsim:
+  image: maven:3.9-eclipse-temurin-17
+  before_script:
+    - git clone "$DSQLSIM_REPOSITORY" .dsqlsim-source
+    - git -C .dsqlsim-source checkout "$DSQLSIM_REF"
+    - mvn -f .dsqlsim-source -q -Dquick -DskipTests install
+  # A job that reaches its own time limit uploads nothing, so each script has a shorter one.
+  artifacts:
+    when: always
+    paths: [target/dsqlsim]
+    reports: {junit: target/surefire-reports/TEST-*.xml}
+
+# The property has a fixed seed, so only a change of these files can change its verdict.
+gate:
+  extends: .dsqlsim
+  timeout: 45m
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "push"
+      changes: [src/test/resources/mine.yaml, src/test/java/ResilienceTest.java, pom.xml, .gitlab-ci.yml]
+  script:
+    - timeout 30m mvn -B test
+
+# Each scheduled pipeline has a new seed. A retry of a job keeps its seed.
+nightly:
+  extends: .dsqlsim
+  timeout: 135m
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule"
+  script:
+    - timeout 120m mvn -B test -Dtest=NightlySearch -Dtries=500 -Dseed="$CI_PIPELINE_ID"
