@@ -44,12 +44,12 @@ class NamedAssumptionTest {
     @CsvSource(delimiter = '|', textBlock = """
             {at: 5s, crash: {role: adjudicator-leader, shard: 0}} | adjudicator.lease            | adjudicator.election-timeout
             {at: 5s, region-outage: us-east-2}                    | membership.detect            | adjudicator.leader-placement
-            {at: 5s, partition: {isolate: [us-east-1]}}           | query-processor.read-give-up | an unanswered read
-            {at: 5s, for: 35s, region-outage: us-west-2}, {at: 35s, region-outage: us-east-2} | journal.catch-up-rate | journal replay
+            {at: 5s, partition: {isolate: [us-east-1]}}           | query-processor.read-give-up | membership.detect
+            {at: 5s, for: 35s, region-outage: us-west-2}, {at: 35s, region-outage: us-east-2} | journal.catch-up-rate | plausible: x1.2 to x20
             """)
     void theSummaryNamesWhatItsFigureWaitedFor(String faults, String first, String further) throws InvalidScenario {
         assertThat(assumed(new LoggedRun(PEERS.formatted(60, faults)).result))
-                .startsWith(first)
+                .startsWith("Not published: " + first)
                 .contains(further);
     }
 
@@ -72,8 +72,8 @@ class NamedAssumptionTest {
         "objectives.rto=2s, false",
         "membership.detect=3s, false"
     })
-    void aPassSaysIfItRestsOnAGuess(String override, boolean says) throws InvalidScenario {
-        assertThat(assumed(new LoggedRun(PEER_LOST, override).result).contains("it could take 60 s"))
+    void aPassSaysIfARangeExceedsItsObjective(String override, boolean says) throws InvalidScenario {
+        assertThat(assumed(new LoggedRun(PEER_LOST, override).result).contains("range of membership.detect exceeds the RTO objective"))
                 .isEqualTo(says);
     }
 
@@ -93,7 +93,7 @@ class NamedAssumptionTest {
         RunResult ranged = RecoveryRanges.add(
                 new LoggedRun(PEER_LOST, light).result, ScenarioReader.read("a.yaml", PEER_LOST, List.of(light)), 1, 1);
         assertThat(assumed(ranged))
-                .startsWith("membership.detect")
+                .startsWith("Not published: membership.detect = 3s (plausible: 1s to 60s; coupled with adjudicator.takeover-timeout)")
                 .containsSubsequence("passes while detection takes at most", "ranges from")
                 .doesNotContain("adjudicator.election-time =");
         double limit =

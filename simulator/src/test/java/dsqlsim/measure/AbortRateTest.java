@@ -91,7 +91,7 @@ public class AbortRateTest {
         for (int seed : Campaign.seeds(seeds)) {
             RunResult result = scenario(load, 24).seed(seed).run().result();
             runs.add(change(result));
-            if (change(result).abortTrend() != 0 || Gist.of(result).contains("abort rate went")) {
+            if (change(result).abortTrend() != 0) {
                 claims++;
             }
         }

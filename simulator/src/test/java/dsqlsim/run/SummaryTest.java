@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The summary of a run is true, and fits a screen. */
+/** The summary of a run is true and whole. */
 @Tag("slow")
 class SummaryTest {
     private static final String YAML = """
@@ -67,7 +67,7 @@ class SummaryTest {
                 "clock: {region: us-east-1, lose-sync: true}"
             })
     @Tag("long")
-    void oneFaultAndOneWorkloadFitAScreen(String fault) throws InvalidScenario {
+    void longNamesAndManyWarningsFitTheWidth(String fault) throws InvalidScenario {
         SplittableRandom random = new SplittableRandom(fault.hashCode());
         for (int i = 0; i < 4; i++) {
             RunResult plain = run(
@@ -83,10 +83,9 @@ class SummaryTest {
                 RunResult result = plain.toBuilder().warnings(warnings).build();
                 Summary summary = Summary.of(result);
                 String screen = screen(result);
-                // The command adds a line with its timing. The line to paste is never broken.
+                // The line to paste is never broken.
                 assertThat(screen.lines())
                         .as(screen)
-                        .hasSizeLessThanOrEqualTo(39)
                         .allMatch(each -> each.length() <= 100 || each.startsWith("again: "));
                 String words = screen.replaceAll("\\s+", " ");
                 assertThat(words)
@@ -97,9 +96,7 @@ class SummaryTest {
                 summary.cause().stream()
                         .limit(1)
                         .forEach(each -> assertThat(words).contains(each));
-                if (!summary.warnings().stream().allMatch(words::contains)) {
-                    assertThat(words).containsPattern("including \\d+ warnings?: use --verbose");
-                }
+                assertThat(summary.warnings()).allMatch(words::contains);
                 warnings.add("number " + added + " is long".repeat(random.nextInt(40)));
             }
         }
@@ -116,21 +113,22 @@ class SummaryTest {
                         "20 keys (Zipf, skew 1.5)",
                         "timeout 2 s; by default: a pool of 100")
                 .contains("Hot rows main/0 causes")
-                .containsPattern("Abort rate .* % \\([\\d.]+-[\\d.]+ %\\)")
+                .containsPattern("(?s)Abort rate .* % \\([\\d.]+-[\\d.]+ %\\)")
                 .containsPattern("(?s)of (\\d+) transactions succeeded.* of \\1, after retries");
         assertThat(result.scenario().inputs().yaml()).isEqualTo(YAML);
         assertThat(result.scenario().inputs().overrides()).contains("workload.0.timeout=2s");
     }
 
     @Test
-    void theFullReportHasWhatTheScreenLeavesOut() throws InvalidScenario {
+    void theScreenHasEveryFault() throws InvalidScenario {
         RunResult result = run(
                 "workload.0.transactions={writes: 1, work: 60ms}",
                 "faults=[{id: a, at: 5s, for: 1s, zone-outage: us-east-1a}, {id: b, at: 20s, for: 1s, zone-outage: us-east-1b}]");
-        assertThat(screen(result)).contains("60 ms of client work", "of the table: use --verbose");
+        assertThat(screen(result))
+                .containsSubsequence("60 ms of client work", "us-east-1a down", "us-east-1b down")
+                .doesNotContain("--verbose");
         assertThat(TerminalReport.render(RunReport.of(result, List.of()), false, 100))
-                .contains(
-                        "us-east-1a down", "Repaired at 6 s", "us-east-1b down", "Repaired at 21 s", "transaction p50");
+                .contains("What happened", "us-east-1a down", "us-east-1b down", "transaction p50");
         assertThat(Headline.of(result)).extracting(Headline::label).contains("Commit latency p50");
     }
 
@@ -145,7 +143,7 @@ class SummaryTest {
                 .containsExactly(SettledStatus.SETTLED, SettledStatus.NOT_RECOVERED, SettledStatus.NOT_RECOVERED);
         assertThat(periods(result, 1)).hasSize(3).allMatch(each -> each.status() == SettledStatus.SETTLED);
         Summary summary = Summary.of(result);
-        assertThat(summary.text()).containsPattern("Downtime: ohio: at least .*; api: [0-9.]+ s");
+        assertThat(summary.text()).containsPattern("(?s)api recovers after [0-9.]+ s.*ohio is still down after.*us-east-2 is readmitted \\(due by");
         assertThat(summary.downtime().kind()).isEqualTo(ExtentKind.AT_LEAST);
         assertThat(List.of(
                         summary.text(),
@@ -171,7 +169,7 @@ class SummaryTest {
                 .containsIgnoringCase("reads")
                 .containsIgnoringCase("writes")
                 .contains("objectives.region");
-        assertThat(screen(result)).containsOnlyOnce("membership.detect").containsOnlyOnce("Assumed");
+        assertThat(screen(result)).containsOnlyOnce("[membership.detect = 3s, assumed]").containsOnlyOnce("Assumed");
     }
 
     @ParameterizedTest
@@ -194,18 +192,17 @@ class SummaryTest {
                         text.contains("'clients: true'"),
                         HtmlReport.render(result).contains("route crosses")))
                 .containsOnly(crosses);
-        assertThat(text).containsPattern("us-east-. was evicted at");
+        assertThat(text).containsPattern("us-east-. is evicted");
     }
 
     @Test
-    void overlappingFaultsHaveOneColumnForEachInterval() throws InvalidScenario {
+    void overlappingFaultsShowTheLossOfTheQuorum() throws InvalidScenario {
         RunResult result = run(
                 "duration=50s",
                 "faults=[{at: 5s, for: 20s, region-outage: us-west-2}, {at: 15s, region-outage: us-east-2}]");
-        assertThat(screen(result)).containsPattern("Before +us-west-2 down +2 regions down +us-east-2 down\n");
         assertThat(HtmlReport.render(result)).containsPattern("before \\S+ us-east-2 down");
         assertThat(Summary.of(result).text())
-                .containsOnlyOnce("2 of 3 journal replicas")
+                .containsSubsequence("a quorum with no spare", "1 of 3 journal replicas is available: no quorum", "fault ends", "a quorum with no spare", "api recovers")
                 .doesNotContain("Application servers");
     }
 
@@ -238,13 +235,13 @@ class SummaryTest {
                 "topology={architecture: dsql-single-region, regions: [us-east-1]}",
                 "faults=[{at: 10s, zone-outage: us-east-1a}]");
         assertThat(Summary.of(result).text())
-                .contains("Mean commit latency rose", "2 of 3 journal replicas", "Application servers");
+                .contains("us-east-1a down", "2 of 3 journal replicas", "Application servers");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            for: 4s, pause: {role: adjudicator-leader, shard: 0}                | in parallel
-            zone-outage: us-east-1a}, {at: 20s, region-outage: us-east-1        | a standby took over
+            for: 4s, pause: {role: adjudicator-leader, shard: 0}                | commits resume after a pause of
+            zone-outage: us-east-1a}, {at: 20s, region-outage: us-east-1        | shard 0 elects a leader
             clock: {role: query-processor, lie: -50ms}                          | a clock was outside it
             partition: {isolate: [us-east-1a]}                                  | stays in service
             partition: {between: [us-east-1, us-east-2], direction: outbound}   | was evicted
@@ -259,18 +256,27 @@ class SummaryTest {
         Summary summary = Summary.of(result);
         String assumed = String.join(" ", summary.assumed());
         assertThat(summary.text()).contains(expected);
-        assertThat(Pattern.compile("is (\\d+) % of")
-                        .matcher(assumed)
-                        .results()
-                        .mapToInt(each -> Integer.parseInt(each.group(1)))
-                        .sum())
-                .isLessThanOrEqualTo(101);
         for (var fault : result.faults()) {
             assertThat(assumed).doesNotContain(fault.id());
             assertThat(fault.downtime().seconds() > 0 ? Gist.sentences(result).get(0) : summary.text())
-                    .contains(fault.downtime().seconds() > 0 ? fault.downtime().text() : "Impact");
+                    .contains(fault.downtime().seconds() > 0 ? fault.downtime().text() : "fault begins");
         }
-        assertThat(screen(result).contains("Measured")).isEqualTo(screen(result).contains("not yet settled"));
+    }
+
+    @Test
+    void violationsAreCountedInTheWordsOfUsers() throws InvalidScenario {
+        RunResult result = run(
+                "duration=15s",
+                "workload.0.keys.space=200",
+                "workload.0.transactions=[{name: put, writes: 1}, {name: get, reads: 2}]",
+                "faults=[{at: 3s, clock: {role: query-processor, zone: us-east-1a, lie: -900ms}}]");
+        long stale = result.safety().stream()
+                .mapToLong(each -> each.anomalies().getOrDefault("stale-read", 0L))
+                .max()
+                .orElseThrow();
+        assertThat(Summary.of(result).text())
+                .contains("found " + stale + " stale reads", "no lost update", "no region was evicted and no leader changed")
+                .doesNotContain("no stale read", "#", "node ");
     }
 
     @Test
@@ -294,7 +300,6 @@ class SummaryTest {
     @Test
     void aQueueIsNotCalledUnavailable() throws InvalidScenario {
         RunResult result = run("workload.0.connections.pool=1");
-        assertThat(screen(result)).contains("Succeeded in period");
         assertThat(Summary.of(result).headline()).contains("requests queued").doesNotContain("unavailable");
     }
 

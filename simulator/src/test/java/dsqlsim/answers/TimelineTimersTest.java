@@ -1,0 +1,162 @@
+package dsqlsim.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.ledger.Kind;
+import dsqlsim.ledger.Ledger;
+import dsqlsim.report.OpenQuestions.PendingChange;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.RunResult.SystemEvent;
+import dsqlsim.report.internal.RecoverySteps;
+import dsqlsim.report.internal.RecoverySteps.AwaitedTimer;
+import dsqlsim.report.internal.Summary;
+import dsqlsim.report.internal.TimelineLine;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.testing.Campaign;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Setting each timer of the timeline to its printed value keeps the fingerprint. Doubling one, with its partner, delays its event or
+ * prevents it. A longer timer also changes other things by chance, so the second part must hold in nine systems of ten.
+ */
+@Tag("slow")
+class TimelineTimersTest implements AnswerProperty {
+    private static final Pattern AMOUNT = Pattern.compile("(?<![\\w.])\\d+(\\.\\d+)?(?![\\d%])|(?<=^x|\\.\\.)\\d+(\\.\\d+)?");
+    private static final List<Kind> RATES = List.of(Kind.FACTOR, Kind.RATE, Kind.SIZE);
+
+    private final List<String> misses = new ArrayList<>();
+    private int systemsWithTimers;
+    private int doubledTimers;
+
+    @Test
+    @Tag("campaign")
+    void holds() throws Exception {
+        AnswerProperty values = system -> firstMiss(system).ifPresent(each -> misses.add(system.seed + ": " + each));
+        values.checkAll(UserSystem.sequence(Campaign.size(4, 200, 2000)));
+        System.out.println(misses.size() + " misses in " + systemsWithTimers + " systems with timers, and " + doubledTimers
+                + " doubled timers\n" + String.join("\n", misses));
+        assertThat(systemsWithTimers).isPositive();
+        assertThat(misses).hasSizeLessThanOrEqualTo(systemsWithTimers / 10);
+    }
+
+    @Override
+    public void check(UserSystem system) throws InvalidScenario {
+        assertThat(firstMiss(system)).isEmpty();
+    }
+
+    /** Checks the printed values, and returns the first timer that does not delay its event. */
+    private Optional<String> firstMiss(UserSystem system) throws InvalidScenario {
+        String text = system.withFault();
+        RunResult result = new LoggedRun(text).result;
+        List<TimelineLine> lines = Summary.of(result).timeline();
+        List<String> printed = new ArrayList<>();
+        for (TimelineLine line : lines) {
+            for (AwaitedTimer timer : timers(result, line)) {
+                assertThat(line.text()).contains(timer.setting() + " = " + timer.value());
+                printed.add(timer.setting() + "=" + timer.value());
+            }
+        }
+        if (printed.isEmpty()) {
+            return Optional.empty();
+        }
+        systemsWithTimers++;
+        assertThat(new LoggedRun(text, printed.toArray(String[]::new)).result.run().fingerprint())
+                .as("the fingerprint with %s", printed)
+                .isEqualTo(result.run().fingerprint());
+        for (TimelineLine line : lines) {
+            for (AwaitedTimer timer : timers(result, line)) {
+                List<String> longer = lengthened(result, timer);
+                if (isValid(text, longer)) {
+                    doubledTimers++;
+                    ToDoubleFunction<RunResult> time = timeOf(result, line, timer.setting());
+                    double later = time.applyAsDouble(new LoggedRun(text, longer.toArray(String[]::new)).result);
+                    if (later <= time.applyAsDouble(result)) {
+                        return Optional.of(system.architecture + " " + longer + " moves '" + line.text() + "' from "
+                                + time.applyAsDouble(result) + " s to " + later + " s");
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<AwaitedTimer> timers(RunResult result, TimelineLine line) {
+        return line.timers().stream()
+                .map(each -> RecoverySteps.of(result).timer(each).orElseThrow())
+                .filter(each -> each.value() != null)
+                .toList();
+    }
+
+    private static List<String> lengthened(RunResult result, AwaitedTimer timer) {
+        List<String> overrides = new ArrayList<>(List.of(lengthened(timer.setting(), timer.value())));
+        result.assumptions().stream()
+                .filter(each -> each.id().equals(timer.coupled()))
+                .forEach(each -> overrides.add(lengthened(each.id(), each.value())));
+        return overrides;
+    }
+
+    private static String lengthened(String setting, String value) {
+        boolean rate = Ledger.find(setting).filter(each -> RATES.contains(each.kind())).isPresent();
+        BigDecimal factor = new BigDecimal(rate ? "0.5" : "2");
+        return setting + "="
+                + AMOUNT.matcher(value).replaceAll(each -> new BigDecimal(each.group()).multiply(factor).toPlainString());
+    }
+
+    /** A doubled timer can exceed its limit, or break a rule between settings. */
+    private static boolean isValid(String text, List<String> overrides) {
+        try {
+            ScenarioReader.read("generated.yaml", text, overrides);
+            return true;
+        } catch (InvalidScenario e) {
+            return false;
+        }
+    }
+
+    /** Returns the function that finds the time of a line's event in a run. The time is infinite if the event does not happen. */
+    private static ToDoubleFunction<RunResult> timeOf(RunResult result, TimelineLine line, String setting) {
+        if (line.events() > 0) {
+            SystemEvent event = result.events().stream()
+                    .filter(each -> each.timers().contains(setting))
+                    .findFirst()
+                    .orElseThrow();
+            int index = alike(result, event).toList().indexOf(event);
+            return run -> alike(run, event).skip(index).mapToDouble(SystemEvent::at).findFirst().orElse(Double.POSITIVE_INFINITY);
+        }
+        if (line.text().startsWith("pending")) {
+            return run -> pending(run)
+                    .filter(each -> setting.equals(each.setting()) && each.due() != null)
+                    .mapToDouble(PendingChange::due)
+                    .findFirst()
+                    .orElse(Double.POSITIVE_INFINITY);
+        }
+        String start = line.text().replaceFirst(" after .*", "");
+        return run -> Summary.of(run).timeline().stream()
+                .filter(each -> each.text().startsWith(start))
+                .mapToDouble(TimelineLine::at)
+                .findFirst()
+                .orElse(Double.POSITIVE_INFINITY);
+    }
+
+    private static Stream<PendingChange> pending(RunResult run) {
+        return Stream.concat(
+                RecoverySteps.of(run).pending().stream(),
+                run.faults().stream().flatMap(each -> each.findings().questions().pending().stream()));
+    }
+
+    private static Stream<SystemEvent> alike(RunResult run, SystemEvent event) {
+        return run.events().stream()
+                .filter(each -> each.type().equals(event.type())
+                        && Objects.equals(each.subject(), event.subject())
+                        && Objects.equals(each.shard(), event.shard()));
+    }
+}
