@@ -27,7 +27,7 @@ class TextReportsTest {
     }
 
     @Test
-    void terminalIsOneScreenOfPlainAscii() {
+    void terminalIsPlainAscii() {
         String screen = TerminalReport.render(RunReport.brief(Sample.regionIsolation(), List.of()), false, 100);
         assertThat(screen).contains("What happened", "Longest phase").doesNotContain("RTO breakdown");
         assertThat(screen.lines()).allMatch(line -> line.length() <= 100);

@@ -32,6 +32,10 @@ class FailoverPageTest {
                 .split("</figure>", -1));
     }
 
+    private static String timeline(String page) {
+        return page.substring(page.indexOf("id=\"happened\""), page.indexOf("id=\"states\""));
+    }
+
     @Test
     @Tag("slow")
     void aRegionLossIsToldInThreeScenesWithoutNoise() {
@@ -44,8 +48,8 @@ class FailoverPageTest {
                 .contains("node down\" data-of=\"journal in us-east-2\"")
                 .doesNotContain("evicted");
         assertThat(scenes.get(2)).contains("us-east-2 down", "place evicted");
-        assertThat(scenes.get(3))
-                .containsSubsequence("detects", "evicts", "elects", "recover", "waits for the witness");
+        assertThat(scenes.get(3)).contains("waits for the witness");
+        assertThat(timeline(page)).containsSubsequence("is evicted", "membership.detect", "elect", "recovers");
         assertThat(page).doesNotContain(">Contention<", "Hottest rows", "loses to", "largest share");
         assertThat(page.split("<section ", -1)).hasSize(1 + 9);
         for (String anchor : List.of(
@@ -71,13 +75,15 @@ class FailoverPageTest {
     @Tag("slow")
     void aRepairIsToldUpToTheReadmission() {
         String fault = "for: 20s, partition: {isolate: [us-east-2]}";
-        List<String> whole = scenes(page(100, DSQL, "arrivals: 10/s", fault));
+        String page = page(100, DSQL, "arrivals: 10/s", fault);
+        List<String> whole = scenes(page);
         assertThat(whole.get(1)).contains("us-east-2 cut off", "link cut", "place evicted");
         assertThat(whole.get(2)).contains("After the repair").doesNotContain("link cut", "place evicted");
-        assertThat(whole.get(3))
-                .containsSubsequence("evicts", "recover", "The fault ends", "has caught up", "is readmitted")
-                .doesNotContain("The run ends");
-        assertThat(scenes(page(35, DSQL, "arrivals: 10/s", fault)).get(3)).contains("The run ends before");
+        assertThat(timeline(page))
+                .containsSubsequence("is evicted", "recovers", "fault ends", "is readmitted")
+                .doesNotContain("pending");
+        assertThat(timeline(page(35, DSQL, "arrivals: 10/s", fault)))
+                .contains("pending when the run ends: us-east-2 is readmitted (due by");
     }
 
     @Test
@@ -104,7 +110,7 @@ class FailoverPageTest {
         String page = HtmlReport.render(
                 Dsqlsim.scenario("lossy-peer").set("duration", "28s").run().result());
         assertThat(scenes(page).get(1)).contains("link lossy\" data-of=\"us-east-1 and us-east-2");
-        assertThat(scenes(page).get(3)).containsSubsequence("evicts", "elects a leader in <span>us-east-1");
+        assertThat(timeline(page)).containsSubsequence("is evicted", "elects a leader in us-east-1");
     }
 
     @Test
