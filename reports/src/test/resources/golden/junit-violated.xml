@@ -10,16 +10,42 @@
 </properties>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.expectations" name="rpo == 0s" time="0"><failure message="measured 412 ms">measured 412 ms
 line 38
-Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. Outside the outage, p95 latency of writes in us-east-1 rose from 85 ms to 900 ms. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. Acknowledged commits are missing.
-Safety: durability: transaction ohio-orders/17/204 was acknowledged at 60.2 s and is in no surviving journal
+Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. The safety checks found 3 'durability' violations.
+At 63.404 s: region evicted us-east-2
+At 63.668 s: 2 shards elect leaders
+At 101.25 s: the load in us-east-1 recovers after 41.3 s of downtime
+At 210.9 s: region readmitted us-east-2
+At 211.612 s: 2 shards elect leaders
+At 300 s: the run ends; no region was evicted
+Requests from 20 s to 300 s
+Workload         Requests  Failed  Abort rate (95 % CI)
+virginia-orders    84,000   1,258  0.49 % (0.44-0.55 %)
+ohio-orders        84,000   4,275  0.48 % (0.43-0.54 %)
+Latency of commits, and of whole transactions that succeeded
+Workload         Commit mean  Commit p99  Transaction mean  Transaction p99
+virginia-orders      16.4 ms     44.1 ms           26.2 ms          70.5 ms
+ohio-orders          16.4 ms     44.1 ms           26.2 ms          70.5 ms
 Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 warning: &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`
 Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.expectations" name="abort-rate &lt; 2% during &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`" time="0"><failure message="unknown: no samples">unknown: no samples
 line 41
-Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. Outside the outage, p95 latency of writes in us-east-1 rose from 85 ms to 900 ms. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. Acknowledged commits are missing.
-Safety: durability: transaction ohio-orders/17/204 was acknowledged at 60.2 s and is in no surviving journal
+Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. The safety checks found 3 'durability' violations.
+At 63.404 s: region evicted us-east-2
+At 63.668 s: 2 shards elect leaders
+At 101.25 s: the load in us-east-1 recovers after 41.3 s of downtime
+At 210.9 s: region readmitted us-east-2
+At 211.612 s: 2 shards elect leaders
+At 300 s: the run ends; no region was evicted
+Requests from 20 s to 300 s
+Workload         Requests  Failed  Abort rate (95 % CI)
+virginia-orders    84,000   1,258  0.49 % (0.44-0.55 %)
+ohio-orders        84,000   4,275  0.48 % (0.43-0.54 %)
+Latency of commits, and of whole transactions that succeeded
+Workload         Commit mean  Commit p99  Transaction mean  Transaction p99
+virginia-orders      16.4 ms     44.1 ms           26.2 ms          70.5 ms
+ohio-orders          16.4 ms     44.1 ms           26.2 ms          70.5 ms
 Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 warning: &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`
 Reproduce: dsqlsim run region-isolation --seed 1</failure>
@@ -27,15 +53,41 @@ Reproduce: dsqlsim run region-isolation --seed 1</failure>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.expectations" name="safety(durability) == violated" time="0"><system-out>measured violated</system-out>
 </testcase>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.objectives" name="RTO of cut &lt;b&gt;off&lt;/b&gt; at most 30 s (region)" time="0"><failure message="3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes had not recovered when the run ended, reads had not recovered when the run ended.">3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes had not recovered when the run ended, reads had not recovered when the run ended.
-Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. Outside the outage, p95 latency of writes in us-east-1 rose from 85 ms to 900 ms. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. Acknowledged commits are missing.
-Safety: durability: transaction ohio-orders/17/204 was acknowledged at 60.2 s and is in no surviving journal
+Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. The safety checks found 3 'durability' violations.
+At 63.404 s: region evicted us-east-2
+At 63.668 s: 2 shards elect leaders
+At 101.25 s: the load in us-east-1 recovers after 41.3 s of downtime
+At 210.9 s: region readmitted us-east-2
+At 211.612 s: 2 shards elect leaders
+At 300 s: the run ends; no region was evicted
+Requests from 20 s to 300 s
+Workload         Requests  Failed  Abort rate (95 % CI)
+virginia-orders    84,000   1,258  0.49 % (0.44-0.55 %)
+ohio-orders        84,000   4,275  0.48 % (0.43-0.54 %)
+Latency of commits, and of whole transactions that succeeded
+Workload         Commit mean  Commit p99  Transaction mean  Transaction p99
+virginia-orders      16.4 ms     44.1 ms           26.2 ms          70.5 ms
+ohio-orders          16.4 ms     44.1 ms           26.2 ms          70.5 ms
 Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 warning: &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`
 Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.objectives" name="RPO of cut &lt;b&gt;off&lt;/b&gt; at most 0 s (region)" time="0"><failure message="3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes had not recovered when the run ended, reads had not recovered when the run ended.">3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes had not recovered when the run ended, reads had not recovered when the run ended.
-Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. Outside the outage, p95 latency of writes in us-east-1 rose from 85 ms to 900 ms. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. Acknowledged commits are missing.
-Safety: durability: transaction ohio-orders/17/204 was acknowledged at 60.2 s and is in no surviving journal
+Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. The safety checks found 3 'durability' violations.
+At 63.404 s: region evicted us-east-2
+At 63.668 s: 2 shards elect leaders
+At 101.25 s: the load in us-east-1 recovers after 41.3 s of downtime
+At 210.9 s: region readmitted us-east-2
+At 211.612 s: 2 shards elect leaders
+At 300 s: the run ends; no region was evicted
+Requests from 20 s to 300 s
+Workload         Requests  Failed  Abort rate (95 % CI)
+virginia-orders    84,000   1,258  0.49 % (0.44-0.55 %)
+ohio-orders        84,000   4,275  0.48 % (0.43-0.54 %)
+Latency of commits, and of whole transactions that succeeded
+Workload         Commit mean  Commit p99  Transaction mean  Transaction p99
+virginia-orders      16.4 ms     44.1 ms           26.2 ms          70.5 ms
+ohio-orders          16.4 ms     44.1 ms           26.2 ms          70.5 ms
 Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 warning: &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`
 Reproduce: dsqlsim run region-isolation --seed 1</failure>
@@ -43,8 +95,21 @@ Reproduce: dsqlsim run region-isolation --seed 1</failure>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.safety" name="durability" time="0"><failure message="167,980 examined, found {lost-commit=3}">167,980 examined, found {lost-commit=3}
 transaction ohio-orders/17/204 was acknowledged at 60.2 s and is in no surviving journal
 &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`
-Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. Outside the outage, p95 latency of writes in us-east-1 rose from 85 ms to 900 ms. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. Acknowledged commits are missing.
-Safety: durability: transaction ohio-orders/17/204 was acknowledged at 60.2 s and is in no surviving journal
+Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. The safety checks found 3 'durability' violations.
+At 63.404 s: region evicted us-east-2
+At 63.668 s: 2 shards elect leaders
+At 101.25 s: the load in us-east-1 recovers after 41.3 s of downtime
+At 210.9 s: region readmitted us-east-2
+At 211.612 s: 2 shards elect leaders
+At 300 s: the run ends; no region was evicted
+Requests from 20 s to 300 s
+Workload         Requests  Failed  Abort rate (95 % CI)
+virginia-orders    84,000   1,258  0.49 % (0.44-0.55 %)
+ohio-orders        84,000   4,275  0.48 % (0.43-0.54 %)
+Latency of commits, and of whole transactions that succeeded
+Workload         Commit mean  Commit p99  Transaction mean  Transaction p99
+virginia-orders      16.4 ms     44.1 ms           26.2 ms          70.5 ms
+ohio-orders          16.4 ms     44.1 ms           26.2 ms          70.5 ms
 Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 warning: &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`
 Reproduce: dsqlsim run region-isolation --seed 1</failure>
