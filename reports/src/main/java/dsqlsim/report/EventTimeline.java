@@ -85,8 +85,9 @@ final class EventTimeline {
             } else if (event.fault() != null) {
                 fault(event).ifPresent(entries::add);
             } else {
-                entries.add(new TimelineEntry(
-                        event.at(), event.type(), EventPhrases.of(event), Tone.PLAIN, event.timers(), 1));
+                // Each order of an operator is an input of the scenario, so only equal ones are folded.
+                String kind = event.type() + (event.type().equals(EventTypes.OPERATOR_DECIDED) ? event.subject() : "");
+                entries.add(new TimelineEntry(event.at(), kind, EventPhrases.of(event), Tone.PLAIN, event.timers(), 1));
             }
         }
         addElections(entries, elections);
@@ -158,12 +159,13 @@ final class EventTimeline {
     }
 
     private List<TimelineLine> lines(List<TimelineEntry> entries) {
-        List<TimelineEntry> same = folded(bursts(entries), TimelineEntry::text, SAME_MAX, 0);
+        List<List<TimelineEntry>> same = folded(bursts(entries).stream().map(List::of).toList(), TimelineEntry::text, SAME_MAX, 0);
         List<TimelineLine> lines = new ArrayList<>();
         Set<String> named = new LinkedHashSet<>();
         int next = 0;
         Double origin = null;
-        for (TimelineEntry each : folded(same, TimelineEntry::kind, SIMILAR_MAX, SIMILAR_MAX - 1)) {
+        for (List<TimelineEntry> like : folded(same, TimelineEntry::kind, SIMILAR_MAX, SIMILAR_MAX - 1)) {
+            TimelineEntry each = joined(like, count(like));
             for (; next < entries.size() && entries.get(next).at() <= each.at(); next++) {
                 origin = entries.get(next).tone() == Tone.BAD
                         ? (Double) entries.get(next).at()
@@ -220,30 +222,30 @@ final class EventTimeline {
         return all;
     }
 
-    /** In each group of more than {@code most} entries, one entry replaces all but the first {@code kept}. */
-    private static List<TimelineEntry> folded(
-            List<TimelineEntry> entries, Function<TimelineEntry, String> key, int most, int kept) {
-        Map<String, List<TimelineEntry>> groups = new LinkedHashMap<>();
-        entries.forEach(each -> groups.computeIfAbsent(key.apply(each), any -> new ArrayList<>())
-                .add(each));
+    /** Folds lines, each of which is a list of entries. Of more than {@code most} with one key, one replaces all but the first {@code kept}. */
+    private static List<List<TimelineEntry>> folded(
+            List<List<TimelineEntry>> lines, Function<TimelineEntry, String> key, int most, int kept) {
+        Map<String, List<List<TimelineEntry>>> groups = new HashMap<>(); // Looked up, never iterated.
+        lines.forEach(each -> groups.computeIfAbsent(key.apply(each.get(0)), any -> new ArrayList<>()).add(each));
         Map<String, Integer> seen = new HashMap<>(); // Looked up, never iterated.
-        List<TimelineEntry> all = new ArrayList<>();
-        for (TimelineEntry each : entries) {
-            List<TimelineEntry> group = groups.get(key.apply(each));
-            int index = seen.merge(key.apply(each), 1, Integer::sum) - 1;
+        List<List<TimelineEntry>> all = new ArrayList<>();
+        for (List<TimelineEntry> line : lines) {
+            List<List<TimelineEntry>> group = groups.get(key.apply(line.get(0)));
+            int index = seen.merge(key.apply(line.get(0)), 1, Integer::sum) - 1;
             if (group.size() <= most || index < kept) {
-                all.add(each);
+                all.add(line);
             } else if (index == kept) {
-                List<TimelineEntry> rest = group.subList(kept, group.size());
-                String count = kept == 0
-                        ? ", " + Figures.count(rest.size()) + " times"
-                        : "; " + Figures.count(rest.size() - 1) + " more like it";
-                all.add(joined(
-                        rest,
-                        count + " until " + clock(rest.get(rest.size() - 1).at())));
+                all.add(group.stream().skip(kept).flatMap(List::stream).toList());
             }
         }
         return all;
+    }
+
+    /** Returns the words that count the entries of a line; empty for a single one. */
+    private static String count(List<TimelineEntry> like) {
+        boolean same = like.stream().allMatch(each -> each.text().equals(like.get(0).text()));
+        String count = same ? ", " + Figures.count(like.size()) + " times" : "; " + Figures.count(like.size() - 1) + " more like it";
+        return like.size() == 1 ? "" : count + " until " + clock(like.stream().mapToDouble(TimelineEntry::at).max().orElseThrow());
     }
 
     private static TimelineEntry joined(List<TimelineEntry> like, String suffix) {

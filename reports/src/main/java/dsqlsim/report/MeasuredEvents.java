@@ -35,8 +35,7 @@ final class MeasuredEvents {
             RecoveryPhase.CATCH_UP,
             RecoveryPhase.SATURATION,
             RecoveryPhase.CONTENTION,
-            RecoveryPhase.SLOW,
-            RecoveryPhase.UNEXPLAINED);
+            RecoveryPhase.SLOW);
 
     /** A phase is long from this share of its outage. */
     private static final double SHARE_MIN = 0.1;

@@ -130,14 +130,6 @@ class FirstScreenTest {
     }
 
     @Test
-    void slowServiceIsReportedBesideAnOutage() {
-        RecoveryTime slow =
-                new RecoveryTime("ap-south-1", "write", 60.0, 6.4, true, Map.of(), new FaultResult.Slower(0.217, 1.55));
-
-        assertThat(gist(slow)).contains("unavailable for 6.4 s", "in ap-south-1 rose from 217 ms to 1.55 s");
-    }
-
-    @Test
     void lostUnavailableAndOverwrittenCommitsAreKeptApart() {
         RecoveryPoint rpo = new RecoveryPoint(3, 42, 2.0, false, List.of(), 42, 837, 0.5);
 

@@ -6,6 +6,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.Story;
 import dsqlsim.report.internal.Summary;
 import dsqlsim.run.Reproduction;
 import java.util.ArrayList;
@@ -189,6 +190,8 @@ public final class RunOutcome extends Outcome {
         summary.reasons().stream()
                 .filter(each -> !summary.text().contains(each))
                 .forEach(lines::add);
+        Story.violations(run.result)
+                .forEach(check -> check.evidence().stream().limit(1).forEach(each -> lines.add(check.check() + ": " + each)));
         return new AssertionError(String.join("\n", lines).strip() + "\n" + text + "\nagain: " + run.command.get());
     }
 }

@@ -40,7 +40,7 @@ import java.util.Set;
 
 /** Completes the events of a finished run with the settings that they waited for, and lists the steps that were still pending. */
 final class EventTimers {
-    /** A timer causes its event within one message between regions. */
+    /** A timer that an outage waited for can cause its event by a message between regions. Any other must expire with its event. */
     private static final long MESSAGE_NANOS = 250_000_000L;
 
     /** A vote or an election can follow a logged wait by this long. */
@@ -141,10 +141,10 @@ final class EventTimers {
             } else if (EventPhrases.isShown(event)) {
                 for (; next < due.size() && due.get(next).dueNanos() <= at; next++) {
                     StartedTimer timer = due.get(next);
-                    boolean chained = CHAINED.contains(event.type())
-                            && ofOutages.contains(timer.setting().id());
-                    if (at - timer.dueNanos() <= Math.max(MESSAGE_NANOS, chained ? timer.nanos() : 0)
-                            && matters(timer.nanos(), at)) {
+                    long gapMax = !ofOutages.contains(timer.setting().id())
+                            ? 0
+                            : Math.max(MESSAGE_NANOS, CHAINED.contains(event.type()) ? timer.nanos() : 0);
+                    if (at - timer.dueNanos() <= gapMax && matters(timer.nanos(), at)) {
                         started(timer, event);
                     }
                 }

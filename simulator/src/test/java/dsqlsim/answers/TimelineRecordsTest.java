@@ -73,9 +73,11 @@ class TimelineRecordsTest implements AnswerProperty {
         }
         for (TimelineLine line : lines) {
             Matcher fold = FOLD.matcher(line.text());
-            // The injections of a fault are never joined, so their folds count exactly.
-            if (fold.find() && line.text().startsWith("fault ") && !line.text().contains("more like it")) {
-                assertThat(Integer.parseInt(fold.group(1))).as(screen).isEqualTo(line.events());
+            // The injections of a fault form no bursts, so their folds count exactly.
+            if (fold.find() && line.text().startsWith("fault ")) {
+                assertThat(fold.group(1) == null ? 1 + Integer.parseInt(fold.group(2)) : Integer.parseInt(fold.group(1)))
+                        .as(screen)
+                        .isEqualTo(line.events());
             }
         }
 

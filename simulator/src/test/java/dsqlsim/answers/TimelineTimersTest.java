@@ -42,7 +42,7 @@ class TimelineTimersTest implements AnswerProperty {
     @Tag("campaign")
     void holds() throws Exception {
         AnswerProperty values = system -> firstMiss(system).ifPresent(each -> misses.add(system.seed + ": " + each));
-        values.checkAll(UserSystem.sequence(Campaign.size(4, 200, 2000)));
+        values.checkAll(UserSystem.sequence(Campaign.size(6, 200, 2000)));
         System.out.println(misses.size() + " misses in " + systemsWithTimers + " systems with timers, and " + doubledTimers
                 + " doubled timers\n" + String.join("\n", misses));
         assertThat(systemsWithTimers).isPositive();

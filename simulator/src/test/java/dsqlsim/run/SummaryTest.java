@@ -244,7 +244,7 @@ class SummaryTest {
             zone-outage: us-east-1a}, {at: 20s, region-outage: us-east-1        | shard 0 elects a leader
             clock: {role: query-processor, lie: -50ms}                          | a clock was outside it
             partition: {isolate: [us-east-1a]}                                  | stays in service
-            partition: {between: [us-east-1, us-east-2], direction: outbound}   | was evicted
+            partition: {between: [us-east-1, us-east-2], direction: outbound}   | is evicted
             """)
     void itsStatementsAgree(String faults, String expected) throws InvalidScenario {
         RunResult result = run(

@@ -81,8 +81,8 @@ public final class EventPhrases {
             Map.entry(EventTypes.TABLE_LOCK_RELEASED, "a schema change releases the lock on {subject}"),
             Map.entry(EventTypes.ALARM_RAISED, "the alarm '{subject}' is raised"),
             Map.entry(EventTypes.ALARM_WITHOUT_DATA, "the alarm '{subject}' has no data{: detail}"),
-            Map.entry(EventTypes.OPERATOR_DECIDED, "an operator orders the {subject}"),
-            Map.entry(EventTypes.OPERATION_REFUSED, "the {subject} is rejected{: detail}"),
+            Map.entry(EventTypes.OPERATOR_DECIDED, "an operator orders: {subject}"),
+            Map.entry(EventTypes.OPERATION_REFUSED, "'{subject}' is rejected{: detail}"),
             Map.entry(EventTypes.CLUSTER_STATE, "the cluster {subject} becomes {detail}"),
             Map.entry(EventTypes.CACHE_FAILED_OVER, "the cache fails over to {subject}"),
             Map.entry(EventTypes.CACHE_PROMOTED, "the cache in {subject} is promoted"));
