@@ -11,12 +11,11 @@
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.expectations" name="rpo == 0s" time="0"><failure message="measured 412 ms">measured 412 ms
 line 38
 Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. The safety checks found 3 'durability' violations.
-At 63.404 s: region evicted us-east-2
+At 63.404 s: us-east-2 is evicted
 At 63.668 s: 2 shards elect leaders
 At 101.25 s: the load in us-east-1 recovers after 41.3 s of downtime
-At 210.9 s: region readmitted us-east-2
+At 210.9 s: us-east-2 is readmitted
 At 211.612 s: 2 shards elect leaders
-At 300 s: the run ends; no region was evicted
 Requests from 20 s to 300 s
 Workload         Requests  Failed  Abort rate (95 % CI)
 virginia-orders    84,000   1,258  0.49 % (0.44-0.55 %)
@@ -32,12 +31,11 @@ Reproduce: dsqlsim run region-isolation --seed 1</failure>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.expectations" name="abort-rate &lt; 2% during &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`" time="0"><failure message="unknown: no samples">unknown: no samples
 line 41
 Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. The safety checks found 3 'durability' violations.
-At 63.404 s: region evicted us-east-2
+At 63.404 s: us-east-2 is evicted
 At 63.668 s: 2 shards elect leaders
 At 101.25 s: the load in us-east-1 recovers after 41.3 s of downtime
-At 210.9 s: region readmitted us-east-2
+At 210.9 s: us-east-2 is readmitted
 At 211.612 s: 2 shards elect leaders
-At 300 s: the run ends; no region was evicted
 Requests from 20 s to 300 s
 Workload         Requests  Failed  Abort rate (95 % CI)
 virginia-orders    84,000   1,258  0.49 % (0.44-0.55 %)
@@ -54,12 +52,11 @@ Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.objectives" name="RTO of cut &lt;b&gt;off&lt;/b&gt; at most 30 s (region)" time="0"><failure message="3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes had not recovered when the run ended, reads had not recovered when the run ended.">3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes had not recovered when the run ended, reads had not recovered when the run ended.
 Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. The safety checks found 3 'durability' violations.
-At 63.404 s: region evicted us-east-2
+At 63.404 s: us-east-2 is evicted
 At 63.668 s: 2 shards elect leaders
 At 101.25 s: the load in us-east-1 recovers after 41.3 s of downtime
-At 210.9 s: region readmitted us-east-2
+At 210.9 s: us-east-2 is readmitted
 At 211.612 s: 2 shards elect leaders
-At 300 s: the run ends; no region was evicted
 Requests from 20 s to 300 s
 Workload         Requests  Failed  Abort rate (95 % CI)
 virginia-orders    84,000   1,258  0.49 % (0.44-0.55 %)
@@ -74,12 +71,11 @@ Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.objectives" name="RPO of cut &lt;b&gt;off&lt;/b&gt; at most 0 s (region)" time="0"><failure message="3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes had not recovered when the run ended, reads had not recovered when the run ended.">3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes had not recovered when the run ended, reads had not recovered when the run ended.
 Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. The safety checks found 3 'durability' violations.
-At 63.404 s: region evicted us-east-2
+At 63.404 s: us-east-2 is evicted
 At 63.668 s: 2 shards elect leaders
 At 101.25 s: the load in us-east-1 recovers after 41.3 s of downtime
-At 210.9 s: region readmitted us-east-2
+At 210.9 s: us-east-2 is readmitted
 At 211.612 s: 2 shards elect leaders
-At 300 s: the run ends; no region was evicted
 Requests from 20 s to 300 s
 Workload         Requests  Failed  Abort rate (95 % CI)
 virginia-orders    84,000   1,258  0.49 % (0.44-0.55 %)
@@ -96,12 +92,11 @@ Reproduce: dsqlsim run region-isolation --seed 1</failure>
 transaction ohio-orders/17/204 was acknowledged at 60.2 s and is in no surviving journal
 &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`
 Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. The safety checks found 3 'durability' violations.
-At 63.404 s: region evicted us-east-2
+At 63.404 s: us-east-2 is evicted
 At 63.668 s: 2 shards elect leaders
 At 101.25 s: the load in us-east-1 recovers after 41.3 s of downtime
-At 210.9 s: region readmitted us-east-2
+At 210.9 s: us-east-2 is readmitted
 At 211.612 s: 2 shards elect leaders
-At 300 s: the run ends; no region was evicted
 Requests from 20 s to 300 s
 Workload         Requests  Failed  Abort rate (95 % CI)
 virginia-orders    84,000   1,258  0.49 % (0.44-0.55 %)

@@ -13,7 +13,6 @@ import dsqlsim.report.internal.TimelineLine;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -159,7 +158,8 @@ final class EventTimeline {
     }
 
     private List<TimelineLine> lines(List<TimelineEntry> entries) {
-        List<List<TimelineEntry>> same = folded(bursts(entries).stream().map(List::of).toList(), TimelineEntry::text, SAME_MAX, 0);
+        List<List<TimelineEntry>> same =
+                folded(bursts(entries).stream().map(List::of).toList(), TimelineEntry::text, SAME_MAX, 0);
         List<TimelineLine> lines = new ArrayList<>();
         Set<String> named = new LinkedHashSet<>();
         int next = 0;
@@ -226,7 +226,8 @@ final class EventTimeline {
     private static List<List<TimelineEntry>> folded(
             List<List<TimelineEntry>> lines, Function<TimelineEntry, String> key, int most, int kept) {
         Map<String, List<List<TimelineEntry>>> groups = new HashMap<>(); // Looked up, never iterated.
-        lines.forEach(each -> groups.computeIfAbsent(key.apply(each.get(0)), any -> new ArrayList<>()).add(each));
+        lines.forEach(each -> groups.computeIfAbsent(key.apply(each.get(0)), any -> new ArrayList<>())
+                .add(each));
         Map<String, Integer> seen = new HashMap<>(); // Looked up, never iterated.
         List<List<TimelineEntry>> all = new ArrayList<>();
         for (List<TimelineEntry> line : lines) {
@@ -243,9 +244,18 @@ final class EventTimeline {
 
     /** Returns the words that count the entries of a line; empty for a single one. */
     private static String count(List<TimelineEntry> like) {
-        boolean same = like.stream().allMatch(each -> each.text().equals(like.get(0).text()));
-        String count = same ? ", " + Figures.count(like.size()) + " times" : "; " + Figures.count(like.size() - 1) + " more like it";
-        return like.size() == 1 ? "" : count + " until " + clock(like.stream().mapToDouble(TimelineEntry::at).max().orElseThrow());
+        boolean same =
+                like.stream().allMatch(each -> each.text().equals(like.get(0).text()));
+        String count = same
+                ? ", " + Figures.count(like.size()) + " times"
+                : "; " + Figures.count(like.size() - 1) + " more like it";
+        return like.size() == 1
+                ? ""
+                : count + " until "
+                        + clock(like.stream()
+                                .mapToDouble(TimelineEntry::at)
+                                .max()
+                                .orElseThrow());
     }
 
     private static TimelineEntry joined(List<TimelineEntry> like, String suffix) {

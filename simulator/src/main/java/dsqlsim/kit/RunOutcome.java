@@ -5,8 +5,8 @@ import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
-import dsqlsim.report.Verdict;
 import dsqlsim.report.Story;
+import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.Summary;
 import dsqlsim.run.Reproduction;
 import java.util.ArrayList;
@@ -191,7 +191,8 @@ public final class RunOutcome extends Outcome {
                 .filter(each -> !summary.text().contains(each))
                 .forEach(lines::add);
         Story.violations(run.result)
-                .forEach(check -> check.evidence().stream().limit(1).forEach(each -> lines.add(check.check() + ": " + each)));
+                .forEach(check ->
+                        check.evidence().stream().limit(1).forEach(each -> lines.add(check.check() + ": " + each)));
         return new AssertionError(String.join("\n", lines).strip() + "\n" + text + "\nagain: " + run.command.get());
     }
 }

@@ -73,7 +73,8 @@ class NamedAssumptionTest {
         "membership.detect=3s, false"
     })
     void aPassSaysIfARangeExceedsItsObjective(String override, boolean says) throws InvalidScenario {
-        assertThat(assumed(new LoggedRun(PEER_LOST, override).result).contains("range of membership.detect exceeds the RTO objective"))
+        assertThat(assumed(new LoggedRun(PEER_LOST, override).result)
+                        .contains("range of membership.detect exceeds the RTO objective"))
                 .isEqualTo(says);
     }
 
@@ -93,7 +94,8 @@ class NamedAssumptionTest {
         RunResult ranged = RecoveryRanges.add(
                 new LoggedRun(PEER_LOST, light).result, ScenarioReader.read("a.yaml", PEER_LOST, List.of(light)), 1, 1);
         assertThat(assumed(ranged))
-                .startsWith("Not published: membership.detect = 3s (plausible: 1s to 60s; coupled with adjudicator.takeover-timeout)")
+                .startsWith(
+                        "Not published: membership.detect = 3s (plausible: 1s to 60s; coupled with adjudicator.takeover-timeout)")
                 .containsSubsequence("passes while detection takes at most", "ranges from")
                 .doesNotContain("adjudicator.election-time =");
         double limit =

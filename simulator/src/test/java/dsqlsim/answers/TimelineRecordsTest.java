@@ -52,9 +52,11 @@ class TimelineRecordsTest implements AnswerProperty {
     @Override
     public void check(UserSystem system) throws Exception {
         int at = 1000 * UserSystem.FAULT_AT + system.choices.between(0, 25_000);
-        String repeated = system.choices.any("", "  - {id: flap, at: 50s, for: 1s, every: 7s, count: 5, crash: {zone: "
-                + UserSystem.HOME + "b}}\n");
-        check(new LoggedRun(system.withFault() + system.faults().another("second", at) + repeated
+        String repeated = system.choices.any(
+                "", "  - {id: flap, at: 50s, for: 1s, every: 7s, count: 5, crash: {zone: " + UserSystem.HOME + "b}}\n");
+        check(new LoggedRun(system.withFault()
+                        + system.faults().another("second", at)
+                        + repeated
                         + UserSystem.objectives("rto: " + system.choices.any("5s", "5m")))
                 .result);
     }
@@ -67,7 +69,9 @@ class TimelineRecordsTest implements AnswerProperty {
                 .filter(each -> EventPhrases.isShown(each) && !isOfResponse(result, each))
                 .toList();
         assertThat(lines).extracting(TimelineLine::at).as(screen).isSorted();
-        assertThat(lines.stream().mapToInt(TimelineLine::events).sum()).as(screen).isEqualTo(shown.size());
+        assertThat(lines.stream().mapToInt(TimelineLine::events).sum())
+                .as(screen)
+                .isEqualTo(shown.size());
         for (SystemEvent event : shown) {
             assertThat(lines).as("%s in\n%s", event, screen).anyMatch(each -> covers(each, event));
         }
@@ -75,7 +79,10 @@ class TimelineRecordsTest implements AnswerProperty {
             Matcher fold = FOLD.matcher(line.text());
             // The injections of a fault form no bursts, so their folds count exactly.
             if (fold.find() && line.text().startsWith("fault ")) {
-                assertThat(fold.group(1) == null ? 1 + Integer.parseInt(fold.group(2)) : Integer.parseInt(fold.group(1)))
+                assertThat(
+                                fold.group(1) == null
+                                        ? 1 + Integer.parseInt(fold.group(2))
+                                        : Integer.parseInt(fold.group(1)))
                         .as(screen)
                         .isEqualTo(line.events());
             }

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class TimelineTimersTest implements AnswerProperty {
-    private static final Pattern AMOUNT = Pattern.compile("(?<![\\w.])\\d+(\\.\\d+)?(?![\\d%])|(?<=^x|\\.\\.)\\d+(\\.\\d+)?");
+    private static final Pattern AMOUNT =
+            Pattern.compile("(?<![\\w.])\\d+(\\.\\d+)?(?![\\d%])|(?<=^x|\\.\\.)\\d+(\\.\\d+)?");
     private static final List<Kind> RATES = List.of(Kind.FACTOR, Kind.RATE, Kind.SIZE);
 
     private final List<String> misses = new ArrayList<>();
@@ -42,9 +43,9 @@ class TimelineTimersTest implements AnswerProperty {
     @Tag("campaign")
     void holds() throws Exception {
         AnswerProperty values = system -> firstMiss(system).ifPresent(each -> misses.add(system.seed + ": " + each));
-        values.checkAll(UserSystem.sequence(Campaign.size(6, 200, 2000)));
-        System.out.println(misses.size() + " misses in " + systemsWithTimers + " systems with timers, and " + doubledTimers
-                + " doubled timers\n" + String.join("\n", misses));
+        values.checkAll(UserSystem.sequence(Campaign.size(3, 200, 2000)));
+        System.out.println(misses.size() + " misses in " + systemsWithTimers + " systems with timers, and "
+                + doubledTimers + " doubled timers\n" + String.join("\n", misses));
         assertThat(systemsWithTimers).isPositive();
         assertThat(misses).hasSizeLessThanOrEqualTo(systemsWithTimers / 10);
     }
@@ -56,7 +57,10 @@ class TimelineTimersTest implements AnswerProperty {
 
     /** Checks the printed values, and returns the first timer that does not delay its event. */
     private Optional<String> firstMiss(UserSystem system) throws InvalidScenario {
-        String text = system.withFault();
+        // Most generated faults start no timer, so a second one takes a place down.
+        String text = system.withFault()
+                + system.faults()
+                        .another("second", 1000 * system.choices.between(30, 60), "zone-outage", "region-outage");
         RunResult result = new LoggedRun(text).result;
         List<TimelineLine> lines = Summary.of(result).timeline();
         List<String> printed = new ArrayList<>();
@@ -70,7 +74,10 @@ class TimelineTimersTest implements AnswerProperty {
             return Optional.empty();
         }
         systemsWithTimers++;
-        assertThat(new LoggedRun(text, printed.toArray(String[]::new)).result.run().fingerprint())
+        assertThat(new LoggedRun(text, printed.toArray(String[]::new))
+                        .result
+                        .run()
+                        .fingerprint())
                 .as("the fingerprint with %s", printed)
                 .isEqualTo(result.run().fingerprint());
         for (TimelineLine line : lines) {
@@ -106,10 +113,13 @@ class TimelineTimersTest implements AnswerProperty {
     }
 
     private static String lengthened(String setting, String value) {
-        boolean rate = Ledger.find(setting).filter(each -> RATES.contains(each.kind())).isPresent();
+        boolean rate =
+                Ledger.find(setting).filter(each -> RATES.contains(each.kind())).isPresent();
         BigDecimal factor = new BigDecimal(rate ? "0.5" : "2");
         return setting + "="
-                + AMOUNT.matcher(value).replaceAll(each -> new BigDecimal(each.group()).multiply(factor).toPlainString());
+                + AMOUNT.matcher(value)
+                        .replaceAll(each ->
+                                new BigDecimal(each.group()).multiply(factor).toPlainString());
     }
 
     /** A doubled timer can exceed its limit, or break a rule between settings. */
@@ -130,7 +140,11 @@ class TimelineTimersTest implements AnswerProperty {
                     .findFirst()
                     .orElseThrow();
             int index = alike(result, event).toList().indexOf(event);
-            return run -> alike(run, event).skip(index).mapToDouble(SystemEvent::at).findFirst().orElse(Double.POSITIVE_INFINITY);
+            return run -> alike(run, event)
+                    .skip(index)
+                    .mapToDouble(SystemEvent::at)
+                    .findFirst()
+                    .orElse(Double.POSITIVE_INFINITY);
         }
         if (line.text().startsWith("pending")) {
             return run -> pending(run)

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsqlsim.explore.SourcePatch;
 import dsqlsim.kit.Dsqlsim;
-import dsqlsim.report.Gist;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.SettledState.StateFigures;

@@ -251,7 +251,9 @@ class MisleadingVerdictsTest {
         RunResult result = run(GLOBAL, "duration=200s", faults(REGION_LOST.replace("10s", "120s")));
 
         assertThat(new String(ReportFormat.HTML.bytes(result), StandardCharsets.UTF_8))
-                .contains("pending when the run ends: the failover takes its next step (due by", "[aurora-global.failover-time = ");
+                .contains(
+                        "pending when the run ends: the failover takes its next step (due by",
+                        "[aurora-global.failover-time = ");
     }
 
     @Test

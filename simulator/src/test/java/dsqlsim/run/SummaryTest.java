@@ -21,7 +21,6 @@ import dsqlsim.scenario.ScenarioReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,7 +142,9 @@ class SummaryTest {
                 .containsExactly(SettledStatus.SETTLED, SettledStatus.NOT_RECOVERED, SettledStatus.NOT_RECOVERED);
         assertThat(periods(result, 1)).hasSize(3).allMatch(each -> each.status() == SettledStatus.SETTLED);
         Summary summary = Summary.of(result);
-        assertThat(summary.text()).containsPattern("(?s)api recovers after [0-9.]+ s.*ohio is still down after.*us-east-2 is readmitted \\(due by");
+        assertThat(summary.text())
+                .containsPattern(
+                        "(?s)api recovers after [0-9.]+ s.*ohio is still down after.*us-east-2 is readmitted \\(due by");
         assertThat(summary.downtime().kind()).isEqualTo(ExtentKind.AT_LEAST);
         assertThat(List.of(
                         summary.text(),
@@ -169,7 +170,9 @@ class SummaryTest {
                 .containsIgnoringCase("reads")
                 .containsIgnoringCase("writes")
                 .contains("objectives.region");
-        assertThat(screen(result)).containsOnlyOnce("[membership.detect = 3s, assumed]").containsOnlyOnce("Assumed");
+        assertThat(screen(result))
+                .containsOnlyOnce("[membership.detect = 3s, assumed]")
+                .containsOnlyOnce("Assumed");
     }
 
     @ParameterizedTest
@@ -202,7 +205,12 @@ class SummaryTest {
                 "faults=[{at: 5s, for: 20s, region-outage: us-west-2}, {at: 15s, region-outage: us-east-2}]");
         assertThat(HtmlReport.render(result)).containsPattern("before \\S+ us-east-2 down");
         assertThat(Summary.of(result).text())
-                .containsSubsequence("a quorum with no spare", "1 of 3 journal replicas is available: no quorum", "fault ends", "a quorum with no spare", "api recovers")
+                .containsSubsequence(
+                        "a quorum with no spare",
+                        "1 of 3 journal replicas is available: no quorum",
+                        "fault ends",
+                        "a quorum with no spare",
+                        "api recovers")
                 .doesNotContain("Application servers");
     }
 
@@ -275,7 +283,10 @@ class SummaryTest {
                 .max()
                 .orElseThrow();
         assertThat(Summary.of(result).text())
-                .contains("found " + stale + " stale reads", "no lost update", "no region was evicted and no leader changed")
+                .contains(
+                        "found " + stale + " stale reads",
+                        "no lost update",
+                        "no region was evicted and no leader changed")
                 .doesNotContain("no stale read", "#", "node ");
     }
 
