@@ -8,6 +8,7 @@ import dsqlsim.report.SearchResult.SearchFinding;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
+import dsqlsim.run.Trial;
 import dsqlsim.run.internal.scale.CopyLimits;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
@@ -64,6 +65,28 @@ class SavedRunsTest {
         CopyLimits crowded = limitsAfterALeaderCrash(DSQL.replace(": on", ": on, router.max-connections: 1000"));
         assertThat(crowded.quotas().number()).isGreaterThan(0.5);
         assertThat(crowded.tighter()).isPresent();
+    }
+
+    @Test
+    void aSlowRefillIsNoClearPassAlthoughTheCopyHasNoDowntime() throws InvalidScenario {
+        // At the real load, this zone outage has 47 s of refused connections.
+        String system = """
+                dsqlsim: 1
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
+                settings: {measure.estimate: on, router.connect-burst: 219, router.connect-rate: 3/s}
+                workload: [{name: api, region: us-east-1, arrivals: 239/s, timeout: 5s, client: hikaricp,
+                  transactions: {reads: 1, writes: 1, work: 259ms}, connections: {pool: 223}, keys: {space: 1000000},
+                  application: external, routing: {failover: [us-east-2]}}]
+                objectives: {zone: {rto: 46s}}
+                """;
+        VariedFailure zone = first(system, "zone", "us-east-1a");
+        Scenario copy = zone.screen()
+                .copies(zone.draft(), CheckedRun.read(zone.text()))
+                .get(0)
+                .scenario();
+        Trial trial = Experiment.trial(copy, copy.topology().design(), 389452, Options.STANDARD);
+        assertThat(trial.result().faults().get(0).downtime().seconds()).isZero();
+        assertThat(new CopyLimits(copy, trial).passHolds(tighter -> true)).isFalse();
     }
 
     @Test

@@ -30,6 +30,7 @@ class ScreenAgreementTest {
     private final List<String> disagreements = new ArrayList<>();
     private int screened;
     private int missed;
+    private int disturbed;
 
     @Test
     @FullOnly
@@ -63,7 +64,7 @@ class ScreenAgreementTest {
         }
         assertThat(disagreements).isEmpty();
         assertThat(screened).isPositive();
-        assertThat(missed).isPositive();
+        assertThat(disturbed).isPositive();
     }
 
     /** An exact try that started with the length of its copy must also have the verdict of one that did not. */
@@ -73,7 +74,12 @@ class ScreenAgreementTest {
         FailureTry exact = differs ? failure.simulate(List.of()) : tried;
         System.out.println(exact.result().scenario().name() + ", " + failure.label() + ": exact " + figures(exact)
                 + (!differs ? "" : (tried.screened() ? ", screened " : ", other length ") + figures(tried)));
-        missed += exact.cause() == null ? 0 : 1;
+        if (exact.cause() != null) {
+            missed++;
+        }
+        if (exact.result().faults().stream().anyMatch(each -> each.downtime().seconds() > 0)) {
+            disturbed++;
+        }
         if (tried.screened() ? exact.cause() != null : tried.verdict() != exact.verdict()) {
             disagreements.add(tried.input());
         }
@@ -123,10 +129,10 @@ class ScreenAgreementTest {
 
     /** The start uses between a part and all of the burst allowance, and a whole pool takes up to two minutes at the rate limit. */
     private static String refillingSystem(SplittableRandom random, int number) {
-        boolean standby = number % 2 == 0;
+        boolean standby = number % 4 != 3;
         int rate = random.nextInt(120, Campaign.size(0, 300, 2_000));
         int pool = (int) (rate * random.nextDouble(0.6, 1.2));
-        int rto = random.nextInt(20, 70);
+        int rto = random.nextInt(10, 70);
         return String.join(
                 "\n",
                 "dsqlsim: 1",

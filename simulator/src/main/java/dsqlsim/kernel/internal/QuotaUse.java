@@ -4,6 +4,8 @@ package dsqlsim.kernel.internal;
 public final class QuotaUse {
     private double number;
     private double burst;
+    private double burstWithStartUp;
+    private double connections;
     private long startUpEndNanos;
 
     /** Sets the time until which the pools fill for the first time. Until then, the burst allowance counts only if it is exhausted. */
@@ -14,17 +16,29 @@ public final class QuotaUse {
     /** Notes the open connections of an endpoint or a server, including the one that is being requested. */
     public void noteConnections(double open, double limit) {
         number = Math.max(number, open / limit);
+        connections = Math.max(connections, open);
     }
 
     /** Notes the rest of a burst allowance before a connection takes its part. It includes any deficit from the start-up. */
     public void noteBurst(long nowNanos, double left, double allowance) {
-        if (Double.isFinite(allowance) && (nowNanos >= startUpEndNanos || left <= 1)) {
-            burst = Math.max(burst, 1 - (left - 1) / allowance);
+        double used = Double.isFinite(allowance) ? 1 - (left - 1) / allowance : 0;
+        burstWithStartUp = Math.max(burstWithStartUp, used);
+        if (nowNanos >= startUpEndNanos || used >= 1) {
+            burst = Math.max(burst, used);
         }
     }
 
     public double number() {
         return number;
+    }
+
+    /** Returns the most connections that one endpoint or server had. */
+    public double connections() {
+        return connections;
+    }
+
+    public double burstWithStartUp() {
+        return burstWithStartUp;
     }
 
     public double burst() {

@@ -49,10 +49,23 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
         boolean doubtful = result.faults().stream()
                 .anyMatch(each -> each.objective() != null
                         && each.objective().rto() != null
-                        && whyLonger(each, each.objective().rto()).isPresent());
+                        && (whyLonger(each, each.objective().rto()).isPresent()
+                                || mayRefillTooSlowly(each, each.objective().rto())));
         return !doubtful
                 && (isReal()
                         || (!hasAlmostFullPool() && tighter().map(passes::test).orElse(true)));
+    }
+
+    /**
+     * Returns true if replacing all connections at the rate limit would exceed a limit. A copy has so few connections that a fault can
+     * spare them, or that their refusals form no outage. So this holds even without downtime, unless the allowance was always ample.
+     */
+    private boolean mayRefillTooSlowly(FaultResult fault, double limit) {
+        return !isReal()
+                && quotas.burstWithStartUp() >= 1 / FACTOR
+                && fault.downtime().seconds()
+                                + quotas.connections() / copy.settings().number(RATE)
+                        > limit;
     }
 
     /** Returns the reason why the real load could exceed a limit that this copy meets, as a clause. */
