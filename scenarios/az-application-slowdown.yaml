@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: az-application-slowdown
-question: All processing in one zone becomes ten times slower. How much does client latency increase?
+question: All processing of DSQL in one zone becomes ten times slower. How much does client latency increase? The FIS scenario of this name does not slow DSQL. It delays the application's traffic within a zone by 200 ms.
 duration: 70s
 warmup: 10s
 

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: cross-az-traffic-slowdown
-question: Traffic between one zone and the others is delayed by 20 ms and loses packets. What happens to commit latency?
+question: DSQL's traffic between one zone and the others is delayed by 20 ms and loses packets. What happens to commit latency? The FIS scenario of this name impairs the application's traffic, not DSQL's, with 15 % loss instead of 0.1 %.
 duration: 70s
 warmup: 10s
 

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../simulator/src/main/resources/dsqlsim/scenario.schema.json
 dsqlsim: 1
 name: cross-region-connectivity
-question: Virginia is partitioned from both other regions for 30 seconds. Which side stays available?
+question: DSQL in Virginia is partitioned from both other regions for 30 seconds. Which side stays available? The FIS scenario of this name cuts only the application's traffic; see hub-region-isolation.
 duration: 150s
 warmup: 10s
 
