@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Clocks of nodes go wrong; all but a lie keep true time inside their bound. */
+/** Clocks of nodes go wrong. A lie or a large drift can put true time outside their bound. */
 public record ClockFault(List<Target> targets, ClockTrouble wrong) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "clock",
-                    "Clocks misbehave: `lose-sync` (the error bound grows), `drift`, `step`, `disrupt`, or `lie` (the clock is outside its error bound).",
+                    "Clocks misbehave: `lose-sync` (the error bound grows), `drift`, `step`, `disrupt`, or `lie` (the clock is outside its error bound). A drift above `clock.drift-bound` can also leave the bound.",
                     "clock: {role: query-processor, region: us-east-1, lie: -10ms}",
                     ClockFault::parse)
             .dsql(
@@ -77,7 +77,10 @@ public record ClockFault(List<Target> targets, ClockTrouble wrong) implements Ac
         Map<String, Cursor.Alternative<ClockTrouble>> wrongs = new LinkedHashMap<>();
         wrongs.put("lose-sync", flag("Stops synchronisation, so the error bound grows.", new LoseSync()));
         wrongs.put(
-                "drift", new Cursor.Alternative<>("Additional drift rate.", yaml -> new Drift(yaml.value(Shape.PPM))));
+                "drift",
+                new Cursor.Alternative<>(
+                        "Additional drift rate. Above clock.drift-bound, the clock can leave its error bound.",
+                        yaml -> new Drift(yaml.value(Shape.PPM))));
         wrongs.put(
                 "step",
                 new Cursor.Alternative<>("Size of a single jump.", yaml -> new ClockStep(yaml.value(Shape.OFFSET))));

@@ -7,11 +7,11 @@ import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
 import java.util.Locale;
 
-/** A share of a workload's transactions (null: of every workload's) moves onto few keys. */
+/** A share of the keys that a workload picks (null: that every workload picks) is replaced by a few hot keys. */
 public record HotKeys(String workload, double share, int keys, String table) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "hot-keys",
-                    "A share of a workload concentrates on a few keys.",
+                    "Each key that a transaction picks is replaced by a hot key, with the probability `share`.",
                     "hot-keys: {workload: orders, share: 50%, keys: 1}",
                     HotKeys::parse)
             .dsql("Of concurrent transactions on a key, one commits. The others abort and retry.")
@@ -27,7 +27,9 @@ public record HotKeys(String workload, double share, int keys, String table) imp
     static Action parse(Cursor yaml, FaultScope scope) {
         return yaml.record(fields -> new HotKeys(
                 Workloads.parse(fields, scope),
-                fields.field("share", "Share of transactions that move to the hot keys.")
+                fields.field(
+                                "share",
+                                "Share of the picked keys that become hot keys. It applies to each key of a transaction.")
                         .value(Shape.SHARE),
                 fields.optional("keys", "Number of hot keys. Default: 1.")
                         .or(1L, Shape.integer(1, 1_000_000))
@@ -49,7 +51,13 @@ public record HotKeys(String workload, double share, int keys, String table) imp
     @Override
     public String describe() {
         String whose = workload == null ? "every workload" : workload;
-        return String.format(Locale.ROOT, "%.3g %% of %s on %d keys", share * 100, whose, keys)
+        return String.format(
+                        Locale.ROOT,
+                        "%.3g %% of the keys that %s picks go to %d hot %s",
+                        share * 100,
+                        whose,
+                        keys,
+                        keys == 1 ? "key" : "keys")
                 + (table == null ? "" : " of " + table);
     }
 

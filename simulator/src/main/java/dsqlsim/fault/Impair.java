@@ -21,7 +21,7 @@ public record Impair(List<Target> side, List<Target> other, Impairment impairmen
                     "impair: {between: [us-east-1, us-east-2], delay: 30ms, loss: 1%}",
                     Impair::parse)
             .everywhere(
-                    "Affects every message on those links: commits, replication and heartbeats. Severe impairment acts like a partition.")
+                    "Affects every message on those links: commits, replication and heartbeats. Severe impairment acts like a partition. Links without messages get a warning.")
             .dsql(
                     "Affects every message on those links. If probes stay late or lost for `health.sustain`, the node or zone at one end is drained, or the region is evicted if clients go unserved.");
 
@@ -29,7 +29,7 @@ public record Impair(List<Target> side, List<Target> other, Impairment impairmen
         return yaml.record(fields -> {
             Sides sides = Sides.parse(fields, scope);
             Impairment impairment = new Impairment(
-                    fields.optional("delay", "Delay added to each message. Default: 0s.")
+                    fields.optional("delay", "Delay added to each message, in both directions. Default: 0s.")
                             .or(Distribution.ZERO, Shapes.DISTRIBUTION),
                     fields.optional("jitter", "Further delay, sampled for each message. Default: 0s.")
                             .or(Distribution.ZERO, Shapes.DISTRIBUTION),
@@ -37,7 +37,9 @@ public record Impair(List<Target> side, List<Target> other, Impairment impairmen
                                     "loss",
                                     "Share of packets lost. With TCP, a loss causes a retransmission delay. Default: 0%.")
                             .or(0.0, Shape.SHARE),
-                    fields.optional("duplicate", "Share of packets duplicated. Default: 0%.")
+                    fields.optional(
+                                    "duplicate",
+                                    "Share of packets duplicated. TCP hides duplicates, so it needs `datagrams`. Default: 0%.")
                             .or(0.0, Shape.SHARE),
                     fields.optional("share", "Share of flows affected. Default: 100%.")
                             .or(1.0, Shape.SHARE),
@@ -45,7 +47,9 @@ public record Impair(List<Target> side, List<Target> other, Impairment impairmen
                                     "datagrams",
                                     "Exposes loss, duplication and reordering instead of modelling TCP. Default: false.")
                             .or(false, Shape.SWITCH),
-                    fields.optional("clients", "Also affects the links between clients and endpoints. Default: false.")
+                    fields.optional(
+                                    "clients",
+                                    "Also affects the links between clients and endpoints. With `isolate`, external clients count as outside the place. Default: false.")
                             .or(false, Shape.SWITCH));
             return new Impair(sides.side(), sides.other(), impairment);
         });

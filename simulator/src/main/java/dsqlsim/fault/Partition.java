@@ -37,7 +37,7 @@ public record Partition(
                     "Zone: as for a zone outage. Region: clients outside it are not served.",
                     "Replication lag grows, and a promotion during the partition causes split brain. Zone: as for a zone outage.")
             .selfManaged(
-                    "Between zones: the standby falls behind, and commits wait if it is synchronous. To the backup store: no backups are stored. With automatic failover, a primary that is cut off from both other zones stops, and the standby takes over. Clients and operators are not affected.")
+                    "Between zones: the standby falls behind, and commits wait if it is synchronous. To the backup store: no backups are stored. With automatic failover, a primary that is cut off from both other zones stops, and the standby takes over. Operators are not affected.")
             .lww("Both sides keep serving. Conflicts are resolved after the partition ends.");
 
     public Partition {
@@ -61,7 +61,7 @@ public record Partition(
                                     .toList()));
             String clients = fields.optional(
                             "clients",
-                            "With true, clients also lose their links across the partition. With 'only', the database keeps its own links, as in FIS network actions. Application instances in an isolated zone are cut off too. Default: false.")
+                            "With true, clients also lose their links across the partition. With 'only', the database keeps its own links, as in FIS network actions. Both cut off the application instances in an isolated zone. External clients count as outside an isolated place. Default: false.")
                     .or("false", CLIENTS);
             return new Partition(
                     sides.side(),

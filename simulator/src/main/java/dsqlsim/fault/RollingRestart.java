@@ -29,7 +29,7 @@ public record RollingRestart(Target target, int nodes, long downNanos, long gapN
                     "rolling-restart: {role: adjudicator, down: 2s, gap: 3s}",
                     RollingRestart::parse)
             .dsql("Each node crashes and restarts, zone by zone.")
-            .aurora("Each node crashes and restarts, the writer last.")
+            .aurora("Each node of the role crashes and restarts, zone by zone.")
             .selfManaged("Each node crashes and restarts.")
             .lww("Each node crashes and restarts.");
 

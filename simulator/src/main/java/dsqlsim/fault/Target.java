@@ -4,6 +4,7 @@ import dsqlsim.world.Geography;
 import dsqlsim.world.Node;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -110,8 +111,11 @@ public record Target(String region, String zone, String role, int shard, int pic
     public String toString() {
         String place = zone != null ? zone : region;
         List<String> words = new ArrayList<>();
-        if (role != null) {
-            words.add(role + (pick < 0 ? "" : " " + pick));
+        if (share < 1) {
+            words.add(String.format(Locale.ROOT, "%.3g %% of", share * 100));
+        }
+        if (role != null || !selectsAll()) {
+            words.add((role != null ? role : pick < 0 ? "the nodes" : "node") + (pick < 0 ? "" : " " + pick));
         }
         if (shard >= 0) {
             words.add((Roles.STORAGE.equals(role) ? "of partition " : "of shard ") + shard);
