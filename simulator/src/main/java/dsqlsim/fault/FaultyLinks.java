@@ -19,6 +19,9 @@ final class FaultyLinks implements LinkRule {
     private final long key;
     private final long endsAt;
 
+    /** True once the run has used one of these links while it was impaired. */
+    boolean used;
+
     /** {@code other} null is everything but the first side; {@code impairment} null cuts. */
     FaultyLinks(
             Predicate<Node> side,
@@ -98,6 +101,11 @@ final class FaultyLinks implements LinkRule {
     @Override
     public boolean cuts() {
         return impairment == null;
+    }
+
+    @Override
+    public void noteUse() {
+        used = true;
     }
 
     @Override

@@ -62,7 +62,7 @@ public final class RunningSystem {
     private long endsAt = FaultSchedule.Occurrence.NEVER;
     private boolean aimed;
     private boolean hit;
-    private LinkRule impairing;
+    private FaultyLinks impairing;
 
     /** {@code names} begins a fault of DNS and returns what ends it; null where a system has no names. */
     public RunningSystem(
@@ -113,8 +113,8 @@ public final class RunningSystem {
 
     /** Returns a test of whether the run has used the links that were impaired since {@link #beginOf}. It holds if none were. */
     public BooleanSupplier usesImpairedLinks() {
-        LinkRule rule = impairing;
-        return () -> rule == null || world.usesLinksOf(rule);
+        FaultyLinks links = impairing;
+        return () -> links == null || links.used;
     }
 
     private void aim(boolean found) {
@@ -227,7 +227,9 @@ public final class RunningSystem {
     /** Cuts the links between two sides, or impairs them; {@code other} null is everything else. */
     Healing links(
             List<Target> side, List<Target> other, Direction direction, boolean withClients, Impairment impairment) {
-        return install(faultyLinks(side, other, direction, withClients, impairment));
+        FaultyLinks links = faultyLinks(side, other, direction, withClients, impairment);
+        impairing = impairment == null ? null : links;
+        return install(links);
     }
 
     /** Cuts only the links between two sides that have a client at one end. An isolated zone also loses its application instances. */
@@ -246,7 +248,7 @@ public final class RunningSystem {
 
     private Healing install(LinkRule rule) {
         aim(matchesAny(rule));
-        impairing = rule.cuts() ? null : rule;
+
         world.install(rule);
         return () -> world.remove(rule);
     }

@@ -49,7 +49,7 @@ final class FaultTimeline {
     private final boolean[] aimed;
     private final boolean[] hit;
 
-    /** By fault: whether the run uses the links that its first effective injection impaired. Null for a fault that impairs none. */
+    /** By fault: whether the run used any link while the fault impaired it. Null for a fault that impairs none. */
     private final BooleanSupplier[] usesLinks;
 
     /** The times at which faults will begin or end. */
@@ -180,7 +180,8 @@ final class FaultTimeline {
         if (stated instanceof RandomFaults || stated instanceof RollingRestart) {
             targeted.add(each);
         }
-        if (!hit[each.fault] && FaultTraits.impairment(stated).isPresent()) {
+        boolean used = usesLinks[each.fault] != null && usesLinks[each.fault].getAsBoolean();
+        if (!used && FaultTraits.impairment(stated).isPresent()) {
             usesLinks[each.fault] = system.usesImpairedLinks();
         }
         aimed[each.fault] |= system.aimed();
@@ -246,7 +247,7 @@ final class FaultTimeline {
         }
         String noEffect = fault.kind() + " (" + fault.action().describe() + ") had no effect: ";
         if (hit[index] && usesLinks[index] != null && !usesLinks[index].getAsBoolean()) {
-            return Optional.of(noEffect + "the model sent no message over these links");
+            return Optional.of(noEffect + "the model sent no message over these links during the fault");
         }
         if (maintenance.rejection(index).isPresent() || !aimed[index] || hit[index]) {
             return maintenance.rejection(index);

@@ -49,13 +49,11 @@ final class Link {
     private int version = -1;
     private boolean cut;
 
-    /** True once a message has used this link. */
-    boolean carried;
-
-    /** True once a node has tested this link during a fault, in place of sending a message. */
-    private boolean probed;
-
     private LinkRule[] impairments = UNIMPAIRED;
+
+    /** The impairments that name this link, including those whose share spares it. */
+    private LinkRule[] naming = UNIMPAIRED;
+
     /** Ring buffer of the departure times of the latest impaired packets. */
     private final long[] departures = new long[FAST_RETRANSMIT_PACKETS];
 
@@ -106,13 +104,20 @@ final class Link {
         return cut;
     }
 
-    /** Returns true if a rule's impairment can matter to what has used this link. Only a total loss fails a test of the link. */
-    boolean isSubjectTo(LinkRule rule) {
-        return (carried || (probed && rule.loss() >= 1)) && rule.matches(from, to);
+    /** Tells the impairments of this link that it is used. A test of the link in place of a message notices only a total loss. */
+    void noteUse(boolean byMessage) {
+        if (version != world.rulesVersion()) {
+            refresh();
+        }
+        for (LinkRule rule : naming) {
+            if (byMessage || rule.loss() >= 1) {
+                rule.noteUse();
+            }
+        }
     }
 
     boolean dropsAll() {
-        probed = true;
+        noteUse(/* byMessage= */ false);
         return isCut() || (impairments.length > 0 && Arrays.stream(impairments).anyMatch(rule -> rule.loss() >= 1));
     }
 
@@ -136,15 +141,20 @@ final class Link {
     private void refresh() {
         version = world.rulesVersion();
         cut = false;
+        List<LinkRule> named = new ArrayList<>();
         List<LinkRule> active = new ArrayList<>();
         for (LinkRule rule : world.rules()) {
             if (rule.matches(from, to)) {
                 cut |= rule.cuts();
-                if (!rule.cuts() && Randomness.uniform(Randomness.key(key, rule.flowKey())) < rule.share()) {
-                    active.add(rule);
+                if (!rule.cuts()) {
+                    named.add(rule);
+                    if (Randomness.uniform(Randomness.key(key, rule.flowKey())) < rule.share()) {
+                        active.add(rule);
+                    }
                 }
             }
         }
+        naming = named.toArray(UNIMPAIRED);
         impairments = active.toArray(UNIMPAIRED);
     }
 

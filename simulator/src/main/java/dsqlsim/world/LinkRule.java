@@ -4,6 +4,9 @@ package dsqlsim.world;
 public interface LinkRule {
     boolean matches(Node from, Node to);
 
+    /** Is called for each use of a link that this rule impairs. */
+    default void noteUse() {}
+
     /** True if nothing gets through at all. */
     default boolean cuts() {
         return false;

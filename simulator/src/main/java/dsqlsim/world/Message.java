@@ -111,7 +111,7 @@ public abstract class Message<N extends Node> extends Event {
 
     final void stamp(Link on, N receiver, long departure) {
         link = on;
-        on.carried = true;
+        on.noteUse(/* byMessage= */ true);
         to = receiver;
         departAt = departure;
         retransmitted = false;

@@ -146,18 +146,6 @@ public final class World {
         return rules.stream().anyMatch(rule -> rule.matches(from, to));
     }
 
-    /** Returns true if a rule impairs any link that the run has used so far. This is not meant for users. */
-    public boolean usesLinksOf(LinkRule rule) {
-        for (Node node : nodes) {
-            for (Link link : node.links) {
-                if (link != null && link.isSubjectTo(rule)) {
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
     /** True if a fault slows a node or its disk now. */
     public boolean isSlowed(Node node) {
         return !node.slowdowns.isEmpty();
