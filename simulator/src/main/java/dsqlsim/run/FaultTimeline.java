@@ -9,9 +9,7 @@ import dsqlsim.fault.FaultSchedule.Occurrence;
 import dsqlsim.fault.Faults;
 import dsqlsim.fault.MaintenanceAction;
 import dsqlsim.fault.Operate;
-import dsqlsim.fault.RandomFaults;
 import dsqlsim.fault.Roles;
-import dsqlsim.fault.RollingRestart;
 import dsqlsim.fault.RunningSystem;
 import dsqlsim.fault.SchemaChange;
 import dsqlsim.fault.Target;
@@ -177,7 +175,7 @@ final class FaultTimeline {
             each.begin(system, places);
         }
         Action stated = scenario.faults().get(each.fault).action();
-        if (stated instanceof RandomFaults || stated instanceof RollingRestart) {
+        if (each.action.getClass() != stated.getClass()) {
             targeted.add(each);
         }
         boolean used = usesLinks[each.fault] != null && usesLinks[each.fault].getAsBoolean();

@@ -2,8 +2,8 @@ package dsqlsim.run;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Gateway;
-import dsqlsim.fault.Mistake;
 import dsqlsim.fault.Restore;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.restore.Restores;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.internal.RdsInstance;
@@ -41,9 +41,9 @@ final class RestoreSetup {
     private static boolean isNeeded(Scenario scenario, Architecture architecture) {
         boolean replaceable = Restores.hasCopies(scenario.settings(), architecture) || RdsInstance.isIn(scenario);
         return scenario.faults().stream()
-                        .anyMatch(each -> each.action() instanceof Mistake
-                                || (each.action() instanceof Restore restore
-                                        && (replaceable || Restores.namesData(restore.parameters()))))
+                        .anyMatch(each -> each.action() instanceof Restore restore
+                                ? replaceable || Restores.namesData(restore.parameters())
+                                : FaultTrait.DATA_RECOVERY.holdsFor(each))
                 || MeasuredOperations.of(scenario).stream()
                         .anyMatch(each -> each.order().action().equals(Restore.NAME)
                                 && (replaceable

@@ -5,7 +5,6 @@ import dsqlsim.failure.internal.FileFault;
 import dsqlsim.failure.internal.OperatorPolicy;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.MaintenanceAction;
-import dsqlsim.fault.Operate;
 import dsqlsim.fault.RandomFaults;
 import dsqlsim.fault.RollingRestart;
 import dsqlsim.fault.SchemaChange;
@@ -110,6 +109,6 @@ final class FileTargets {
         if (own.fault().action() instanceof MaintenanceAction) {
             return RunStyle.MAINTENANCE;
         }
-        return answered || own.fault().action() instanceof Operate ? RunStyle.OPERATED : RunStyle.AUTOMATIC;
+        return answered || FaultTrait.ORDER.holdsFor(own.fault()) ? RunStyle.OPERATED : RunStyle.AUTOMATIC;
     }
 }
