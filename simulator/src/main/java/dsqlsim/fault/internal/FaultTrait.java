@@ -36,10 +36,10 @@ public enum FaultTrait {
     /** It can make a clock wrong. Only such a fault can violate a safety check of a correct protocol. */
     AFFECTS_CLOCKS,
 
-    /** Requests that succeed take longer, and hold their connections for longer. */
-    SLOWS_REQUESTS,
-
-    /** It can raise the need for connections beyond the estimate that sizes a pool. */
+    /**
+     * It slows or repeats requests that succeed, so they need more connections than the estimate that sizes a pool. A fault that stops
+     * service lacks it, because that estimate covers the backlog of an outage.
+     */
     NEEDS_SPARE_CONNECTIONS,
 
     /** It can refuse all new connections while the open ones keep working. */

@@ -16,7 +16,6 @@ import static dsqlsim.fault.internal.FaultTrait.MILD;
 import static dsqlsim.fault.internal.FaultTrait.NEEDS_SCENARIO;
 import static dsqlsim.fault.internal.FaultTrait.NEEDS_SPARE_CONNECTIONS;
 import static dsqlsim.fault.internal.FaultTrait.ORDER;
-import static dsqlsim.fault.internal.FaultTrait.SLOWS_REQUESTS;
 import static dsqlsim.fault.internal.FaultTrait.STOPS_NODES;
 import static dsqlsim.fault.internal.FaultTrait.TRUSTED_AT_SMALLER_LOAD;
 
@@ -67,7 +66,7 @@ public final class FaultTraits {
     private static final List<Row<?>> ROWS = List.of(
             row(Crash.class, STOPS_NODES, ALLOWS_SPARSE_HEARTBEATS, TRUSTED_AT_SMALLER_LOAD),
             row(Pause.class, STOPS_NODES, FITS_EVERY_COPY, TRUSTED_AT_SMALLER_LOAD),
-            row(Slow.class, DEGRADES_NODES, SLOWS_REQUESTS, NEEDS_SPARE_CONNECTIONS, HINDERS_CONNECTING)
+            row(Slow.class, DEGRADES_NODES, NEEDS_SPARE_CONNECTIONS, HINDERS_CONNECTING)
                     .when(slow -> slow.factor() <= MILD_FACTOR, MILD)
                     .when(
                             slow -> slow.factor() <= AGREEING_SLOWDOWN,
@@ -213,7 +212,7 @@ public final class FaultTraits {
         /** States that the action delays or loses messages, and adds the traits that follow from that. */
         private Row<A> impairs(Function<A, Impairment> links) {
             impairment = links;
-            return when(action -> true, AFFECTS_LINKS, SLOWS_REQUESTS, NEEDS_SPARE_CONNECTIONS, HINDERS_CONNECTING)
+            return when(action -> true, AFFECTS_LINKS, NEEDS_SPARE_CONNECTIONS, HINDERS_CONNECTING)
                     .when(action -> links.apply(action).clients(), AFFECTS_CLIENT_LINKS)
                     .when(action -> isMild(links.apply(action)), MILD)
                     .when(

@@ -362,7 +362,7 @@ final class LoadSearch {
             share += type.rate() / type.weight() / LoadEstimate.rate(workload);
         }
         // An estimate knows its faults. If none slows the thinned types, its pool keeps the real utilization.
-        if (keepsAborts && !FaultTrait.SLOWS_REQUESTS.holdsForAny(scenario.faults())) {
+        if (keepsAborts && !FaultTrait.NEEDS_SPARE_CONNECTIONS.holdsForAny(scenario.faults())) {
             size = Math.max(size, tightness * pool * heldShare(workload, types, commitSeconds));
         }
         double exact = workload.arrivals() instanceof ArrivalsSpec.Closed closed && pool >= closed.count()
