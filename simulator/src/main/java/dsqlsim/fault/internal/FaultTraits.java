@@ -81,8 +81,8 @@ public final class FaultTraits {
             row(DiskFault.class, DEGRADES_NODES, NEEDS_SPARE_CONNECTIONS, FITS_EVERY_COPY, TRUSTED_AT_SMALLER_LOAD),
             row(Partition.class, AFFECTS_LINKS, CONFINED_TO_PLACES, FITS_EVERY_COPY, TRUSTED_AT_SMALLER_LOAD)
                     .isolates(cut -> cut.other() == null ? cut.side() : List.of())
-                    .when(Partition::clients, AFFECTS_CLIENT_LINKS)
-                    .when(Partition::clientsOnly, HINDERS_CONNECTING, ALLOWS_SPARSE_HEARTBEATS)
+                    .when(Partition::clients, AFFECTS_CLIENT_LINKS, HINDERS_CONNECTING)
+                    .when(Partition::clientsOnly, ALLOWS_SPARSE_HEARTBEATS)
                     .when(FaultTraits::isolatesRegion, ALLOWS_SPARSE_HEARTBEATS),
             row(Impair.class)
                     .impairs(Impair::impairment)
