@@ -78,7 +78,8 @@ public final class FaultTraits {
                             clock -> clock.wrong() instanceof ClockFault.LoseSync,
                             FITS_EVERY_COPY,
                             TRUSTED_AT_SMALLER_LOAD),
-            row(DiskFault.class, DEGRADES_NODES, NEEDS_SPARE_CONNECTIONS, FITS_EVERY_COPY, TRUSTED_AT_SMALLER_LOAD),
+            row(DiskFault.class, DEGRADES_NODES, NEEDS_SPARE_CONNECTIONS, FITS_EVERY_COPY, TRUSTED_AT_SMALLER_LOAD)
+                    .when(disk -> disk.wrong() == DiskFault.DiskTrouble.SLOW && disk.factor() <= MILD_FACTOR, MILD),
             row(Partition.class, AFFECTS_LINKS, CONFINED_TO_PLACES, FITS_EVERY_COPY, TRUSTED_AT_SMALLER_LOAD)
                     .isolates(cut -> cut.other() == null ? cut.side() : List.of())
                     .when(Partition::clients, AFFECTS_CLIENT_LINKS, HINDERS_CONNECTING)
