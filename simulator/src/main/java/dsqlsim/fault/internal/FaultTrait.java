@@ -12,13 +12,16 @@ public enum FaultTrait {
     /** It damages or restores data, so its outcome depends on every commit. */
     DATA_RECOVERY,
 
-    /** It starts a procedure whose steps decide how long a run must last. */
+    /** It starts a procedure whose steps decide how long a run must last. A restore lacks it, because it follows another fault. */
     HAS_STEPS,
 
-    /** Its outage ends with the last step of a procedure, so no alarm or later outage can follow. */
+    /**
+     * Its outage ends with the last step of a procedure, so no alarm or later outage can follow. Reboots and rolling restarts lack it,
+     * because they crash nodes like any failure.
+     */
     ENDS_BY_ITSELF,
 
-    /** Its nodes do no work while it lasts. */
+    /** Its nodes do no work while it lasts. A reboot ends at once, and a rolling restart is injected as crashes. */
     STOPS_NODES,
 
     /** Its nodes keep running, but work badly. */
@@ -30,10 +33,16 @@ public enum FaultTrait {
     /** It also cuts or impairs the links of external clients. */
     AFFECTS_CLIENT_LINKS,
 
-    /** It has no effect on an architecture without a node or link in its places. */
+    /**
+     * It has no effect on an architecture without a node or link in its places, so {@code assess} omits the run. Other faults are
+     * simulated and then reported as idle.
+     */
     CONFINED_TO_PLACES,
 
-    /** It can make a clock wrong. Only such a fault can violate a safety check of a correct protocol. */
+    /**
+     * It can make a clock wrong, and so violate a safety check of a correct protocol. Random faults have it whatever their kinds, because
+     * they can also exceed the failures that a system survives.
+     */
     AFFECTS_CLOCKS,
 
     /**

@@ -52,7 +52,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/** The traits of each kind of fault, and the values that several kinds share. An action without a row has no trait. */
+/**
+ * The traits of each kind of fault, and the values that several kinds share. An action without a row has no trait. The
+ * injections of random faults and of a rolling restart have the traits of their own kinds.
+ */
 public final class FaultTraits {
     /** Up to these limits, a degradation is far from the latency margin of 1 s. */
     private static final double MILD_FACTOR = 2;
