@@ -43,7 +43,7 @@ class LinkFaultsTest {
     /** Records the messages that some links carry during the fault, and the requests that succeed in it. */
     private static final class Watch implements Tracer {
         private final BiPredicate<World, Message<?>> selected;
-        private final Map<Message<?>, Long> sentAt = new IdentityHashMap<>();
+        private final IdentityHashMap<Message<?>, Long> sentAt = new IdentityHashMap<>();
         private final Map<Long, Long> offeredAt = new HashMap<>();
         private World world;
         RunResult result;
