@@ -51,10 +51,10 @@ public record Case(
         }
     }
 
-    /** True if a name selects this case: its id in any letter case, or {@code field} for all field measurements. */
+    /** True if a name selects this case: its id in any letter case, or {@code field} or {@code etcd} for all such measurements. */
     public boolean isNamed(String name) {
         boolean ofField = kind == NumberOrigin.FIELD || kind == NumberOrigin.FIELD_FITTED;
-        return id.equalsIgnoreCase(name) || (ofField && name.equalsIgnoreCase("field"));
+        return id.equalsIgnoreCase(name) || (ofField && name.equalsIgnoreCase("field")) || (kind == NumberOrigin.ETCD && name.equalsIgnoreCase("etcd"));
     }
 
     /** The origins of expected numbers, which the model may have seen before. */
@@ -76,7 +76,10 @@ public record Case(
         FIELD,
         /** A user's measurement that a default was fitted to. Agreement proves nothing. */
         @JsonProperty("field-fitted")
-        FIELD_FITTED;
+        FIELD_FITTED,
+        /** This project's measurement of etcd, a real quorum log that is not DSQL. Nothing was fitted to it. */
+        @JsonProperty("etcd")
+        ETCD;
 
         String label() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
