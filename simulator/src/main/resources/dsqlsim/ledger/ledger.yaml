@@ -1978,7 +1978,7 @@ cost.compute-per-row-read:
 
 cost.compute-per-commit:
   note: Billed compute time of a commit that writes.
-  duration: 4.53ms
+  duration: 6.27ms
   plausible: 1ms to 10ms
   inferred: "fitted to two examples in <dsql-billing>: 8 ms to insert one row, 80 ms to insert 100"
 

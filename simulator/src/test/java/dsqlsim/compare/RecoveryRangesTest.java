@@ -84,7 +84,7 @@ class RecoveryRangesTest {
 
     /** Downtimes that users have published, in seconds. The first is AWS's FIS template library, and the others are in the ledger's sources. */
     @ParameterizedTest
-    @CsvSource({"1, 3", "1, 10.5", "1, 16", "0, 30", "2, 14.4", "2, 26", "4, 32", "5, 25", "5, 30"})
+    @CsvSource({"1, 1.4", "1, 3", "1, 10.5", "1, 16", "0, 30", "2, 14.4", "2, 26", "4, 32", "5, 25", "5, 30"})
     void theRangeHoldsAPublicReport(int failure, double reported) throws InvalidScenario {
         RecoveryRange range = range(scenario(FAILURES.get(failure)));
 

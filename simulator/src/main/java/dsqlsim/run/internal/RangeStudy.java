@@ -64,6 +64,8 @@ public final class RangeStudy {
     /** The fast end also shortens this time. That stands for the seed with which a cached DNS answer expires just after the update. */
     private static final String DNS_CACHE = "aurora.dns-ttl";
 
+    private static final String PLANNED_DNS = "aurora.planned-dns-update";
+
     /** Runs the failure of a study again. */
     public interface Rerun {
         /** Returns the outage with other parameter values and the seed of a replication. The run must follow a long recovery to its end. */
@@ -260,7 +262,9 @@ public final class RangeStudy {
                 List.of(RecoveryPhase.values()), Comparator.comparingDouble(each -> movement(each, joint, slow)));
         double byMain = movement(main, joint, slow);
         double byOthers = (slow ? joint.seconds() - typical.seconds() : typical.seconds() - joint.seconds()) - byMain;
-        if (parameters(main).isEmpty() || byOthers <= MINOR_SHARE * joint.seconds()) {
+        // Drills of Aurora's planned failover have had a fast promotion and no DNS phase at once.
+        boolean fastTogether = !slow && RecoveryPhase.ELECT.isIn(typical.parts()) && typical.timers().contains(PLANNED_DNS);
+        if (fastTogether || parameters(main).isEmpty() || byOthers <= MINOR_SHARE * joint.seconds()) {
             return joint.seconds();
         }
         double alone = run(parameters(main), slow, replication).seconds();
@@ -278,7 +282,7 @@ public final class RangeStudy {
     private MeasuredOutage run(List<String> parameters, boolean slow, int replication) {
         List<String> ids = new ArrayList<>(parameters);
         if (!slow
-                && (varied.contains("aurora.planned-dns-update") || varied.contains("rds.dns-update"))
+                && (varied.contains(PLANNED_DNS) || varied.contains("rds.dns-update"))
                 && !Variation.isStated(DNS_CACHE, scenario)) {
             ids.add(DNS_CACHE);
         }

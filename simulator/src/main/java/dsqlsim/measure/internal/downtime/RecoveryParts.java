@@ -559,6 +559,11 @@ final class RecoveryParts {
                 }
                 boolean connecting = (slice.state() == WaitState.POOL || (open && slice.state() == WaitState.RETRIED))
                         && !slice.moving();
+                // DNS has changed, and no cached answer has expired since. The attempts began earlier, and hang.
+                boolean hangs = latest == DNS && !open && sinceNanos >= RULES.lastingNanos();
+                if (connecting && (hangs || (latest == RecoveryPhase.CONNECT && DNS.isIn(parts)))) {
+                    yield RecoveryPhase.CONNECT;
+                }
                 if ((slice.state() == WaitState.FAILED || connecting) && latest == DNS) {
                     yield DNS; // The name has changed, but clients still have the old answer.
                 }
