@@ -51,7 +51,8 @@ public final class ValidateCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "CASE",
             arity = "0..*",
-            description = "Case ids, field for all field measurements, or etcd for the stored measurements of etcd. Default: all cases.")
+            description =
+                    "Case ids, field for all field measurements, or etcd for the stored measurements of etcd. Default: all cases.")
     private List<String> ids = List.of();
 
     @Option(names = "--full", description = "Run at full size, with the published tolerances.")

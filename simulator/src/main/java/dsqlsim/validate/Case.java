@@ -54,7 +54,9 @@ public record Case(
     /** True if a name selects this case: its id in any letter case, or {@code field} or {@code etcd} for all such measurements. */
     public boolean isNamed(String name) {
         boolean ofField = kind == NumberOrigin.FIELD || kind == NumberOrigin.FIELD_FITTED;
-        return id.equalsIgnoreCase(name) || (ofField && name.equalsIgnoreCase("field")) || (kind == NumberOrigin.ETCD && name.equalsIgnoreCase("etcd"));
+        return id.equalsIgnoreCase(name)
+                || (ofField && name.equalsIgnoreCase("field"))
+                || (kind == NumberOrigin.ETCD && name.equalsIgnoreCase("etcd"));
     }
 
     /** The origins of expected numbers, which the model may have seen before. */

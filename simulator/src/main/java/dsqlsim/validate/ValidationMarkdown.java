@@ -99,8 +99,9 @@ public final class ValidationMarkdown {
 
     private String render() {
         List<ValidationRow> rows = of.rows();
-        List<ValidationRow> others =
-                rows.stream().filter(row -> !row.kind().startsWith("field") && !isOfEtcd(row)).toList();
+        List<ValidationRow> others = rows.stream()
+                .filter(row -> !row.kind().startsWith("field") && !isOfEtcd(row))
+                .toList();
         long held = others.stream().filter(ValidationRow::holds).count();
         long small = rows.stream().filter(row -> !ValidationRecord.full(row)).count();
         page.append(INTRODUCTION)
@@ -127,7 +128,8 @@ public final class ValidationMarkdown {
     }
 
     private static String etcdCount(List<ValidationRow> rows) {
-        List<ValidationRow> etcd = rows.stream().filter(ValidationMarkdown::isOfEtcd).toList();
+        List<ValidationRow> etcd =
+                rows.stream().filter(ValidationMarkdown::isOfEtcd).toList();
         return etcd.isEmpty()
                 ? ""
                 : etcd.stream().filter(ValidationRow::holds).count() + " of " + etcd.size()

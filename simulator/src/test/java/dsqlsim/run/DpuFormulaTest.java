@@ -27,11 +27,11 @@ class DpuFormulaTest {
     private static final Footprint TWO_REGIONS = new Footprint(Compute.REQUESTS, 0, 2, 2, 0);
     private static final Settings SMALL_ROWS = Settings.of(Preset.AWS, true, Map.of("cost.row-size", "100B"));
 
-    /** The examples of the user guide's billing page. The compute parameters are fitted to them; reads and writes are not. */
+    /** The examples of the user guide's billing page. The compute of writes is fitted to them. That of reads is 1.74 ms lower, as users measured. */
     @ParameterizedTest
     @CsvSource({
-        "5, 0, 0.00375, 0, 0.003",
-        "100, 0, 0.01831, 0, 0.008",
+        "5, 0, 0.00375, 0, 0.00126",
+        "100, 0, 0.01831, 0, 0.00626",
         "0, 1, 0.00375, 0.05, 0.008",
         "0, 100, 0.00375, 0.625, 0.08"
     })
@@ -41,6 +41,13 @@ class DpuFormulaTest {
         assertThat(quantity(bill, "write DPU")).isCloseTo(write, within(5e-5));
         assertThat(quantity(bill, "multi-region write DPU")).isCloseTo(write, within(5e-5));
         assertThat(quantity(bill, "compute DPU")).isCloseTo(compute, within(5e-5));
+    }
+
+    /** A user saw 0.0049 DPU in CloudWatch. The compute of a statement is fitted to it. */
+    @Test
+    void aPointReadCostsWhatWasBilled() {
+        CostEstimate bill = Bill.of(TWO_REGIONS, once(1, 0, 0), 0, SMALL_ROWS);
+        assertThat(quantity(bill, "read DPU") + quantity(bill, "compute DPU")).isCloseTo(0.0049, withinPercentage(3));
     }
 
     /** M. Bowes, "How to spend a dollar on DSQL", measured 7.6 DPU. No parameter of the formula is fitted to it. */

@@ -18,7 +18,7 @@ settings: {backup.assumed-size: 200MB, operator.decision-time: 3m, aurora-global
   backup.data-size: 1MB, aurora.driver: proxy, aurora.proxy-reads: any, aurora-global.write-forwarding: off, application.keep-alive: 10s}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
-  - {name: app, region: us-east-1, clients: {count: 64, think: 10s}, transactions: {reads: 2, work: 300ms}, keys: {table: orders, space: 2000}, connections: {pool: 4}, client: hikaricp, retry: none, routing: {reads: reader}}
+  - {name: app, region: us-east-1, clients: {count: 64, think: 10s}, transactions: {reads: 2, work: 300ms}, keys: {table: orders, space: 2000}, connections: {pool: 4}, client: hikaricp, begin: separate, retry: none, routing: {reads: reader}}
 # fault:
 faults:
   - {id: first, at: 20000ms, disruption: zone, failover: {to: us-east-2, decision-time: 1s}}

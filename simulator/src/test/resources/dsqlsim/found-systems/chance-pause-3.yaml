@@ -18,7 +18,7 @@ settings: {backup.stop-writes: on, network.connect-round-trips: 7, adjudicator.p
   backup.data-size: 1MB}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
-  - {name: app, region: us-east-2, zone: us-east-2b, arrivals: 7/s, transactions: {reads: 1, writes: 1, work: 200ms}, keys: {table: orders, space: 2000}, client: [dsql-jdbc, hikaricp], timeout: 15s}
+  - {name: app, region: us-east-2, zone: us-east-2b, arrivals: 7/s, transactions: {reads: 1, writes: 1, work: 200ms}, keys: {table: orders, space: 2000}, client: [dsql-jdbc, hikaricp], begin: separate, timeout: 15s}
   - {name: jobs, region: us-east-2, clients: {count: 2, think: 1s}, transactions: {writes: 1}, keys: {table: orders, space: 2000}, timeout: 2s}
 # fault:
 faults:

@@ -18,7 +18,7 @@ settings: {backup.stop-writes: on, application.zonal-shift: 15s, adjudicator.pro
   backup.data-size: 1MB, application.keep-alive: 10s}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
-  - {name: app, region: us-east-1, clients: {count: 61, think: exponential(10s)}, transactions: {reads: 2, work: 300ms}, keys: {table: orders, space: 2000}, connections: {pool: 4}, client: hikaricp, deadline: 12s, routing: {by: dns, policy: latency, failover: [us-east-2]}, application: {standby: none}}
+  - {name: app, region: us-east-1, clients: {count: 61, think: exponential(10s)}, transactions: {reads: 2, work: 300ms}, keys: {table: orders, space: 2000}, connections: {pool: 4}, client: hikaricp, begin: separate, deadline: 12s, routing: {by: dns, policy: latency, failover: [us-east-2]}, application: {standby: none}}
   - {name: jobs, region: us-east-1, clients: {count: 2, think: 1s}, transactions: {writes: 1}, keys: {table: orders, space: 2000}, timeout: 2s}
 # fault:
 faults:

@@ -18,7 +18,7 @@ settings: {aurora-global.forwarding-share: 10%, adjudicator.promise-interval: 20
   backup.data-size: 1MB, aurora.driver: proxy, aurora.proxy-reads: any, aurora-global.write-forwarding: session, application.keep-alive: 10s}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
-  - {name: app, region: us-east-2, clients: {count: 66, think: exponential(10s)}, transactions: {writes: 2, work: 300ms}, keys: {table: orders, space: 2000}, connections: {pool: 4}, client: hikaricp, timeout: 2s, routing: {reads: reader}, application: external}
+  - {name: app, region: us-east-2, clients: {count: 66, think: exponential(10s)}, transactions: {writes: 2, work: 300ms}, keys: {table: orders, space: 2000}, connections: {pool: 4}, client: hikaricp, begin: separate, timeout: 2s, routing: {reads: reader}, application: external}
   - {name: jobs, region: us-east-2, clients: {count: 2, think: 1s}, transactions: {writes: 1}, keys: {table: orders, space: 2000}, timeout: 2s}
 # fault:
 faults:

@@ -18,7 +18,7 @@ settings: {backup.assumed-size: 200MB, aurora-global.forwarding-share: 10%, appl
   backup.data-size: 1MB, aurora.driver: dns, aurora-global.write-forwarding: off}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
-  - {name: app, region: us-east-1, clients: {count: 60, think: exponential(10s)}, transactions: [{name: browse, weight: 2, reads: 2, work: 300ms}, {name: order, weight: 2, writes: 1, blind: true, work: 300ms}], keys: {table: orders, space: 2000}, connections: {pool: 4}, client: [dsql-jdbc, hikaricp], timeout: 2s, routing: {home: us-east-2, failover: [us-east-1], reads: reader}, application: {standby: us-east-2, switch: accelerator, probe: deep}}
+  - {name: app, region: us-east-1, clients: {count: 60, think: exponential(10s)}, transactions: [{name: browse, weight: 2, reads: 2, work: 300ms}, {name: order, weight: 2, writes: 1, blind: true, work: 300ms}], keys: {table: orders, space: 2000}, connections: {pool: 4}, client: [dsql-jdbc, hikaricp], begin: separate, timeout: 2s, routing: {home: us-east-2, failover: [us-east-1], reads: reader}, application: {standby: us-east-2, switch: accelerator, probe: deep}}
 # fault:
 faults:
   - {id: first, at: 20000ms, disruption: zone, impair: {between: [[us-east-1], [us-east-2]], delay: 2s}}

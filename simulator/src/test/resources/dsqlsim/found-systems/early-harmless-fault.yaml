@@ -18,7 +18,7 @@ settings: {operator.decision-time: 70s, application.zonal-shift: 15s, adjudicato
   backup.data-size: 1MB, application.keep-alive: 10s}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
-  - {name: app, region: us-east-2, clients: {count: 63, think: 10s}, transactions: [{name: browse, weight: 2, reads: 2, work: 300ms}, {name: order, weight: 2, reads: 1, writes: 1, work: 300ms}], keys: {table: orders, space: 2000, distribution: hotspot, hot-share: 10%, hot-keys: 100}, connections: {pool: 4}, client: hikaricp, timeout: 2s, application: {standby: none}}
+  - {name: app, region: us-east-2, clients: {count: 63, think: 10s}, transactions: [{name: browse, weight: 2, reads: 2, work: 300ms}, {name: order, weight: 2, reads: 1, writes: 1, work: 300ms}], keys: {table: orders, space: 2000, distribution: hotspot, hot-share: 10%, hot-keys: 100}, connections: {pool: 4}, client: hikaricp, begin: separate, timeout: 2s, application: {standby: none}}
   - {name: jobs, region: us-east-2, arrivals: 2/s, transactions: {writes: 1}, keys: {table: orders, space: 2000}, timeout: 2s}
 # fault:
 faults:

@@ -18,7 +18,7 @@ settings: {backup.assumed-size: 200MB, adjudicator.promise-interval: 200ms, memb
   self-managed.data-size: 1MB, self-managed.standby: none, self-managed.standbys: 2, self-managed.sync-strict: off}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
-  - {name: app, region: us-east-1, zone: us-east-1b, clients: {count: 67, think: exponential(10s)}, transactions: {reads: 1, writes: 1, work: 300ms}, keys: {table: orders, space: 2000}, connections: {pool: 4}, client: [dsql-jdbc, hikaricp], deadline: 12s, retry: none, application: external}
+  - {name: app, region: us-east-1, zone: us-east-1b, clients: {count: 67, think: exponential(10s)}, transactions: {reads: 1, writes: 1, work: 300ms}, keys: {table: orders, space: 2000}, connections: {pool: 4}, client: [dsql-jdbc, hikaricp], begin: separate, deadline: 12s, retry: none, application: external}
   - {name: jobs, region: us-east-1, clients: {count: 2, think: 1s}, transactions: {writes: 1}, keys: {table: orders, space: 2000}, timeout: 2s}
 # fault:
 faults:

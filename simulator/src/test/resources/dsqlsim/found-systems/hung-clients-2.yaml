@@ -18,7 +18,7 @@ settings: {network.connect-round-trips: 7, adjudicator.promise-interval: 200ms, 
   self-managed.data-size: 1MB, self-managed.standby: sync, self-managed.failover: automatic}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
-  - {name: app, region: us-east-1, zone: us-east-1b, clients: {count: 1, think: 1s}, transactions: [{name: browse, weight: 2, reads: 2, work: 0ms}, {name: order, weight: 2, let: {id: 'random(1, 2000)'}, steps: [{update: orders(id)}, {insert: audit}, {work: 0ms}]}], keys: {table: orders, space: 2000}, client: [dsql-jdbc, hikaricp], retry: none, application: {standby: none}}
+  - {name: app, region: us-east-1, zone: us-east-1b, clients: {count: 1, think: 1s}, transactions: [{name: browse, weight: 2, reads: 2, work: 0ms}, {name: order, weight: 2, let: {id: 'random(1, 2000)'}, steps: [{update: orders(id)}, {insert: audit}, {work: 0ms}]}], keys: {table: orders, space: 2000}, client: [dsql-jdbc, hikaricp], begin: separate, retry: none, application: {standby: none}}
 # fault:
 faults:
   - {id: first, at: 20000ms, for: 14s, hot-keys: {workload: app, table: orders, share: 100%, keys: 1}}

@@ -18,7 +18,7 @@ settings: {application.zonal-shift: 15s, adjudicator.promise-interval: 200ms, me
   backup.data-size: 1MB, aurora.driver: wrapper, aurora.standby-reads: off, aurora-global.write-forwarding: session, application.keep-alive: 10s}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
-  - {name: app, region: us-east-2, zone: us-east-2a, clients: {count: 73, think: 10s}, transactions: [{name: browse, weight: 2, reads: 2, work: 300ms}, {name: order, weight: 2, reads: 1, writes: 1, work: 300ms}], keys: {table: orders, space: 2000, distribution: hotspot, hot-share: 10%, hot-keys: 100}, connections: {pool: 4}, client: [dsql-jdbc, hikaricp], retry: {attempts: 2, delay: 500ms, token-bucket: {capacity: 20, refill: 1/s, refill-per-success: 0.1}}, routing: {reads: writer}, application: {standby: us-east-1, switch: accelerator, probe: shallow}}
+  - {name: app, region: us-east-2, zone: us-east-2a, clients: {count: 73, think: 10s}, transactions: [{name: browse, weight: 2, reads: 2, work: 300ms}, {name: order, weight: 2, reads: 1, writes: 1, work: 300ms}], keys: {table: orders, space: 2000, distribution: hotspot, hot-share: 10%, hot-keys: 100}, connections: {pool: 4}, client: [dsql-jdbc, hikaricp], begin: separate, retry: {attempts: 2, delay: 500ms, token-bucket: {capacity: 20, refill: 1/s, refill-per-success: 0.1}}, routing: {reads: writer}, application: {standby: us-east-1, switch: accelerator, probe: shallow}}
 # fault:
 faults:
   - {id: first, at: 20000ms, disruption: zone, zone-outage: us-east-1a}

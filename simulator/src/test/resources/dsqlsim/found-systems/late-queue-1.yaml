@@ -19,7 +19,7 @@ settings: {operator.decision-time: 3m, journal.peer-confirmation: on, adjudicato
   backup.data-size: 1MB}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
-  - {name: app, region: us-east-1, clients: {count: 71, think: exponential(10s)}, transactions: {writes: 1, blind: true, work: 300ms}, keys: {table: orders, space: 2000}, connections: {pool: 4}, client: hikaricp, routing: {home: us-east-2, failover: [us-east-1]}, application: {standby: none}}
+  - {name: app, region: us-east-1, clients: {count: 71, think: exponential(10s)}, transactions: {writes: 1, blind: true, work: 300ms}, keys: {table: orders, space: 2000}, connections: {pool: 4}, client: hikaricp, begin: separate, routing: {home: us-east-2, failover: [us-east-1]}, application: {standby: none}}
   - {name: jobs, region: us-east-1, arrivals: 2/s, transactions: {writes: 1}, keys: {table: orders, space: 2000}, timeout: 2s}
 # fault:
 faults:

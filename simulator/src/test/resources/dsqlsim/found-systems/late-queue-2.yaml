@@ -19,7 +19,7 @@ settings: {backup.stop-writes: on, operator.decision-time: 3m, journal.peer-conf
   backup.data-size: 1MB, application.keep-alive: 10s}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
-  - {name: app, region: us-east-2, clients: {count: 66, think: exponential(10s)}, transactions: {reads: 2, work: 300ms}, keys: {table: orders, space: 2000}, connections: {pool: 4}, client: hikaricp, retry: none, routing: {by: dns, policy: weighted, weights: {us-east-2: 70, us-east-1: 30}}, application: {standby: us-east-1, switch: dns, probe: shallow, capacity: 0%, scale-up: 10s}, autocommit: true}
+  - {name: app, region: us-east-2, clients: {count: 66, think: exponential(10s)}, transactions: {reads: 2, work: 300ms}, keys: {table: orders, space: 2000}, connections: {pool: 4}, client: hikaricp, begin: separate, retry: none, routing: {by: dns, policy: weighted, weights: {us-east-2: 70, us-east-1: 30}}, application: {standby: us-east-1, switch: dns, probe: shallow, capacity: 0%, scale-up: 10s}, autocommit: true}
 # fault:
 faults:
   - {id: first, at: 20000ms, rolling-restart: {role: adjudicator, down: 5s, gap: 3s}}

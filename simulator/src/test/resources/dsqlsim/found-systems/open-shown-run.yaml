@@ -18,7 +18,7 @@ settings: {network.connect-round-trips: 7, application.zonal-shift: 15s, adjudic
   backup.data-size: 1MB, aurora.driver: dns, aurora-global.write-forwarding: off, application.keep-alive: 10s}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
-  - {name: app, region: us-east-1, clients: {count: 1, think: exponential(500ms)}, transactions: {writes: 2, work: 200ms}, keys: {table: orders, space: 2000}, client: hikaricp, retry: {attempts: 30, base: 100ms, cap: 4s, jitter: equal}, routing: {by: dns, failover: [us-east-2], reads: reader}, application: {standby: us-east-2, switch: dns, probe: deep}}
+  - {name: app, region: us-east-1, clients: {count: 1, think: exponential(500ms)}, transactions: {writes: 2, work: 200ms}, keys: {table: orders, space: 2000}, client: hikaricp, begin: separate, retry: {attempts: 30, base: 100ms, cap: 4s, jitter: equal}, routing: {by: dns, failover: [us-east-2], reads: reader}, application: {standby: us-east-2, switch: dns, probe: deep}}
   - {name: jobs, region: us-east-1, clients: {count: 2, think: 1s}, transactions: {writes: 1}, keys: {table: orders, space: 2000}, timeout: 2s}
 # fault:
 faults:

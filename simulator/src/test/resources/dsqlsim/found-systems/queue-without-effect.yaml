@@ -18,7 +18,7 @@ settings: {backup.stop-writes: on, operator.decision-time: 3m, adjudicator.promi
   backup.data-size: 1MB}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
-  - {name: app, region: us-east-2, clients: {count: 78, think: exponential(10s)}, transactions: {reads: 2, work: 300ms}, keys: {table: orders, space: 2000}, connections: {pool: 4}, client: hikaricp, deadline: 12s, retry: {attempts: 6, base: 50ms, cap: 2s, jitter: additive, jitter-share: 50%, token-bucket: {capacity: 20, refill: 1/s, refill-per-success: 0.1}}, application: {standby: none}}
+  - {name: app, region: us-east-2, clients: {count: 78, think: exponential(10s)}, transactions: {reads: 2, work: 300ms}, keys: {table: orders, space: 2000}, connections: {pool: 4}, client: hikaricp, begin: separate, deadline: 12s, retry: {attempts: 6, base: 50ms, cap: 2s, jitter: additive, jitter-share: 50%, token-bucket: {capacity: 20, refill: 1/s, refill-per-success: 0.1}}, application: {standby: none}}
 # fault:
 faults:
   - {id: first, at: 20000ms, for: 7s, every: 30s, count: 2, dns: {what: stale, target: us-east-2}}

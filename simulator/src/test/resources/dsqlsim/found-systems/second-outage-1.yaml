@@ -18,7 +18,7 @@ settings: {backup.stop-writes: on, network.connect-round-trips: 7, application.z
   self-managed.data-size: 1MB, self-managed.standby: sync, application.keep-alive: 10s}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
-  - {name: app, region: us-east-1, clients: {count: 4, think: 1s}, transactions: {writes: 1, blind: true, work: 200ms}, keys: {table: orders, space: 2000}, client: hikaricp, deadline: 12s, timeout: 3s, retry: {attempts: 2, base: 50ms, cap: 2s, jitter: additive, jitter-share: 50%, token-bucket: {capacity: 20, refill: 1/s, refill-per-success: 0.1}}, application: {standby: none}, autocommit: true}
+  - {name: app, region: us-east-1, clients: {count: 4, think: 1s}, transactions: {writes: 1, blind: true, work: 200ms}, keys: {table: orders, space: 2000}, client: hikaricp, begin: separate, deadline: 12s, timeout: 3s, retry: {attempts: 2, base: 50ms, cap: 2s, jitter: additive, jitter-share: 50%, token-bucket: {capacity: 20, refill: 1/s, refill-per-success: 0.1}}, application: {standby: none}, autocommit: true}
 # fault:
 faults:
   - {id: first, at: 20000ms, disk: {role: database, slow: x1000}}

@@ -18,7 +18,7 @@ settings: {backup.stop-writes: on, network.connect-round-trips: 7, application.z
   backup.data-size: 1MB, aurora.driver: dns, aurora-global.write-forwarding: off}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
-  - {name: app, region: us-east-1, arrivals: 3/s, transactions: {reads: 2, work: 20ms}, keys: {table: orders, space: 2000}, client: [dsql-jdbc, hikaricp], routing: {by: dns, policy: weighted, weights: {us-east-1: 70, us-east-2: 30}, reads: reader}, application: {standby: none}}
+  - {name: app, region: us-east-1, arrivals: 3/s, transactions: {reads: 2, work: 20ms}, keys: {table: orders, space: 2000}, client: [dsql-jdbc, hikaricp], begin: separate, routing: {by: dns, policy: weighted, weights: {us-east-1: 70, us-east-2: 30}, reads: reader}, application: {standby: none}}
   - {name: jobs, region: us-east-1, clients: {count: 2, think: 1s}, transactions: {writes: 1}, keys: {table: orders, space: 2000}, timeout: 2s}
 # fault:
 monitoring: [{region: us-east-2, watches: us-east-1, probe: read, every: 1m, alarm: {period: 1m, breaching: 1 of 1}, notification: 1s, reaction: 2s, action: {take-out: us-east-1}}]

@@ -18,7 +18,7 @@ settings: {backup.assumed-size: 200MB, adjudicator.promise-interval: 200ms, memb
   backup.data-size: 1MB, aurora.driver: dns, aurora-global.write-forwarding: off}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
-  - {name: app, region: us-east-1, arrivals: 8/s, transactions: [{name: browse, weight: 2, reads: 2, work: 0ms}, {name: order, weight: 2, inserts: 1, work: 0ms}], keys: {table: orders, space: 2000, distribution: zipf, skew: 0.3}, client: hikaricp, deadline: 12s, timeout: 3s, retry: {attempts: 30, delay: 500ms}, routing: {by: dns, policy: weighted, weights: {us-east-1: 70, us-east-2: 30}, reads: reader}, application: {standby: none}}
+  - {name: app, region: us-east-1, arrivals: 8/s, transactions: [{name: browse, weight: 2, reads: 2, work: 0ms}, {name: order, weight: 2, inserts: 1, work: 0ms}], keys: {table: orders, space: 2000, distribution: zipf, skew: 0.3}, client: hikaricp, begin: separate, deadline: 12s, timeout: 3s, retry: {attempts: 30, delay: 500ms}, routing: {by: dns, policy: weighted, weights: {us-east-1: 70, us-east-2: 30}, reads: reader}, application: {standby: none}}
   - {name: jobs, region: us-east-2, clients: {count: 2, think: 1s}, transactions: {writes: 1}, keys: {table: orders, space: 2000}, timeout: 2s}
 # fault:
 monitoring: [{region: us-east-2, watches: us-east-1, probe: read, every: 1m, alarm: {period: 1m, breaching: 1 of 1}, notification: 1s, reaction: 2s, action: {take-out: us-east-1}}]

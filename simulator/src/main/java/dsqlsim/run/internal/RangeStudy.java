@@ -263,7 +263,9 @@ public final class RangeStudy {
         double byMain = movement(main, joint, slow);
         double byOthers = (slow ? joint.seconds() - typical.seconds() : typical.seconds() - joint.seconds()) - byMain;
         // Drills of Aurora's planned failover have had a fast promotion and no DNS phase at once.
-        boolean fastTogether = !slow && RecoveryPhase.ELECT.isIn(typical.parts()) && typical.timers().contains(PLANNED_DNS);
+        boolean fastTogether = !slow
+                && RecoveryPhase.ELECT.isIn(typical.parts())
+                && typical.timers().contains(PLANNED_DNS);
         if (fastTogether || parameters(main).isEmpty() || byOthers <= MINOR_SHARE * joint.seconds()) {
             return joint.seconds();
         }

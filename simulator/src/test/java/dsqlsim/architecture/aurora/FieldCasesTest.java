@@ -66,7 +66,15 @@ class FieldCasesTest {
     @Test
     void aFencedGlobalPrimaryIgnoresConnectionsUntilItIsRebuilt() {
         assertThat(oldAddressRto()).isBetween(127.0, 130.0);
-        assertThat(Ran.of(OLD_ADDRESS).result().faults().get(0).rto().get(0).parts().get("connect")).isGreaterThan(80);
+        assertThat(Ran.of(OLD_ADDRESS)
+                        .result()
+                        .faults()
+                        .get(0)
+                        .rto()
+                        .get(0)
+                        .parts()
+                        .get("connect"))
+                .isGreaterThan(80);
         assertThat(oldAddressRto("aurora-global.old-primary=refuses")).isLessThan(30);
         assertThat(oldAddressRto("aurora-global.rebuild-time=40s")).isBetween(40.0, 70.0);
     }
