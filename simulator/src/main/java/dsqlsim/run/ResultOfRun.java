@@ -236,8 +236,13 @@ final class ResultOfRun implements Names {
                 || ResponseRule.ACTIONS.contains(fault.kind())) {
             return Optional.empty();
         }
+        boolean local = of.plan.faults().stream()
+                .anyMatch(each -> ResponseRule.ACTIONS.contains(each.kind())
+                        && each.disruption().equals("infrastructure"));
         boolean forbidden = objectives().stream()
-                .filter(each -> each.disruption().equals("region") && each.rtoSeconds() != null)
+                .filter(each -> each.disruption().equals("region")
+                        || (local && each.disruption().equals("infrastructure")))
+                .filter(each -> each.rtoSeconds() != null)
                 .anyMatch(each -> each.rtoSeconds() < fault.downtime().seconds());
         double began = fault.rto().stream()
                 .filter(each -> each.downtime() != null)

@@ -65,6 +65,16 @@ class FailoverTypeTest {
     }
 
     @Test
+    void aLooserObjectiveOfAHarmlessFaultDoesNotHideIt() throws InvalidScenario {
+        Scenario scenario = read(
+                andFault("{id: spare, at: 15s, zone-outage: us-east-2c}"),
+                "objectives={infrastructure: {rto: 1s}, zone: {rto: 10m}}");
+        assertThat(Experiment.run(scenario, scenario.topology().design(), 1, Options.STANDARD)
+                        .warnings())
+                .anyMatch(each -> each.contains("'spare' began only after"));
+    }
+
+    @Test
     void aStepThatWaitsForTheFailoverDoesNotPrecedeIt() throws InvalidScenario {
         Scenario scenario = read(
                 "faults=[]",
