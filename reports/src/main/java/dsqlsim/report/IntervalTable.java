@@ -54,7 +54,7 @@ final class IntervalTable {
                                 .anyMatch(period -> period.from() == each.to()
                                         && period.status().isSteady());
                 rows.add(new IntervalRow(
-                        span(each.from(), each.to()), state(each) + (settles ? ", settling" : ""), each));
+                        span(each.from(), each.to()), settles ? "settling" : state(each), each));
             }
         }
     }
@@ -163,20 +163,27 @@ final class IntervalTable {
         return width <= COLUMNS - INDENT;
     }
 
-    /** Two times that differ keep enough digits to show it. */
     private static String span(double from, double to) {
-        double scale = to - from < 0.1 ? 1000 : 10;
-        return Figures.instant(Math.round(from * scale) / scale) + " to "
-                + Figures.instant(Math.round(to * scale) / scale);
+        return time(from, to - from) + " to " + time(to, to - from);
+    }
+
+    /** Rounds a bound to tenths, or to seconds from ten minutes on. The two bounds of a short interval still differ. */
+    private static String time(double seconds, double length) {
+        double scale = length < 0.1 ? 1000 : seconds < 600 || length < 1 ? 10 : 1;
+        return Figures.instant(Math.round(seconds * scale) / scale);
     }
 
     private String state(WorkloadInterval interval) {
         return switch (interval.service()) {
-            case OUTAGE -> "outage";
+            case OUTAGE -> servesWrongData(interval) ? "wrong data" : "outage";
             case DEGRADED -> "degraded";
             case INTERMITTENT -> "repeated outages";
             case SERVED -> result.faults().isEmpty() ? "" : PeriodTitle.between(result, interval.from(), interval.to());
         };
+    }
+
+    private boolean servesWrongData(WorkloadInterval interval) {
+        return result.faults().stream().anyMatch(each -> MistakeStory.servesWrongData(each) && each.at() == interval.from());
     }
 
     private static String abortRate(WorkloadInterval interval) {

@@ -60,21 +60,22 @@ final class PeriodTitle {
                 ? evicted(result, period.to())
                         .map(each -> each + " still evicted")
                         .orElse("After the repair")
-                : state(result, active);
+                : state(active, result.faults().size() == 1 ? ONLY_LENGTH_MAX : LENGTH_MAX);
     }
 
     /** Names the state of the system between two times, as a lower-case label. */
     static String between(RunResult result, double from, double to) {
         List<FaultResult> active = new ArrayList<>();
         boolean throughout = true;
-        String label = "before the fault" + (result.faults().size() > 1 ? "s" : "");
+        boolean single = result.faults().stream().filter(each -> !Story.isResponse(each)).count() == 1;
+        String label = single ? "before the fault" : "before the faults";
         for (FaultResult fault : result.faults()) {
             List<FaultResult.FaultWindow> begun = StateLane.Windows.of(fault).stream()
                     .filter(each -> each.at() < to)
                     .toList();
             boolean planned = Story.isOperation(fault) || Story.isMaintenance(fault);
             if (begun.isEmpty()) {
-                label = planned && result.faults().size() == 1 ? "before the " + noun(fault) : label;
+                label = planned && single && !Story.isResponse(fault) ? "before the " + noun(fault) : label;
             } else if (Story.isOperation(fault) || begun.stream().noneMatch(each -> end(each) > from)) {
                 label = planned && (!Story.isResponse(fault) || fault.at() <= from)
                         ? "after the " + noun(fault)
@@ -91,7 +92,9 @@ final class PeriodTitle {
         if (evicted.isPresent() && active.stream().allMatch(each -> down(each) == null)) {
             return evicted.get() + " evicted";
         }
-        String state = state(result, active);
+        String state = state(active, throughout || single ? ONLY_LENGTH_MAX : LENGTH_MAX);
+        String ids = "With " + String.join(" + ", active.stream().map(FaultResult::id).toList());
+        state = state.endsWith(" faults") && ids.length() <= ONLY_LENGTH_MAX ? ids : state;
         boolean acronym = Character.isUpperCase(state.charAt(1));
         return (acronym ? state : Character.toLowerCase(state.charAt(0)) + state.substring(1))
                 + (throughout ? "" : " at times");
@@ -107,11 +110,12 @@ final class PeriodTitle {
                 : TopologyMoment.at(time, result).evicted().stream().findFirst();
     }
 
-    private static String state(RunResult result, List<FaultResult> active) {
+    private static String state(List<FaultResult> active, int lengthMax) {
         List<String> nouns = active.stream().map(PeriodTitle::noun).distinct().toList();
         if (active.size() == 1) {
             String down = down(active.get(0));
-            return down != null && down.length() <= (result.faults().size() == 1 ? ONLY_LENGTH_MAX : LENGTH_MAX)
+            down = down != null && down.length() > lengthMax ? down.replaceFirst(" in [^ ]+ (?=\\w+$)", " ") : down;
+            return down != null && down.length() <= lengthMax
                     ? down
                     : "With " + nouns.get(0);
         }

@@ -6,6 +6,8 @@ import dsqlsim.measure.internal.counts.RequestSlices.RequestCounts;
 import dsqlsim.measure.internal.counts.RequestSlices.RequestSlice;
 import dsqlsim.measure.internal.downtime.DowntimePeriods;
 import dsqlsim.measure.internal.outage.RunOutages;
+import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.ServiceReturn;
 import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.WorkloadInterval;
 import dsqlsim.report.WorkloadInterval.IntervalService;
@@ -43,6 +45,9 @@ final class WorkloadIntervals {
     private static final double ABORT_RATIO = 0.15;
     private static final double ABORT_SHARE = 0.005;
     private static final double UNSERVED_SHARE = 0.01;
+
+    /** A sum of seconds can exceed a bound by this much. */
+    private static final double ROUNDING_SECONDS = 1e-9;
 
     /** The reason why a row may begin at a slice, the strongest last. */
     private enum Bound {
@@ -94,9 +99,27 @@ final class WorkloadIntervals {
     private void markOutages() {
         RunOutages outages = recorder.recoveries.outages();
         Arrays.fill(services, IntervalService.SERVED);
+        DowntimePeriods.withoutService(outages, workload).forEach(each -> mark(each, IntervalService.OUTAGE));
         DowntimePeriods.of(outages, each -> each.workload() == workload)
                 .forEach(each -> mark(each, IntervalService.DEGRADED));
-        DowntimePeriods.withoutService(outages, workload).forEach(each -> mark(each, IntervalService.OUTAGE));
+        outages.injections().stream().map(Injection::fault).distinct().forEach(this::markRecovery);
+        foldOutages();
+    }
+
+    /** An RTO can exceed those periods: it follows the rules of its own objective, and after a mistake it lasts until the restore. */
+    private void markRecovery(int fault) {
+        String name = recorder.plan.workloads().get(workload).name();
+        for (RecoveryTime each : recorder.recoveries.of(fault).times().ofWorkloads) {
+            if (name.equals(each.workload()) && each.downtime() != null) {
+                Double seconds = each.downtime().longest() == null ? each.seconds() : each.downtime().longest();
+                double to = each.recovered() ? each.from() + seconds - ROUNDING_SECONDS : Double.POSITIVE_INFINITY;
+                boolean whole = ServiceReturn.of(each).degradation() == null;
+                mark(new UsersAway(each.from(), to), whole ? IntervalService.OUTAGE : IntervalService.DEGRADED);
+            }
+        }
+    }
+
+    private void foldOutages() {
         // Each run of slices with the same trouble is an episode: its first slice, and the one after its last.
         List<int[]> episodes = new ArrayList<>();
         for (int i = 0; i < services.length; i++) {
@@ -121,11 +144,11 @@ final class WorkloadIntervals {
         }
     }
 
-    /** Marks the slices that an outage touches. Its requests that the first fault overtook count after that fault. */
+    /** Marks the unmarked slices that an outage touches. Its requests that the first fault overtook count after that fault. */
     private void mark(UsersAway outage, IntervalService service) {
         double from = Math.max(outage.from(), recorder.windows.next(0) / 1e9);
         for (int i = 0; i < services.length; i++) {
-            if (start(i) / 1e9 < outage.to() && (i + 1 == services.length || start(i + 1) / 1e9 > from)) {
+            if (services[i] == IntervalService.SERVED && start(i) / 1e9 < outage.to() && start(i + 1) / 1e9 > from) {
                 services[i] = service;
             }
         }
