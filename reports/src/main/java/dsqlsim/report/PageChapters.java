@@ -12,7 +12,7 @@ import java.util.Map;
 /** Arranges the sections of a run's page in chapters. Detailed tables share a few folds, however many faults and workloads there are. */
 final class PageChapters {
     /** The columns of figures that fit on a phone. */
-    static final int COLUMNS_MAX = 4;
+    private static final int COLUMNS_MAX = 4;
     /** A longer table scrolls on a phone, because a block for each row would take too many screens. */
     private static final int RECORDS_MAX = 12;
 

@@ -27,7 +27,7 @@ final class PeriodTitle {
     }
 
     /** Returns the time of the change that began a period's interval; -1 before the faults. */
-    static double start(RunResult result, WorkloadPeriod period) {
+    private static double start(RunResult result, WorkloadPeriod period) {
         double start = -1;
         for (FaultResult fault : result.faults()) {
             for (FaultResult.FaultWindow each : StateLane.Windows.of(fault)) {

@@ -120,18 +120,6 @@ public record ReportTable(
                 records);
     }
 
-    /** Splits this table into parts that each have the first column and at most {@code width} others. */
-    List<ReportTable> split(int width) {
-        List<ReportTable> parts = new ArrayList<>();
-        for (int from = 1; from < columns.size(); from += width) {
-            int[] kept = IntStream.range(from - 1, Math.min(columns.size(), from + width))
-                    .toArray();
-            kept[0] = 0;
-            parts.add(withColumns(kept));
-        }
-        return parts;
-    }
-
     private static <T> List<T> those(List<T> all, int[] kept) {
         return IntStream.of(kept).mapToObj(all::get).toList();
     }

@@ -66,7 +66,7 @@ public final class RunReport {
                         new Section("inputs", "System and load", SummaryScreen.blocks(report.summary.inputs())),
                         report.answer(requirements),
                         EventTimeline.section(result, report.summary.timeline()),
-                        StateReport.of(result, report.summary),
+                        StateReport.of(result),
                         new Section("cause", "", report.explanation()),
                         report.errors(),
                         report.faults(),

@@ -12,7 +12,6 @@ import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.internal.AbortSample;
-import dsqlsim.report.internal.Summary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -39,7 +38,7 @@ final class StateReport {
     private StateReport() {}
 
     /** The section of a run: its table, and advice on the size of its sample. */
-    static Section of(RunResult result, Summary summary) {
+    static Section of(RunResult result) {
         List<ReportBlock> blocks = new ArrayList<>(IntervalTable.blocks(result));
         if (result.run().measured() == null) {
             advice(worst(result), result.replications().count()).ifPresent(blocks::add);

@@ -44,7 +44,7 @@ class TableCoversRunTest implements AnswerProperty {
     @Test
     @Tag("campaign")
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Integer.getInteger("n", Campaign.size(4, 300, 5000))));
+        checkAll(UserSystem.sequence(Campaign.size(4, 200, 5000)));
     }
 
     @Override

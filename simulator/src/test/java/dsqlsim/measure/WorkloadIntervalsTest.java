@@ -1,0 +1,137 @@
+package dsqlsim.measure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import dsqlsim.report.Headline;
+import dsqlsim.report.RunReport;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.TerminalReport;
+import dsqlsim.report.WorkloadInterval;
+import dsqlsim.report.WorkloadInterval.IntervalService;
+import dsqlsim.report.WorkloadResult;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.txn.Outcome;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The rows and labels of the table that covers a run. {@code TableCoversRunTest} checks its figures on generated systems. */
+@Tag("slow")
+class WorkloadIntervalsTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final String YAML = """
+            dsqlsim: 1
+            duration: 30s
+            topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], shards: 1}
+            workload: [{name: api, arrivals: 20/s, transactions: {writes: 1}}]
+            """;
+
+    private static RunResult run(String... overrides) throws InvalidScenario {
+        Scenario scenario = ScenarioReader.read("s.yaml", YAML, List.of(overrides));
+        return Experiment.run(scenario, scenario.topology().design(), 1, Options.STANDARD.withoutChecks());
+    }
+
+    private static String screen(RunResult result) {
+        return TerminalReport.render(RunReport.brief(result, List.of()), false, 100);
+    }
+
+    @Test
+    void aRowIsNamedByWhatWasDown() throws InvalidScenario {
+        RunResult result = run("topology.shards=4", "faults=[{at: 5s, for: 15s, region-outage: us-east-2}]");
+
+        assertThat(screen(result))
+                .containsPattern("0 s to 5 s +before the fault +\\d+ +0 +0 ")
+                .containsPattern("5 s to [\\d.]+ s +outage ")
+                .containsPattern("to 20 s +us-east-2 down ")
+                .containsPattern("20 s to 30 s +us-east-2 still evicted ")
+                .containsPattern("Commit mean +Commit p99 +Write mean +Write p99\n")
+                .contains("Connections needed: ", "_ down")
+                .doesNotContain("Read mean");
+    }
+
+    @Test
+    void theStripMarksLateRequestsThatAreNoOutage() throws InvalidScenario {
+        RunResult result = run(
+                "topology={architecture: dsql-multi-region, regions: [ap-northeast-1, ap-northeast-3], witness: ap-northeast-2}",
+                "workload=[{name: api, arrivals: 50/s, transactions: {reads: 4, writes: 2}, timeout: 5s}]",
+                "faults=[{at: 5s, impair: {between: [ap-northeast-1, ap-northeast-3], delay: 80ms, loss: 5%}}]");
+
+        assertThat(result.workloads().get(0).transactions().late()).isPositive();
+        assertThat(screen(result)).containsPattern("api +#+[~#]*~").contains("~ served, but some late", "counts a late request only");
+    }
+
+    @Test
+    void aSteadyRunHasOneRowAndAGrowingQueueHasThree() throws InvalidScenario {
+        assertThat(run().workloads().get(0).intervals()).hasSize(1);
+        assertThat(run("workload.0.arrivals=50/s", "workload.0.connections.pool=1")
+                        .workloads()
+                        .get(0)
+                        .intervals())
+                .extracting(each -> Math.round(each.from()))
+                .containsExactly(0L, 10L, 20L);
+    }
+
+    @Test
+    void manyOutagesShareRows() throws InvalidScenario {
+        RunResult result = run(
+                "duration=200s",
+                "topology={architecture: aurora-multi-az, regions: [us-east-1]}",
+                "faults=[{at: 10s, for: 3s, every: 30s, pause: {role: writer}}]");
+
+        assertThat(result.workloads().get(0).intervals())
+                .extracting(WorkloadInterval::service)
+                .filteredOn(each -> each != IntervalService.SERVED)
+                .contains(IntervalService.INTERMITTENT)
+                .hasSizeLessThanOrEqualTo(4);
+    }
+
+    @Test
+    void theRowsOfAnEstimateHaveTheRealLoad() throws InvalidScenario {
+        RunResult result = run(
+                "duration=20m",
+                "workload.0.arrivals=200/s",
+                Scenario.ESTIMATE + "=on",
+                "measure.estimate-budget=100000",
+                "faults=[{at: 10m, region-outage: us-east-2}]");
+        WorkloadResult workload = result.workloads().get(0);
+
+        assertThat(result.run().estimate().shortened()).hasSizeGreaterThan(1);
+        assertThat(workload.intervals().stream().mapToLong(WorkloadInterval::requests).sum())
+                .isEqualTo(workload.transactions().offered());
+        assertThat(workload.intervals().stream().mapToLong(WorkloadInterval::late).sum())
+                .isEqualTo(workload.transactions().late());
+        assertThat(workload.intervals())
+                .filteredOn(each -> each.to() - each.from() > 60)
+                .hasSize(2)
+                .allSatisfy(each -> assertThat(each.requests() / (each.to() - each.from()))
+                        .isCloseTo(200, withinPercentage(20)));
+    }
+
+    @Test
+    void aRepeatedTitleGivesTheStartOfItsInterval() throws InvalidScenario {
+        RunResult result = run("faults=[{id: leader, at: 4s, crash: {role: adjudicator-leader, shard: 0}},"
+                + " {id: journal, at: 12s, for: 5s, crash: {role: journal, pick: 1}}]");
+
+        assertThat(screen(result)).containsPattern("12 s to 17 s +with leader \\+ journal");
+        assertThat(Headline.of(result).toString()).containsPattern("crash(ed)?, from (4|17) s").doesNotContain(" at 17 s");
+    }
+
+    @Test
+    void aRepeatingFaultAddsFewSlices() {
+        Recorder recorder = new Recorder(Run.plan(20_000_000, 0, "flap", "boom"), Run.ALL_SURVIVES);
+        Run run = new Run();
+        for (long second = 10; second < 10_000; second += 10) {
+            recorder.injected(0, second * SECOND);
+            run.once(recorder, 1000 * second + 500, 1000 * second + 510, Outcome.COMMITTED, 1);
+            recorder.healed(0, (second + 1) * SECOND);
+        }
+        recorder.injected(1, 10_000 * SECOND);
+
+        assertThat(recorder.clients.requests.all).hasSizeLessThan(400).last().matches(each -> each.from == 10_000 * SECOND);
+    }
+}
