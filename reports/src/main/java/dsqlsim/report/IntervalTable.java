@@ -53,8 +53,7 @@ final class IntervalTable {
                         && workload.periods().stream()
                                 .anyMatch(period -> period.from() == each.to()
                                         && period.status().isSteady());
-                rows.add(new IntervalRow(
-                        span(each.from(), each.to()), settles ? "settling" : state(each), each));
+                rows.add(new IntervalRow(span(each.from(), each.to()), settles ? "settling" : state(each), each));
             }
         }
     }
@@ -183,7 +182,8 @@ final class IntervalTable {
     }
 
     private boolean servesWrongData(WorkloadInterval interval) {
-        return result.faults().stream().anyMatch(each -> MistakeStory.servesWrongData(each) && each.at() == interval.from());
+        return result.faults().stream()
+                .anyMatch(each -> MistakeStory.servesWrongData(each) && each.at() == interval.from());
     }
 
     private static String abortRate(WorkloadInterval interval) {

@@ -67,7 +67,8 @@ final class PeriodTitle {
     static String between(RunResult result, double from, double to) {
         List<FaultResult> active = new ArrayList<>();
         boolean throughout = true;
-        boolean single = result.faults().stream().filter(each -> !Story.isResponse(each)).count() == 1;
+        boolean single =
+                result.faults().stream().filter(each -> !Story.isResponse(each)).count() == 1;
         String label = single ? "before the fault" : "before the faults";
         for (FaultResult fault : result.faults()) {
             List<FaultResult.FaultWindow> begun = StateLane.Windows.of(fault).stream()
@@ -93,7 +94,8 @@ final class PeriodTitle {
             return evicted.get() + " evicted";
         }
         String state = state(active, throughout || single ? ONLY_LENGTH_MAX : LENGTH_MAX);
-        String ids = "With " + String.join(" + ", active.stream().map(FaultResult::id).toList());
+        String ids = "With "
+                + String.join(" + ", active.stream().map(FaultResult::id).toList());
         state = state.endsWith(" faults") && ids.length() <= ONLY_LENGTH_MAX ? ids : state;
         boolean acronym = Character.isUpperCase(state.charAt(1));
         return (acronym ? state : Character.toLowerCase(state.charAt(0)) + state.substring(1))
@@ -115,9 +117,7 @@ final class PeriodTitle {
         if (active.size() == 1) {
             String down = down(active.get(0));
             down = down != null && down.length() > lengthMax ? down.replaceFirst(" in [^ ]+ (?=\\w+$)", " ") : down;
-            return down != null && down.length() <= lengthMax
-                    ? down
-                    : "With " + nouns.get(0);
+            return down != null && down.length() <= lengthMax ? down : "With " + nouns.get(0);
         }
         if (nouns.size() == 1 && ServiceScope.isOutageOfPlace(active.get(0))) {
             return Figures.counted(

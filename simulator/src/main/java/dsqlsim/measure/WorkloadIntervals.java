@@ -111,7 +111,9 @@ final class WorkloadIntervals {
         String name = recorder.plan.workloads().get(workload).name();
         for (RecoveryTime each : recorder.recoveries.of(fault).times().ofWorkloads) {
             if (name.equals(each.workload()) && each.downtime() != null) {
-                Double seconds = each.downtime().longest() == null ? each.seconds() : each.downtime().longest();
+                Double seconds = each.downtime().longest() == null
+                        ? each.seconds()
+                        : each.downtime().longest();
                 double to = each.recovered() ? each.from() + seconds - ROUNDING_SECONDS : Double.POSITIVE_INFINITY;
                 boolean whole = ServiceReturn.of(each).degradation() == null;
                 mark(new UsersAway(each.from(), to), whole ? IntervalService.OUTAGE : IntervalService.DEGRADED);

@@ -50,7 +50,9 @@ class TableCoversRunTest implements AnswerProperty {
     @Override
     public void check(UserSystem system) throws Exception {
         int at = 1000 * UserSystem.FAULT_AT + system.choices.between(0, 25_000);
-        String second = system.choices.any("", "another").isEmpty() ? "" : system.faults().another("second", at);
+        String second = system.choices.any("", "another").isEmpty()
+                ? ""
+                : system.faults().another("second", at);
         RunLog run = new RunLog(system.withFault() + second);
         RunLog healthy = new RunLog(system.withoutFaults(), "duration=" + 2 * UserSystem.FAULT_AT + "s");
         for (int w = 0; w < run.result.workloads().size(); w++) {
@@ -116,7 +118,8 @@ class TableCoversRunTest implements AnswerProperty {
     private static void requireRow(RunLog run, int workload, WorkloadInterval row, double limit) {
         double end = run.result.run().simulated();
         List<Entry> own = run.entries.stream()
-                .filter(each -> each.workload == workload && each.start >= run.result.run().warmup())
+                .filter(each -> each.workload == workload
+                        && each.start >= run.result.run().warmup())
                 .filter(each -> {
                     Double fault = run.injections.higher(each.start);
                     double at = fault != null && fault <= each.end && fault - each.start <= limit ? fault : each.start;
@@ -139,9 +142,14 @@ class TableCoversRunTest implements AnswerProperty {
         long attempts = count(own, each -> each.kind.equals("attempt"));
         long aborts = count(own, each -> each.kind.equals("attempt") && each.failed);
         assertThat(row.attempts()).as("attempts %s", name).isEqualTo(attempts);
-        assertThat(row.abortRate()).as("aborts %s", name).isEqualTo(attempts == 0 ? null : (Double) (1.0 * aborts / attempts));
+        assertThat(row.abortRate())
+                .as("aborts %s", name)
+                .isEqualTo(attempts == 0 ? null : (Double) (1.0 * aborts / attempts));
         if (attempts > 0) {
-            assertThat(row.abortRate()).isBetween(row.abortRateInterval().get(0), row.abortRateInterval().get(1));
+            assertThat(row.abortRate())
+                    .isBetween(
+                            row.abortRateInterval().get(0),
+                            row.abortRateInterval().get(1));
         }
         for (String kind : List.of(WorkloadInterval.COMMIT, WorkloadInterval.READ, WorkloadInterval.WRITE)) {
             double[] times = own.stream()
@@ -182,8 +190,9 @@ class TableCoversRunTest implements AnswerProperty {
             double to = each.seconds() == null ? end : each.from() + (longest == null ? each.seconds() : longest);
             assertThat(workload.intervals())
                     .as("the served rows within the RTO from %s s to %s s", from, to)
-                    .noneMatch(row ->
-                            row.service() == IntervalService.SERVED && row.from() < to - 1e-6 && row.to() > from + 1e-6);
+                    .noneMatch(row -> row.service() == IntervalService.SERVED
+                            && row.from() < to - 1e-6
+                            && row.to() > from + 1e-6);
             first = Math.min(first, from);
             last = Math.max(last, to);
         }
@@ -195,7 +204,8 @@ class TableCoversRunTest implements AnswerProperty {
             assertThat(times).as("the RTOs behind %s", marked).isNotEmpty();
             assertThat(marked.get(0).from())
                     .as("the start of the outage's rows")
-                    .isGreaterThanOrEqualTo(Math.max(run.injections.first(), run.arrival(first - run.slice(first), false)));
+                    .isGreaterThanOrEqualTo(
+                            Math.max(run.injections.first(), run.arrival(first - run.slice(first), false)));
             assertThat(marked.get(marked.size() - 1).to())
                     .as("the end of the outage's rows")
                     .isLessThanOrEqualTo(run.arrival(last + run.slice(last), true));
@@ -229,10 +239,12 @@ class TableCoversRunTest implements AnswerProperty {
                     scenario.topology().design(),
                     scenario.seed(),
                     Options.STANDARD.withoutChecks().observing(this));
-            open.values().forEach(each ->
-                    entries.add(new Entry(each.kind, each.workload, each.start, result.run().simulated(), false, true)));
+            open.values()
+                    .forEach(each -> entries.add(new Entry(
+                            each.kind, each.workload, each.start, result.run().simulated(), false, true)));
             for (FaultResult fault : result.faults()) {
-                boolean responds = ACTIONS.contains(fault.kind()) && fault.rto().isEmpty() && fault.rtoUnknown() == null;
+                boolean responds =
+                        ACTIONS.contains(fault.kind()) && fault.rto().isEmpty() && fault.rtoUnknown() == null;
                 if (!responds && result.workloads().get(0).transactions().late() != null) {
                     injections.add(fault.at());
                     fault.windows().stream().map(FaultWindow::at).forEach(injections::add);
@@ -276,7 +288,8 @@ class TableCoversRunTest implements AnswerProperty {
         @Override
         public void answered(Attempt attempt, Operation operation, long from, long now) {
             if (operation == Operation.COMMIT && attempt.plan.claimsRows()) {
-                entries.add(new Entry(WorkloadInterval.COMMIT, attempt.plan.workload, from / 1e9, now / 1e9, false, false));
+                entries.add(
+                        new Entry(WorkloadInterval.COMMIT, attempt.plan.workload, from / 1e9, now / 1e9, false, false));
             }
         }
 
@@ -285,7 +298,12 @@ class TableCoversRunTest implements AnswerProperty {
             boolean aborted = attempt.outcome.aborted();
             if (aborted || attempt.outcome == Outcome.COMMITTED) {
                 entries.add(new Entry(
-                        "attempt", attempt.plan.workload, attempt.startedAt / 1e9, attempt.endedAt / 1e9, aborted, false));
+                        "attempt",
+                        attempt.plan.workload,
+                        attempt.startedAt / 1e9,
+                        attempt.endedAt / 1e9,
+                        aborted,
+                        false));
             }
         }
 

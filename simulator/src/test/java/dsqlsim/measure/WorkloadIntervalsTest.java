@@ -62,7 +62,9 @@ class WorkloadIntervalsTest {
                 "faults=[{at: 5s, impair: {between: [ap-northeast-1, ap-northeast-3], delay: 80ms, loss: 5%}}]");
 
         assertThat(result.workloads().get(0).transactions().late()).isPositive();
-        assertThat(screen(result)).containsPattern("api +#+[~#]*~").contains("~ served, but some late", "counts a late request only");
+        assertThat(screen(result))
+                .containsPattern("api +#+[~#]*~")
+                .contains("~ served, but some late", "counts a late request only");
     }
 
     @Test
@@ -101,15 +103,19 @@ class WorkloadIntervalsTest {
         WorkloadResult workload = result.workloads().get(0);
 
         assertThat(result.run().estimate().shortened()).hasSizeGreaterThan(1);
-        assertThat(workload.intervals().stream().mapToLong(WorkloadInterval::requests).sum())
+        assertThat(workload.intervals().stream()
+                        .mapToLong(WorkloadInterval::requests)
+                        .sum())
                 .isEqualTo(workload.transactions().offered());
-        assertThat(workload.intervals().stream().mapToLong(WorkloadInterval::late).sum())
+        assertThat(workload.intervals().stream()
+                        .mapToLong(WorkloadInterval::late)
+                        .sum())
                 .isEqualTo(workload.transactions().late());
         assertThat(workload.intervals())
                 .filteredOn(each -> each.to() - each.from() > 60)
                 .hasSize(2)
-                .allSatisfy(each -> assertThat(each.requests() / (each.to() - each.from()))
-                        .isCloseTo(200, withinPercentage(20)));
+                .allSatisfy(each ->
+                        assertThat(each.requests() / (each.to() - each.from())).isCloseTo(200, withinPercentage(20)));
     }
 
     @Test
@@ -118,7 +124,9 @@ class WorkloadIntervalsTest {
                 + " {id: journal, at: 12s, for: 5s, crash: {role: journal, pick: 1}}]");
 
         assertThat(screen(result)).containsPattern("12 s to 17 s +with leader \\+ journal");
-        assertThat(Headline.of(result).toString()).containsPattern("crash(ed)?, from (4|17) s").doesNotContain(" at 17 s");
+        assertThat(Headline.of(result).toString())
+                .containsPattern("crash(ed)?, from (4|17) s")
+                .doesNotContain(" at 17 s");
     }
 
     @Test
@@ -132,6 +140,9 @@ class WorkloadIntervalsTest {
         }
         recorder.injected(1, 10_000 * SECOND);
 
-        assertThat(recorder.clients.requests.all).hasSizeLessThan(400).last().matches(each -> each.from == 10_000 * SECOND);
+        assertThat(recorder.clients.requests.all)
+                .hasSizeLessThan(400)
+                .last()
+                .matches(each -> each.from == 10_000 * SECOND);
     }
 }
