@@ -142,7 +142,12 @@ final class MeasuredEvents {
         Outages.parts(time).forEach((id, seconds) -> {
             if (SILENT.stream().anyMatch(each -> each.is(id)) && seconds >= SHARE_MIN * (at - time.from())) {
                 notes.add(RecoveryPhase.labelOf(id) + " " + Figures.duration(seconds));
-                timers.addAll(timersOf(id, time, fault));
+                // The setting behind a queue is a capacity, and the timers of a control run did not run in this one.
+                if (!RecoveryPhase.CATCH_UP.is(id)
+                        && !RecoveryPhase.SATURATION.is(id)
+                        && Outages.evidence(time).without().isEmpty()) {
+                    timers.addAll(timersOf(id, time, fault));
+                }
             }
         });
         if (time.downtime() != null && time.downtime().count() > 1) {

@@ -138,7 +138,8 @@ final class EventTimers {
             if (event.fault() != null) {
                 changedAtNanos = at;
                 detail = targets.get(event.type() + event.fault() + event.at());
-            } else if (EventPhrases.isShown(event)) {
+            } else if (EventPhrases.isShown(event) && !event.type().equals(EventTypes.DEAD_CONNECTION_CLOSED)) {
+                // Clients log no timers, so one that expires with a client's event belongs to another event.
                 for (; next < due.size() && due.get(next).dueNanos() <= at; next++) {
                     StartedTimer timer = due.get(next);
                     long gapMax = !ofOutages.contains(timer.setting().id())

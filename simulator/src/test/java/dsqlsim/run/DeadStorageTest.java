@@ -46,9 +46,9 @@ class DeadStorageTest {
     }
 
     @Test
-    void theFailoverShowsAReplacementWithoutAnOutage() throws InvalidScenario {
+    void theTimelineShowsAReplacementWithoutAnOutage() throws InvalidScenario {
         assertThat(HtmlReport.render(run("{at: 3s, crash: {role: storage, zone: us-east-1a}}")))
-                .contains("restores a snapshot", "Replica replaced");
+                .contains("a new storage replica starts in us-east-1a", "the replacement in us-east-1a is ready");
     }
 
     private static RunResult run(String faults) throws InvalidScenario {
