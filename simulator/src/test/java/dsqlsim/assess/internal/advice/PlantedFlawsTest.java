@@ -152,7 +152,7 @@ class PlantedFlawsTest {
                 dsqlsim: 1
                 topology: {architecture: aurora-multi-az, regions: [us-east-1]}
                 workload: [{arrivals: 2/s, zone: us-east-1c, timeout: 2s, transactions: {writes: 1}, application: {standby: none}}]
-                settings: {rds.multi-az-instance: on, backup.data-size: 1000GB}
+                settings: {rds.multi-az-instance: on, rds.promotion-time: 70s, backup.data-size: 1000GB}
                 objectives: {zone: {rto: 5m}}
                 """, Assessments.FEW_RUNS), List.of("zone"))
                 .result();
