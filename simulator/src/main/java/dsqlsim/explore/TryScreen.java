@@ -33,6 +33,9 @@ final class TryScreen {
     /** A clear pass uses at most this part of each limit, which is the margin of an estimate. Data at risk counts as lost. */
     private static final double CLEAR_PART = 2.0 / 3;
 
+    /** A copy is assumed to show some part of a longer stall. */
+    private static final double MAX_STALL_SECONDS = 10;
+
     private final boolean enabled;
 
     /** By the rate and the text of the system, which a property can change for each try. Looked up, never iterated. */
@@ -78,7 +81,7 @@ final class TryScreen {
 
     /** Runs the copies of a failure until one passes clearly, or a larger one would not. Returns empty if none can pass. */
     Optional<CopyRun> run(Draft draft, Scenario failure, boolean awaitsOperator) {
-        if (ScaleModel.untrustedFault(failure).isPresent()) {
+        if (ScaleModel.untrustedFault(failure).isPresent() || hasRtoWithinAStall(failure)) {
             return Optional.empty();
         }
         CopyRun last = null;
@@ -110,6 +113,19 @@ final class TryScreen {
     private static boolean needsRealLoad(Scenario failure) {
         boolean hasRto = failure.faults().stream().anyMatch(each -> JudgedFaults.rtoNanos(failure, each) >= 0);
         return blocksNewConnections(failure) || (hasRto && CloseCalls.feelsRareStalls(failure));
+    }
+
+    /**
+     * Returns true if an RTO leaves no margin beyond a client's timeout. Requests on broken connections stall for that long, and whether
+     * they are enough to form an outage can differ in any copy.
+     */
+    private static boolean hasRtoWithinAStall(Scenario failure) {
+        double stallSeconds = failure.workloads().stream()
+                .mapToDouble(each -> Math.min(each.timeoutNanos() / 1e9, MAX_STALL_SECONDS))
+                .reduce(0, Math::max);
+        return failure.faults().stream()
+                .mapToDouble(each -> JudgedFaults.rtoNanos(failure, each) / 1e9)
+                .anyMatch(rto -> rto >= 0 && CLEAR_PART * rto < stallSeconds + ScaleModel.SPARSE_ERROR_SECONDS);
     }
 
     static boolean blocksNewConnections(Scenario failure) {
