@@ -92,7 +92,9 @@ class SavedRunsTest {
     @Test
     void aTryThatNoCopyCanPassStartsNone() throws InvalidScenario {
         for (VariedFailure each : List.of(
-                first(DSQL, "endpoint", ""), first(DSQL.replace("rto: 1m", "rto: 6s"), "zone", ""), first(DSQL.replace("timeout: 5s", "timeout: 300ms"), "zone", ""))) {
+                first(DSQL, "endpoint", ""),
+                first(DSQL.replace("rto: 1m", "rto: 6s"), "zone", ""),
+                first(DSQL.replace("timeout: 5s", "timeout: 300ms"), "zone", ""))) {
             Scenario failure = CheckedRun.read(each.text());
             assertThat(each.screen().copies(each.draft(), failure)).isNotEmpty();
             assertThat(each.screen().run(each.draft(), failure, false)).isEmpty();
