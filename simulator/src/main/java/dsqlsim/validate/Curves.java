@@ -272,6 +272,7 @@ final class Curves {
                 case PREDICTION -> "Aurora DSQL, predicted";
                 case FIELD -> "field measurements, predicted";
                 case FIELD_FITTED -> "field measurements, fitted";
+                case ETCD -> "measurements of etcd";
                 case THEORY, PUBLICATION ->
                     NAMES.getOrDefault(outcome.of().id().charAt(0), outcome.of().title());
             };
