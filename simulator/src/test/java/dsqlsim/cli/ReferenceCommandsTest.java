@@ -156,6 +156,20 @@ class ReferenceCommandsTest {
     }
 
     @Test
+    void scenariosAreFoundByTheirKindsOfFault() {
+        assertThat(run("list", "zone", "outage")).isZero();
+        assertThat(out.toString()).contains("az-power-interruption").doesNotContain("gray-zone");
+    }
+
+    @Test
+    void conflictsAreFoundByTheirOtherNames() {
+        assertThat(run("list", "OCC")).isZero();
+        assertThat(out.toString())
+                .contains("hot-key", "tpc-c", "contention-locks-better")
+                .doesNotContain("clock-sync-loss");
+    }
+
+    @Test
     void replaySaysThatItJudgedNoObjective() {
         assertThat(run("replay", "../docs/quickstart.yaml", "--set=duration=25s", "--set=objectives.region.rto=1s"))
                 .isZero();

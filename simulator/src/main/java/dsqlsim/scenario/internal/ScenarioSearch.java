@@ -1,20 +1,25 @@
 package dsqlsim.scenario.internal;
 
+import dsqlsim.fault.Fault;
+import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
+import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.yaml.Keywords;
 import dsqlsim.yaml.Suggestion;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds bundled scenarios by the words of their names and questions. */
+/** Finds bundled scenarios by the words of their names, questions and kinds of fault. */
 public final class ScenarioSearch {
     private static final int SUGGESTIONS_MAX = 3;
     private static final Map<String, String> SYNONYMS =
-            Map.of("az", "zone", "lose", "loss", "lost", "loss", "failure", "fail");
+            Map.of("az", "zone", "lose", "loss", "lost", "loss", "failure", "fail", "abort", "conflict", "contention", "conflict", "occ", "conflict");
 
     /** A scenario with the number of search words that it has, in total and in its name. */
     private record ScenarioMatch(String name, long found, long foundInName) {}
@@ -22,12 +27,23 @@ public final class ScenarioSearch {
     private ScenarioSearch() {}
 
     /** Returns the names of the scenarios that have every word of a query. */
-    public static List<String> find(String query) {
+    public static List<String> find(String query) throws InvalidScenario {
         List<String> words = words(query);
-        return matches(words)
-                .filter(each -> each.found == words.size())
-                .map(ScenarioMatch::name)
-                .toList();
+        List<String> found = new ArrayList<>();
+        for (String name : Library.NAMES) {
+            String text = name + question(name);
+            if (count(words, text) == words.size() || count(words, text + " " + faultKinds(name)) == words.size()) {
+                found.add(name);
+            }
+        }
+        return found;
+    }
+
+    private static String faultKinds(String name) throws InvalidScenario {
+        Library.Text text = Library.text(name);
+        return ScenarioReader.read(text.path(), text.content(), List.of()).faults().stream()
+                .map(Fault::kind)
+                .collect(Collectors.joining(" "));
     }
 
     /** Returns the end of the error message for an unknown scenario. A file's path is not searched for words. */
