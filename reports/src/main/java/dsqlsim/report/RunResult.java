@@ -390,7 +390,7 @@ public record RunResult(
      * @param selfOperated true if those who use the database also operate it; left out where a provider does
      * @param struck the region that a comparison has struck in this run; null (and left out) elsewhere
      * @param version of dsqlsim
-     * @param fingerprint of every event of the run, 16 hexadecimal digits
+     * @param fingerprint a hash of replies, appends, elections, membership changes and faults, as 16 hexadecimal digits
      * @param workloadFingerprint of what was asked of the architecture: equal for architectures compared fairly
      * @param simulated seconds of simulated time, warm-up included
      * @param warmup seconds at the beginning that are left out of the statistics

@@ -257,7 +257,7 @@ final class Summarizer {
         List<String> lines = new ArrayList<>(AssumedParameters.lines(result, timeline));
         lines.addAll(ServiceScope.crossings(result));
         if (ServiceScope.coversOnlyDatabase(result)) {
-            lines.add("Application servers are assumed to survive. Set 'application' to model them.");
+            lines.add("Application servers are assumed to survive. To model them, give 'application' a 'standby'.");
         }
         if (DetectorNotes.decidedAny(result.events())
                 && (SuspectedPart.of(result).isEmpty()

@@ -18,8 +18,21 @@ import java.util.stream.Stream;
 /** Finds bundled scenarios by the words of their names, questions and kinds of fault. */
 public final class ScenarioSearch {
     private static final int SUGGESTIONS_MAX = 3;
-    private static final Map<String, String> SYNONYMS =
-            Map.of("az", "zone", "lose", "loss", "lost", "loss", "failure", "fail", "abort", "conflict", "contention", "conflict", "occ", "conflict");
+    private static final Map<String, String> SYNONYMS = Map.of(
+            "az",
+            "zone",
+            "lose",
+            "loss",
+            "lost",
+            "loss",
+            "failure",
+            "fail",
+            "abort",
+            "conflict",
+            "contention",
+            "conflict",
+            "occ",
+            "conflict");
 
     /** A scenario with the number of search words that it has, in total and in its name. */
     private record ScenarioMatch(String name, long found, long foundInName) {}
