@@ -10,6 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +41,33 @@ class MissFilesTest {
             assertThat(files.command(2, "run", "other")).contains("miss-2.yaml");
             assertThat(folder.toFile().list()).containsExactlyInAnyOrder("miss-1.yaml", "miss-2.yaml");
             assertThat(folder.resolve("miss-1.yaml")).hasContent("small");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void everyCommandKeepsItsFileThroughLaterFindingsAndSearches() {
+        for (int seed = 0; seed < 30; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            Path shared = folder.resolve("seed-" + seed);
+            Map<Path, String> promised = new TreeMap<>();
+            for (int search = 0; search < 2; search++) {
+                MissFiles files = files(shared);
+                List.of(0, 1, 2).forEach(each -> files.keep(each, "text " + random.nextInt(6)));
+                for (int finding = 0; finding < 3; finding++) {
+                    String text = "text " + random.nextInt(6);
+                    files.keep(finding, text);
+                    if (random.nextInt(3) == 0) {
+                        files.discard(finding);
+                        continue;
+                    }
+                    for (String subcommand : List.of("run", "assess")) {
+                        String command = files.command(finding, subcommand, text);
+                        promised.put(shared.resolve(command.replaceFirst(".*(miss-\\d+[.]yaml).*", "$1")), text);
+                    }
+                }
+                promised.forEach((file, text) -> assertThat(file).hasContent(text));
+            }
         }
     }
 

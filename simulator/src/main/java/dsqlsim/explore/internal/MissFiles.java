@@ -9,12 +9,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
  * Keeps one file {@code NAME-N.yaml} for each finding from its first miss on, so that a job that is stopped still leaves it. A file that
- * was there before is reused only if it has the same content.
+ * was there before is reused if it has the same content, but is never replaced or deleted.
  */
 public final class MissFiles implements MissStore {
     /** Parallel tests can write to one folder. */
@@ -25,6 +27,7 @@ public final class MissFiles implements MissStore {
     private final String program;
     private final BiConsumer<UnwritableOutputException, String> unwritable;
     private final Map<Integer, Path> files = new TreeMap<>();
+    private final Set<Path> created = new TreeSet<>();
 
     /** {@code unwritable} receives the error and the text if a file that a command names cannot be written. */
     public MissFiles(
@@ -61,11 +64,15 @@ public final class MissFiles implements MissStore {
     private Path write(int finding, String text, BiConsumer<UnwritableOutputException, String> onError) {
         synchronized (FOLDERS) {
             Path earlier = files.remove(finding);
-            Path file = placeFor(text, files.containsValue(earlier) ? null : earlier);
+            Path file = placeFor(text, isSpare(earlier) ? earlier : null);
+            boolean isNew = !Files.exists(file);
             try {
                 FileOutput.makeFolder(folder);
                 FileOutput.write(file, text.getBytes(StandardCharsets.UTF_8));
                 files.put(finding, file);
+                if (isNew) {
+                    created.add(file);
+                }
                 deleteIfUnused(earlier);
             } catch (UnwritableOutputException e) {
                 onError.accept(e, text);
@@ -97,9 +104,15 @@ public final class MissFiles implements MissStore {
         }
     }
 
+    /** Returns true if this store created a file, and no finding uses it. */
+    private boolean isSpare(Path file) {
+        return file != null && created.contains(file) && !files.containsValue(file);
+    }
+
     private void deleteIfUnused(Path file) {
         try {
-            if (file != null && !files.containsValue(file)) {
+            if (isSpare(file)) {
+                created.remove(file);
                 Files.deleteIfExists(file);
             }
         } catch (IOException e) {
