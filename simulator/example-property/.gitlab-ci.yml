@@ -10,13 +10,13 @@
     paths: [target/dsqlsim]
     reports: {junit: target/surefire-reports/TEST-*.xml}
 
-# The property has a fixed seed, so only a change of these files can change its verdict.
+# The property has a fixed seed, so only these files and DSQLSIM_REF determine its verdict.
 gate:
   extends: .dsqlsim
   timeout: 45m
   rules:
     - if: $CI_PIPELINE_SOURCE == "push"
-      changes: [src/test/resources/mine.yaml, src/test/java/ResilienceTest.java, pom.xml, .gitlab-ci.yml]
+      changes: ['src/test/resources/*.yaml', src/test/java/ResilienceTest.java, pom.xml, .gitlab-ci.yml]
   script:
     - timeout 30m mvn -B test
 

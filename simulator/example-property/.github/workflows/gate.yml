@@ -1,10 +1,10 @@
-# The property has a fixed seed, so only a change of these files can change its verdict.
+# The property has a fixed seed, so only these files and DSQLSIM_REF determine its verdict.
 name: Resilience gate
 on:
   push:
-    paths: [src/test/resources/mine.yaml, src/test/java/ResilienceTest.java, pom.xml, .github/workflows/gate.yml]
+    paths: ['src/test/resources/*.yaml', src/test/java/ResilienceTest.java, pom.xml, .github/workflows/gate.yml]
   pull_request:
-    paths: [src/test/resources/mine.yaml, src/test/java/ResilienceTest.java, pom.xml, .github/workflows/gate.yml]
+    paths: ['src/test/resources/*.yaml', src/test/java/ResilienceTest.java, pom.xml, .github/workflows/gate.yml]
   workflow_dispatch:
 permissions:
   contents: read
