@@ -9,6 +9,7 @@ import dsqlsim.report.Verdict;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.run.Trial;
+import dsqlsim.run.internal.scale.CloseCalls;
 import dsqlsim.run.internal.scale.CopyLimits;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
@@ -87,6 +88,9 @@ class SavedRunsTest {
         Trial trial = Experiment.trial(copy, copy.topology().design(), 389452, Options.STANDARD);
         assertThat(trial.result().faults().get(0).downtime().seconds()).isZero();
         assertThat(new CopyLimits(copy, trial).passHolds(tighter -> true)).isFalse();
+        assertThat(CloseCalls.doubtsPass(new CopyLimits(copy, trial), 6))
+                .as("an estimate's doubt")
+                .isTrue();
     }
 
     @Test

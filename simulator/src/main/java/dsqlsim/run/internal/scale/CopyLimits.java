@@ -49,8 +49,7 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
         boolean doubtful = result.faults().stream()
                 .anyMatch(each -> each.objective() != null
                         && each.objective().rto() != null
-                        && (whyLonger(each, each.objective().rto()).isPresent()
-                                || mayRefillTooSlowly(each, each.objective().rto())));
+                        && whyLonger(each, each.objective().rto()).isPresent());
         return !doubtful
                 && (isReal()
                         || (!hasAlmostFullPool() && tighter().map(passes::test).orElse(true)));
@@ -61,8 +60,7 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
      * spare them, or that their refusals form no outage. So this holds even without downtime, unless the allowance was always ample.
      */
     private boolean mayRefillTooSlowly(FaultResult fault, double limit) {
-        return !isReal()
-                && quotas.burstWithStartUp() >= 1 / FACTOR
+        return quotas.burstWithStartUp() >= 1 / FACTOR
                 && fault.downtime().seconds()
                                 + quotas.connections() / copy.settings().number(RATE)
                         > limit;
@@ -85,9 +83,10 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
                 .mapToDouble(each -> each.connections().pool())
                 .sum();
         double seconds = fault.downtime().seconds();
-        return quotas.burst() >= 1
-                        && seconds > 0
-                        && seconds + pools / copy.settings().number(RATE) > limit
+        boolean exhausted = quotas.burst() >= 1
+                && seconds > 0
+                && seconds + pools / copy.settings().number(RATE) > limit;
+        return exhausted || mayRefillTooSlowly(fault, limit)
                 ? Optional.of("the pools refill at the connection rate limit")
                 : Optional.empty();
     }
