@@ -184,6 +184,9 @@ public final class OwnWorkload {
         if (firstClient > 0) {
             fields.put("transactions", withClientsFrom(firstClient, own.get("transactions")));
         }
+        if (client.isEmpty()) {
+            fields.put("begin", own.get("begin"));
+        }
         if (client.isEmpty() && !workload.client().libraries().isEmpty()) {
             CLIENT_KEYS.forEach(key -> fields.put(key, own.get(key)));
             if (!fields.map("connections").has("pool")) {

@@ -54,6 +54,20 @@ class OwnWorkloadTextTest {
     }
 
     @Test
+    void keepsTheRoundTripsOfEveryClient() throws InvalidScenario {
+        for (String client : List.of("", "client: hikaricp, ", "client: dsql-pgx, ")) {
+            for (String begin : List.of("", "begin: separate, ", "begin: with-statement, ")) {
+                Scenario source = read("{dsqlsim: 1, duration: 10s, workload: [{" + client + begin
+                        + "arrivals: 5/s, transactions: {writes: 1}}]}");
+                assertThat(read(text(source, null)).workloads())
+                        .as(client + begin)
+                        .extracting(each -> each.client().beginsWithStatement())
+                        .containsOnly(source.workloads().get(0).client().beginsWithStatement());
+            }
+        }
+    }
+
+    @Test
     void splitsClientsWithoutRepeatingTheirIds() throws InvalidScenario {
         Scenario source = read(CLOSED);
         String text = text(source, null);
