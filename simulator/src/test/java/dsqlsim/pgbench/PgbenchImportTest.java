@@ -78,6 +78,10 @@ class PgbenchImportTest {
             * FROM shop WHERE :a >= id ORDER BY id DESC LIMIT 3 OFFSET 2        | shop(a - 4..a)
             * FROM shop WHERE id >= :a FETCH FIRST 2 ROWS ONLY                  | shop(a..a + 1)
             * FROM item WHERE shop = :a AND n >= :b ORDER BY shop, n LIMIT 3    | item(a, b..b + 2)
+            * FROM shop WHERE id >= :a ORDER BY id FETCH FIRST ROW ONLY         | shop(a..a
+            name, id FROM shop WHERE id <= :a ORDER BY 2 DESC LIMIT 5           | shop(a - 4..a)
+            name, id FROM shop WHERE id >= :a ORDER BY 1 LIMIT 5                | none
+            *, id FROM shop WHERE id >= :a ORDER BY 2 LIMIT 5                   | none
             * FROM shop WHERE id >= :a ORDER BY name LIMIT 5                    | none
             * FROM shop WHERE id <= :a ORDER BY id LIMIT 5                      | none
             * FROM shop WHERE id >= :a LIMIT ALL                                | none

@@ -2,9 +2,12 @@ package dsqlsim.pgbench.internal.statement;
 
 import dsqlsim.expression.Builtin;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import net.sf.jsqlparser.expression.Expression;
+import net.sf.jsqlparser.expression.LongValue;
+import net.sf.jsqlparser.statement.select.AllColumns;
 import net.sf.jsqlparser.statement.select.OrderByElement;
 import net.sf.jsqlparser.statement.select.PlainSelect;
 
@@ -17,7 +20,9 @@ record RowPage(PlainSelect select, Expression limit) {
     static Optional<RowPage> of(PlainSelect select) {
         Expression limit = select.getLimit() != null
                 ? select.getLimit().getRowCount()
-                : select.getFetch() != null ? select.getFetch().getExpression() : null;
+                : select.getFetch() != null
+                        ? Objects.requireNonNullElse(select.getFetch().getExpression(), new LongValue(1))
+                        : null;
         boolean streams = select.getGroupBy() == null
                 && select.getDistinct() == null
                 && select.getSelectItems().stream()
@@ -42,11 +47,23 @@ record RowPage(PlainSelect select, Expression limit) {
             return true;
         }
         for (OrderByElement each : select.getOrderByElements()) {
-            String name = nameOf.apply(each.getExpression());
+            String name = nameOf.apply(sortKey(each));
             if (name == null || !constant.contains(name)) {
                 return column.equals(name) && each.isAsc() == ascending;
             }
         }
         return true;
+    }
+
+    /** Resolves a position, as in {@code ORDER BY 1}, unless a star hides the positions. */
+    private Expression sortKey(OrderByElement order) {
+        var items = select.getSelectItems();
+        return order.getExpression() instanceof LongValue position
+                        && position.getBigIntegerValue().bitLength() < Integer.SIZE
+                        && position.getValue() >= 1
+                        && position.getValue() <= items.size()
+                        && items.stream().noneMatch(each -> each.getExpression() instanceof AllColumns)
+                ? items.get((int) position.getValue() - 1).getExpression()
+                : order.getExpression();
     }
 }
