@@ -114,8 +114,8 @@ class DocumentedOutputsTest {
         boolean open = shown.size() > 1 && shown.get(shown.size() - 1).equals(DocumentedPage.LEFT_OUT);
         int from = 0;
         if (inside) {
-            String first = BEGINNING.split(shown.get(1), 2)[0].stripTrailing();
-            while (from < output.size() && !output.get(from).startsWith(first)) {
+            String first = unaligned(BEGINNING.split(shown.get(1), 2)[0].stripTrailing());
+            while (from < output.size() && !unaligned(output.get(from)).startsWith(first)) {
                 from++;
             }
             if (from == output.size()) {
@@ -134,6 +134,11 @@ class DocumentedOutputsTest {
         return part;
     }
 
+    /** The widths of a table's columns change with its figures. */
+    private static String unaligned(String line) {
+        return line.replaceAll(" {2,}", "  ");
+    }
+
     @Test
     void whatIsLeftOutStaysSo() {
         List<String> output = List.of("a 1", "b 2", "c 3", "d 4");
@@ -142,6 +147,7 @@ class DocumentedOutputsTest {
         assertThat(excerpt(output, List.of("...", "c 7"))).containsExactly("...", "c 3", "d 4");
         assertThat(excerpt(output, List.of("...", "b 9", "..."))).containsExactly("...", "b 2", "...");
         assertThat(excerpt(output, List.of("...", "e 9"))).isEmpty();
+        assertThat(excerpt(List.of("x", "a    b"), List.of("...", "a  b"))).containsExactly("...", "a    b");
         assertThat(excerpt(List.of("us-1 3", "us-2 4", "us-2: 5"), List.of("...", "us-2: 6")))
                 .containsExactly("...", "us-2: 5");
     }
