@@ -1,0 +1,84 @@
+package dsqlsim.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.ManualOutputs;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
+import net.jqwik.api.lifecycle.PerProperty;
+import net.jqwik.api.lifecycle.PropertyExecutionResult;
+
+/** The failing property of JAVA-API.md gives the message and the file that the page shows. {@code .ci/renew outputs} renews both. */
+@Tag("slow")
+@Tag("long")
+class DocumentedMissTest {
+    private static final String PAGE = "JAVA-API.md";
+    private static final Pattern SHOWN =
+            Pattern.compile("Objective missed:|Cause:|\\d of \\d other seeds|again:|remedies:");
+    private static final Pattern SAVED = Pattern.compile("again: dsqlsim run (\\S+)");
+
+    @Provide
+    Arbitrary<Dsqlsim> failures() {
+        Dsqlsim system = Dsqlsim.scenario("../docs/quickstart.yaml")
+                .set("workload.orders.arrivals", "10/s")
+                .set("workload.orders.application", "external");
+        return AnyScenario.failuresOf(system, "second-fault");
+    }
+
+    @Property(tries = 50, seed = "1", shrinking = ShrinkingMode.FULL)
+    @PerProperty(ExpectedMiss.class)
+    void meetsItsObjectives(@ForAll("failures") Dsqlsim failure) {
+        failure.run().hasNoViolation().meetsObjectives();
+    }
+
+    static final class ExpectedMiss implements PerProperty.Lifecycle {
+        @Override
+        public void onSuccess() {
+            throw new AssertionError("the property of " + PAGE + " no longer fails");
+        }
+
+        @Override
+        public PropertyExecutionResult onFailure(PropertyExecutionResult result) {
+            try {
+                compareWithPage(result.throwable().orElseThrow().getMessage());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return result.mapToSuccessful();
+        }
+    }
+
+    private static void compareWithPage(String message) throws IOException {
+        Matcher saved = SAVED.matcher(message);
+        assertThat(saved.find()).as(message).isTrue();
+        // A file's number rises if the folder holds the miss of an earlier run.
+        String first = message.replaceAll("-\\d+\\.yaml", "-1.yaml");
+        ManualOutputs.check(PAGE, List.of(excerpt(first), Files.readString(Path.of(saved.group(1)))));
+    }
+
+    /** Keeps the heading and the lines that the page explains. Three dots stand for the others. */
+    private static String excerpt(String message) {
+        List<String> lines = message.lines().toList();
+        List<String> shown = new ArrayList<>(lines.subList(0, 1));
+        for (String line : lines.subList(1, lines.size())) {
+            if (SHOWN.matcher(line).lookingAt()) {
+                shown.add(line);
+            } else if (!shown.get(shown.size() - 1).equals("...")) {
+                shown.add("...");
+            }
+        }
+        return String.join("\n", shown);
+    }
+}
