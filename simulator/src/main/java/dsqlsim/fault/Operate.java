@@ -39,11 +39,12 @@ public record Operate(String what, Target to, long decisionNanos) implements Act
     private static Action parse(String what, Cursor yaml, FaultScope scope) {
         return yaml.record(fields -> new Operate(
                 what,
-                Targets.place(
+                // An order cannot choose the zone, so the description must not name one.
+                Target.region(Targets.place(
                         fields.field(
                                 "to",
                                 "Region that becomes primary. If it already is, a failover promotes a reader or standby there."),
-                        scope),
+                        scope).region()),
                 fields.optional("decision-time", "Delay from the injection to the operator's action. Default: 0s.")
                         .or(0L, Shape.DURATION)));
     }
