@@ -11,7 +11,9 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.scenario.internal.OrderTypes;
+import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A failover or switchover that stays in its region is judged as a failure of infrastructure. */
@@ -62,6 +64,42 @@ class FailoverTypeTest {
                 .isEqualTo(Disruption.INFRASTRUCTURE);
         assertThat(type(andFault("{at: 5s, failover: {to: us-east-1}}"))).isEqualTo(Disruption.INFRASTRUCTURE);
         assertThat(type(andFault("{at: 5s, region-outage: us-east-2}"))).isEqualTo(Disruption.INFRASTRUCTURE);
+    }
+
+    /** Each input could move the primary, but has not done so when the failover of 20 s begins. */
+    @Test
+    @Tag("slow")
+    void aFailoverThatStayedInItsRegionMissesItsObjectiveOrGetsAWarning() throws InvalidScenario {
+        String monitor = "monitoring=[{region: us-east-2, watches: us-east-1, %saction: {failover: {to: us-east-2}}}]";
+        assertThat(type(monitor.formatted("reaction: 5m, "))).isEqualTo(Disruption.INFRASTRUCTURE);
+        assertThat(type(monitor.formatted("reaction: 20s, "))).isEqualTo(Disruption.REGION);
+
+        assertThat(warnsOfItsType(monitor.formatted(""))).isTrue();
+        assertThat(warnsOfItsType(
+                        "faults=[]",
+                        "operations=[{at: 20s, failover: {to: us-east-1}}, {at: 55s, switchover: {to: us-east-2}},"
+                                + " {at: 59s, failover: {to: us-east-1}}]"))
+                .isTrue();
+
+        assertThat(warnsOfItsType("faults.drill.disruption=region")).isFalse();
+        assertThat(warnsOfItsType(
+                        "duration=240s",
+                        "faults=[{at: 5s, switchover: {to: us-east-2}}, {at: 130s, switchover: {to: us-east-1}}]"))
+                .isFalse();
+    }
+
+    private static boolean warnsOfItsType(String... overrides) throws InvalidScenario {
+        List<String> all = new ArrayList<>(List.of(overrides));
+        all.add("objectives={infrastructure: {rto: 1s}, region: {rto: 1h}}");
+        Scenario scenario = read(all.toArray(String[]::new));
+        return Experiment.run(scenario, scenario.topology().design(), 1, Options.STANDARD).warnings().stream()
+                .anyMatch(each -> each.contains("can be a failback"));
+    }
+
+    @Test
+    void itsDescriptionNamesNoZone() throws InvalidScenario {
+        assertThat(read("faults.drill.failover.to=us-east-1c").faults().get(0).action().describe())
+                .isEqualTo("us-east-1");
     }
 
     @Test

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * {@code region} if it can move the primary or is a failback.
  */
 public final class OrderTypes {
-    private static final List<String> PROMOTIONS = List.of("failover", "switchover");
+    public static final List<String> PROMOTIONS = List.of("failover", "switchover");
 
     private final Scenario scenario;
     private final List<ScheduledOrder> steps;
@@ -86,9 +86,9 @@ public final class OrderTypes {
                 && primary.equals(order.parameters().get("to"));
     }
 
-    /** Returns true if the primary can have left its region by a time. A monitor can act at any time. */
+    /** Returns true if the primary can have left its region by a time. A monitor can act once its reaction time can have passed. */
     private boolean canHaveMoved(long nanos, Predicate<ScheduledOrder> canPrecede) {
-        return scenario.around().monitors().stream().anyMatch(each -> each.order() != null && moves(each.order()))
+        return scenario.around().monitors().stream().anyMatch(each -> each.order() != null && each.reaction().cdf((double) nanos + 0.5) > 0 && moves(each.order()))
                 || steps.stream()
                         .anyMatch(each -> each.atNanos() <= nanos && canPrecede.test(each) && moves(each.order()))
                 || scenario.faults().stream()
