@@ -195,7 +195,8 @@ class LinkFaultsTest {
                 softly.assertThat(delayed.sent > 0)
                         .as("a delayed message, or else a warning: " + name)
                         .isNotEqualTo(delayed.warned());
-                exchangeData |= delayed.sent > 0;
+                // A kind without sides delays its own links, which says nothing about this pair.
+                exchangeData |= delayed.sent > 0 && !pair.in(example).equals(example);
             }
             for (String example : exchangeData ? cuts : List.<String>of()) {
                 Watch cut = ofFaultyLinks().run(pair.design, pair.in(example));
