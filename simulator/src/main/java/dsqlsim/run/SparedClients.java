@@ -7,6 +7,7 @@ import dsqlsim.fault.internal.FaultTraits;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,8 +19,10 @@ final class SparedClients {
     static Optional<String> note(Scenario scenario) {
         Set<String> places = new LinkedHashSet<>();
         for (Fault fault : scenario.faults()) {
-            for (Target place : FaultTraits.isolated(fault.action())) {
+            List<Target> isolated = FaultTraits.isolated(fault.action());
+            for (Target place : isolated) {
                 if (place.isPlace()
+                        && (place.zone() == null || !isolated.contains(Target.region(place.region())))
                         && scenario.workloads().stream().anyMatch(each -> hasExternalClients(each, place))
                         && !(FaultTrait.AFFECTS_CLIENT_LINKS.holdsFor(fault) && hasAllEndpoints(place, scenario))) {
                     places.add(place.toString());

@@ -176,6 +176,10 @@ class ImportCloudFormationTest {
                         "id: fis-fail-over at: 145s failover: {to: us-west-2}",
                         "duration: 205s",
                         "the FIS action script is left out");
+        String everywhere = "--value=GameDay@us-west-2.action.0.zone=all";
+        assertThat(run(template("aurora-global"), "--region=us-east-2,us-west-2", answer.replace(' ', '='), everywhere)
+                        .text())
+                .contains("isolate: [us-west-2, us-west-2a, us-west-2b, us-west-2c]");
     }
 
     @Test

@@ -276,7 +276,14 @@ final class FisExperiment {
             sketch.approximate(
                     experiment, "the simulated writer is in zone a, and the readers are in the following zones");
         }
-        cutClients(name, action, "isolate", places.contains("all") ? List.of(region) : List.copyOf(places));
+        if (places.contains("all")) {
+            places.clear();
+            places.add(region);
+            if (sketch.regions.size() > 1) { // Only a zone cuts its application instances off from the other regions.
+                List.of("a", "b", "c").forEach(each -> places.add(region + each));
+            }
+        }
+        cutClients(name, action, "isolate", List.copyOf(places));
     }
 
     /** Returns the zones in which a target selects the database's subnets, or none if the files do not show them. */
