@@ -41,10 +41,11 @@ public record Operate(String what, Target to, long decisionNanos) implements Act
                 what,
                 // An order cannot choose the zone, so the description must not name one.
                 Target.region(Targets.place(
-                        fields.field(
-                                "to",
-                                "Region that becomes primary. If it already is, a failover promotes a reader or standby there."),
-                        scope).region()),
+                                fields.field(
+                                        "to",
+                                        "Region that becomes primary. If it already is, a failover promotes a reader or standby there."),
+                                scope)
+                        .region()),
                 fields.optional("decision-time", "Delay from the injection to the operator's action. Default: 0s.")
                         .or(0L, Shape.DURATION)));
     }

@@ -297,7 +297,8 @@ final class ResultOfRun implements Names {
         warnings.addAll(unusedObjectives(faults));
         warnings.addAll(QualifiedVerdicts.belowMargin(scenario, of.plan));
         faults.forEach(each -> outageOfResponse(each).ifPresent(warnings::add));
-        faults.forEach(each -> SupposedFailback.warning(scenario, each, builder.events()).ifPresent(warnings::add));
+        faults.forEach(each ->
+                SupposedFailback.warning(scenario, each, builder.events()).ifPresent(warnings::add));
         scenario.failureObjectives().stream()
                 .filter(each -> scenario.faults().stream().noneMatch(each::covers))
                 .forEach(each -> warnings.add("The objective for the failure '" + each.failure()

@@ -31,15 +31,17 @@ final class SupposedFailback {
                                 && each.rtoNanos() / 1e9 < fault.downtime().seconds());
         for (SystemEvent event : supposed ? events : List.<SystemEvent>of()) {
             if (event.type().equals(EventTypes.RESTORED)
-                    || (event.type().equals(EventTypes.LEADER_ELECTED) && !event.node().contains(primary))) {
+                    || (event.type().equals(EventTypes.LEADER_ELECTED)
+                            && !event.node().contains(primary))) {
                 break;
             }
             if (event.type().equals(EventTypes.OPERATOR_DECIDED)
                     && order.equals(event.subject())
                     && event.at() >= fault.at()) {
-                return Optional.of("'" + fault.id() + "' has the type 'region' because it can be a failback, but the"
-                        + " primary had not left " + primary + ". Its downtime exceeds the objective for"
-                        + " 'infrastructure'. To judge it so, list it under 'faults' with 'disruption: infrastructure'.");
+                return Optional.of(
+                        "'" + fault.id() + "' has the type 'region' because it can be a failback, but the"
+                                + " primary had not left " + primary + ". Its downtime exceeds the objective for"
+                                + " 'infrastructure'. To judge it so, list it under 'faults' with 'disruption: infrastructure'.");
             }
         }
         return Optional.empty();

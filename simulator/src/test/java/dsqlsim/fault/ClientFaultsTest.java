@@ -79,7 +79,8 @@ class ClientFaultsTest {
 
         assertThat(spared("partition: {isolate: [us-east-1], clients: true}")).isEmpty();
         assertThat(spared("partition: {isolate: [us-east-1b]}")).isEmpty();
-        assertThat(spared("partition: {isolate: [us-east-1, us-east-1c], clients: only}")).isEmpty();
+        assertThat(spared("partition: {isolate: [us-east-1, us-east-1c], clients: only}"))
+                .isEmpty();
         assertThat(spared("partition: {isolate: [us-east-1c]}", "workload.app.application={standby: none}"))
                 .isEmpty();
     }

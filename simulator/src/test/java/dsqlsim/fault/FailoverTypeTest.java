@@ -98,7 +98,11 @@ class FailoverTypeTest {
 
     @Test
     void itsDescriptionNamesNoZone() throws InvalidScenario {
-        assertThat(read("faults.drill.failover.to=us-east-1c").faults().get(0).action().describe())
+        assertThat(read("faults.drill.failover.to=us-east-1c")
+                        .faults()
+                        .get(0)
+                        .action()
+                        .describe())
                 .isEqualTo("us-east-1");
     }
 

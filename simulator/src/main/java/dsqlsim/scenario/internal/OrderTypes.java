@@ -88,7 +88,10 @@ public final class OrderTypes {
 
     /** Returns true if the primary can have left its region by a time. A monitor can act once its reaction time can have passed. */
     private boolean canHaveMoved(long nanos, Predicate<ScheduledOrder> canPrecede) {
-        return scenario.around().monitors().stream().anyMatch(each -> each.order() != null && each.reaction().cdf((double) nanos + 0.5) > 0 && moves(each.order()))
+        return scenario.around().monitors().stream()
+                        .anyMatch(each -> each.order() != null
+                                && each.reaction().cdf((double) nanos + 0.5) > 0
+                                && moves(each.order()))
                 || steps.stream()
                         .anyMatch(each -> each.atNanos() <= nanos && canPrecede.test(each) && moves(each.order()))
                 || scenario.faults().stream()
