@@ -182,6 +182,13 @@ public final class Gist {
         worst.ifPresent(each -> sentences.add(
                 WorstOutage.isUnknown(each.fault()) ? sentences.size() : 0,
                 ofFault(result, each) + each.sentence() + each.other("write") + each.other("read")));
+        // A longer degradation must not hide that another fault stopped the service.
+        List<FaultResult> stops =
+                result.faults().stream().filter(each -> !continues(each)).toList();
+        worst.filter(each -> each.degraded().isPresent() && continues(each.fault()))
+                .flatMap(each -> WorstOutage.of(result, stops))
+                .filter(each -> each.seconds() > 0)
+                .ifPresent(each -> sentences.add(Story.title(each.fault()) + ": " + each.sentence()));
         if (sentences.isEmpty() && FailingLoad.of(result).isPresent()) {
             return "The RTO cannot be verified at this load.";
         }
@@ -191,6 +198,10 @@ public final class Gist {
             return degraded(result).orElse(none + ".") + unserved(result) + pause(result) + schemaConflicts(result);
         }
         return String.join(" ", sentences);
+    }
+
+    private static boolean continues(FaultResult fault) {
+        return Objects.equals(ServiceReturn.of(fault).after(), 0.0);
     }
 
     /** A sentence with the two figures names no region, so it needs its fault if the run has several. */

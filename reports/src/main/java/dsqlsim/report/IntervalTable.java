@@ -78,7 +78,12 @@ final class IntervalTable {
                                 + (result.workloads().size() == 1
                                         ? " of " + result.workloads().get(0).name()
                                         : "") + " by their start")
-                + FigureOverRuns.firstRun(result);
+                + FigureOverRuns.firstRun(result)
+                + (rows.stream()
+                                .anyMatch(each ->
+                                        each.interval != null && each.interval.service() != IntervalService.SERVED)
+                        ? "; the period of an outage is rounded up"
+                        : "");
         String latency = "Latency of commits, and of whole transactions that succeeded";
         List<ReportBlock> blocks = new ArrayList<>(List.of(new ReportText(Tone.SOFT, title)));
         ReportTable single = latencies(counts(names(true))).table(title);
@@ -225,7 +230,7 @@ final class IntervalTable {
         }
         if (connections(most) > 0) {
             String text = "Connections needed" + name + ": " + Figures.count(connections(most))
-                    + (states.pool() == null ? "" : " of " + Figures.count(states.pool()));
+                    + (states.pool() == null ? "" : " of " + Figures.count(states.pool())) + " in a steady state";
             if (connections(most) > connections(before) && connections(before) > 0) {
                 text += " (" + label(most) + "); " + Figures.count(connections(before)) + " " + label(before);
             }

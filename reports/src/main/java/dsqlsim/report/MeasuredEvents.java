@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -128,14 +129,22 @@ final class MeasuredEvents {
         return time.from() != null && (time.seconds() == null ? time.downtime() != null : time.seconds() > 0);
     }
 
+    private static boolean isOnlyDegraded(RecoveryTime time) {
+        return Objects.equals(ServiceReturn.of(time).after(), 0.0);
+    }
+
     private void outage(String subject, RecoveryTime time, FaultResult fault, List<TimelineEntry> recorded) {
         if (Math.abs(time.from() - fault.at()) > EventTimeline.BURST_SECONDS) {
-            add(time.from(), "outage " + subject, "an outage of " + subject + " begins", Tone.UNSURE);
+            add(
+                    time.from(),
+                    "outage " + subject,
+                    (isOnlyDegraded(time) ? "a degradation of " : "an outage of ") + subject + " begins",
+                    Tone.UNSURE);
         }
         double at = endOf(time, result);
         String length = Figures.duration(at - time.from());
         String text = time.seconds() != null
-                ? " recovers after " + length + " of downtime"
+                ? " recovers after " + length + (isOnlyDegraded(time) ? " of degraded service" : " of downtime")
                 : (Story.isStillDegraded(time) ? " is still degraded after " : " is still down after ") + length;
         List<String> notes = new ArrayList<>();
         Set<String> timers = new LinkedHashSet<>();
@@ -154,7 +163,8 @@ final class MeasuredEvents {
             notes.add("one of " + time.downtime().count() + " outages");
         }
         if (!Outages.evidence(time).without().isEmpty()) {
-            notes.add("measured in a control run");
+            notes.add("measured in a control run without "
+                    + Story.listed(Outages.evidence(time).without()));
         }
         // An outage ends when a served request starts, which can be just before the event that lets the request finish.
         double shown = Stream.concat(recorded.stream(), entries.stream().filter(each -> each.tone() != Tone.GOOD))
@@ -312,7 +322,7 @@ final class MeasuredEvents {
         }
     }
 
-    /** Says which of DSQL's two reactions to a fault did not happen. */
+    /** Says which of DSQL's reactions to a fault did not happen. */
     private void unchanged(List<TimelineEntry> recorded) {
         if (!result.run().architecture().startsWith("dsql") || result.faults().isEmpty()) {
             return;
@@ -325,6 +335,9 @@ final class MeasuredEvents {
         }
         if (!kinds.contains(EventTypes.LEADER_ELECTED)) {
             clauses.add("no leader changed");
+            if (!kinds.contains(EventTypes.PART_DRAINED) && !kinds.contains(EventTypes.EVICTION_DECIDED)) {
+                clauses.add("nothing was drained");
+            }
         }
         if (!clauses.isEmpty()) {
             add(end, "unchanged", "the run ends; " + Story.listed(clauses), Tone.PLAIN);

@@ -252,11 +252,23 @@ final class RunFigures {
                     worst.note() + "; " + Figures.count(late) + " late in run 1",
                     Tone.PLAIN));
         }
-        String note =
-                "of " + Figures.count(sum(result, each -> each.transactions().offered())) + ": " + Figures.count(failed)
-                        + " failed, " + Figures.count(late) + " late" + unfinished(result);
+        String note = "of "
+                + Figures.count(sum(result, each -> each.transactions().offered())) + ": " + Figures.count(failed)
+                + " failed, " + Figures.count(late) + " late" + (late == 0 ? "" : margin()) + unfinished(result);
         return failed().map(any ->
                 new Headline("Not served", "transaction", Figures.count(failed + late), note, Tone.PLAIN));
+    }
+
+    /** Returns the least delay of a late request. Only an objective records it. */
+    private String margin() {
+        double least = result.faults().stream()
+                .filter(each -> !Story.isResponse(each))
+                .mapToDouble(each -> each.objective() == null
+                        ? 0
+                        : StateReport.orZero(each.objective().within()))
+                .min()
+                .orElse(0);
+        return least == 0 ? "" : " by over " + Figures.duration(least);
     }
 
     Optional<Headline> failed() {

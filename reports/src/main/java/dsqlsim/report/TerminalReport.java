@@ -208,7 +208,7 @@ public final class TerminalReport {
         TextTable table = new TextTable("lll");
         curves.curves()
                 .forEach(each -> table.row(
-                        clip(Ink.safe(each.name()), CURVE_NAME),
+                        curveName(Ink.safe(each.name()), curves),
                         sparkline.of(each.shares(), each.late(), room),
                         each.note()));
         curves.marks()
@@ -224,6 +224,17 @@ public final class TerminalReport {
         if (curves.curves().stream().anyMatch(each -> !each.late().isEmpty())) {
             screen.wrap(ink.dim(LATE_NOTE), "  ");
         }
+    }
+
+    /** Keeps the end of a long name if another name has the same beginning. */
+    private static String curveName(String name, SharesOverTime curves) {
+        String clipped = clip(name, CURVE_NAME);
+        long alike = curves.curves().stream()
+                .filter(each -> clip(Ink.safe(each.name()), CURVE_NAME).equals(clipped))
+                .count();
+        return alike == 1 || clipped.equals(name)
+                ? clipped
+                : "..." + name.substring(name.offsetByCodePoints(name.length(), 3 - CURVE_NAME));
     }
 
     /** A series in one line of text: each place shows the mean of its stretch of time. */

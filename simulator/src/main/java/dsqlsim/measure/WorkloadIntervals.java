@@ -161,6 +161,8 @@ final class WorkloadIntervals {
         periods.stream()
                 .filter(each -> each.fault() != null && each.status() == SettledStatus.SETTLED)
                 .forEach(each -> bound(Math.round(each.from() * 1e9), Bound.SETTLED));
+        // The label of a row names an evicted region, so an eviction bounds it as a fault does.
+        slices.stream().filter(each -> each.changesMembers).forEach(each -> bound(each.from, Bound.FAULT));
         List<Injection> injections = recorder.windows.injections();
         for (int fault = 0; fault < recorder.plan.faults().size(); fault++) {
             List<Injection> own = recorder.recoveries.outages().injectionsOf(fault);

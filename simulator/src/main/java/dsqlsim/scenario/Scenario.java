@@ -432,8 +432,10 @@ public record Scenario(
                 && new Rules.LeaseRule(topology, settings, network, clocks).hasNearWitness();
         return applies
                 ? Optional.of(
-                        "DSQL's commit latencies and abort rates rest on an inferred rule for a witness that is nearer than the other peer"
-                                + " (journal.peer-confirmation); the real abort rates may be higher")
+                        "DSQL's commit latencies and abort rates rest on an inferred rule (journal.peer-confirmation): the peer"
+                                + " nearest to the witness leads all shards, and its clients' commits are confirmed through the other peer."
+                                + " While the witness is unreachable, they skip this detour and can be faster."
+                                + " The real abort rates may be higher")
                 : Optional.empty();
     }
 

@@ -6,6 +6,7 @@ import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.FaultWindow;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.ServiceReturn;
 import dsqlsim.report.WorkloadInterval;
 import dsqlsim.report.WorkloadInterval.IntervalService;
 import dsqlsim.report.WorkloadResult;
@@ -26,6 +27,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -202,6 +204,12 @@ class TableCoversRunTest implements AnswerProperty {
                 && times.stream().allMatch(each -> each.downtime().count() == 1);
         if (complete && !marked.isEmpty()) {
             assertThat(times).as("the RTOs behind %s", marked).isNotEmpty();
+            if (times.stream()
+                    .allMatch(each -> Objects.equals(ServiceReturn.of(each).after(), 0.0))) {
+                assertThat(marked)
+                        .as("the rows of a degradation")
+                        .noneMatch(each -> each.service() == IntervalService.OUTAGE);
+            }
             assertThat(marked.get(0).from())
                     .as("the start of the outage's rows")
                     .isGreaterThanOrEqualTo(

@@ -3,6 +3,8 @@ package dsqlsim.measure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dsqlsim.event.EventTypes;
+import dsqlsim.report.Gist;
 import dsqlsim.report.Headline;
 import dsqlsim.report.RunReport;
 import dsqlsim.report.RunResult;
@@ -55,6 +57,40 @@ class WorkloadIntervalsTest {
     }
 
     @Test
+    void theRowOfAnEvictedRegionEndsWithItsReadmission() throws InvalidScenario {
+        RunResult result = run(
+                "topology.shards=2",
+                "membership.stable-time=5s",
+                "faults=[{at: 5s, for: 8s, region-outage: us-east-2}]");
+        double readmitted = result.events().stream()
+                .filter(each -> each.type().equals(EventTypes.READMITTED))
+                .findFirst()
+                .orElseThrow()
+                .at();
+
+        assertThat(result.workloads().get(0).intervals())
+                .extracting(WorkloadInterval::to)
+                .contains(readmitted);
+    }
+
+    @Test
+    void failingConnectionsDoNotMakeADegradationAnOutage() throws InvalidScenario {
+        RunResult result = run(
+                "duration=45s",
+                "topology={architecture: dsql-multi-region, regions: [us-east-1, us-east-2]}",
+                "workload=[{name: api, arrivals: 50/s, transactions: {reads: 2, writes: 1}, timeout: 2s, routing: {failover: [us-east-2]}}]",
+                "faults=[{at: 15s, region-outage: us-east-1}, {at: 35s, zone-outage: us-east-2a}]",
+                "objectives={rto: 30s}");
+
+        assertThat(screen(result))
+                .containsPattern("35 s to [\\d.]+ s +degraded ")
+                .containsPattern("api recovers after [\\d.]+ s of degraded service")
+                .contains(" late by over 1 s");
+        assertThat(Gist.of(result))
+                .contains("zone-outage-1: Service continued", "region-outage-1: Writes in us-east-1");
+    }
+
+    @Test
     void theStripMarksLateRequestsThatAreNoOutage() throws InvalidScenario {
         RunResult result = run(
                 "topology={architecture: dsql-multi-region, regions: [ap-northeast-1, ap-northeast-3], witness: ap-northeast-2}",
@@ -65,6 +101,17 @@ class WorkloadIntervalsTest {
         assertThat(screen(result))
                 .containsPattern("api +#+[~#]*~")
                 .contains("~ served, but some late", "counts a late request only");
+    }
+
+    @Test
+    void theStripTellsSimilarNamesApart() throws InvalidScenario {
+        RunResult result = run(
+                "duration=4s",
+                "workload=[{name: checkout-service-virginia, arrivals: 5/s, transactions: {writes: 1}},"
+                        + " {name: checkout-service-ohio, arrivals: 5/s, transactions: {writes: 1}}]",
+                "faults=[{at: 2s, crash: {role: journal, pick: 1}}]");
+
+        assertThat(screen(result)).containsPattern("-virginia +#").containsPattern("-ohio +#");
     }
 
     @Test

@@ -286,7 +286,7 @@ class SummaryTest {
                 .contains(
                         "found " + stale + " stale reads",
                         "no lost update",
-                        "no region was evicted and no leader changed")
+                        "no region was evicted, no leader changed and nothing was drained")
                 .doesNotContain("no stale read", "#", "node ");
     }
 

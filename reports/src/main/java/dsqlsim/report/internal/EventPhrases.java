@@ -18,8 +18,9 @@ public final class EventPhrases {
             Map.entry(EventTypes.REPLICA_REPLACED, "the replacement in {place} is ready"),
             Map.entry(EventTypes.EVICTION_DECIDED, "{place} is evicted"),
             Map.entry(EventTypes.READMITTED, "{place} is readmitted"),
-            Map.entry(EventTypes.PART_DRAINED, "{subject} is drained{: detail}"),
-            Map.entry(EventTypes.PART_RETURNED, "{subject} takes work again"),
+            Map.entry(EventTypes.PART_DRAINED, "{subject} is drained, and gets no new work"),
+            Map.entry(EventTypes.PART_RETURNED, "the drain of {subject} ends{: detail}"),
+            Map.entry(EventTypes.REPLAY_DONE, "a journal replica in {place} has copied the entries that it lacked"),
             Map.entry(EventTypes.REGION_DEGRADED, "probes find {subject} degraded"),
             Map.entry(EventTypes.REGION_KEPT, "{subject} is suspected, but not evicted{: detail}"),
             Map.entry(EventTypes.REPLACEMENT_STARTED, "a new storage replica starts in {place}"),
@@ -102,7 +103,6 @@ public final class EventPhrases {
             EventTypes.EVICTION_LEARNED,
             EventTypes.EVICTION_RACE,
             EventTypes.REPLAY_BEGUN,
-            EventTypes.REPLAY_DONE,
             EventTypes.REGION_CAUGHT_UP,
             EventTypes.PART_SUSPECTED,
             EventTypes.SPLIT_STARTED,
@@ -155,7 +155,7 @@ public final class EventPhrases {
 
     /** Returns the phrase of an event. */
     public static String of(SystemEvent event) {
-        String node = Objects.requireNonNullElse(event.node(), "");
+        String node = Objects.requireNonNullElse(event.node(), Objects.requireNonNullElse(event.subject(), ""));
         String place = node.substring(node.lastIndexOf('.') + 1);
         String detail = Objects.requireNonNullElse(event.detail(), "");
         // Only a self-managed database has an operator's decision without a subject.

@@ -72,6 +72,9 @@ public final class RequestSlices {
         /** True if it begins with a change of the system, or with a third of the run. */
         public boolean followsChange;
 
+        /** True if that change is an eviction or a readmission. */
+        public boolean changesMembers;
+
         private final RequestCounts[] counts;
 
         private RequestSlice(long from, int workloads) {
@@ -112,6 +115,8 @@ public final class RequestSlices {
         if (CHANGES.contains(type)) {
             passThirds(now);
             changed(now);
+            last().changesMembers |= last().from == now
+                    && (type.equals(EventTypes.EVICTION_DECIDED) || type.equals(EventTypes.READMITTED));
         }
     }
 

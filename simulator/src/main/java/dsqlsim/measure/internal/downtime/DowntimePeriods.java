@@ -33,9 +33,9 @@ public final class DowntimePeriods {
         return collect(run, counted).merged();
     }
 
-    /** Returns the periods in which a workload had no service, without its degradations. */
+    /** Returns the periods in which a workload's transactions had no service, without its degradations. */
     public static List<UsersAway> withoutService(RunOutages run, int workload) {
-        DowntimePeriods periods = collect(run, each -> each.workload() == workload);
+        DowntimePeriods periods = collect(run, each -> each.workload() == workload && each.carriesTransactions());
         periods.parts.removeIf(each -> !each.down);
         return periods.merged();
     }
