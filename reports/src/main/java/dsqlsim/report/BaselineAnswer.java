@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record BaselineAnswer(
         BaselineVerdict change, double tolerance, List<String> regressions, List<String> improvements) {
-    /** How a run compares with its baseline. Any regression makes it worse, which also sets the exit status. */
+    /** The overall change from the baseline. Any regression makes it worse, which also sets the exit status. */
     public enum BaselineVerdict {
         WORSE,
         BETTER,

@@ -185,14 +185,14 @@ record VariedFailure(String kind, FailureCell cell, Draft draft, TryScreen scree
     @Override
     public FailureTry attempt(List<String> overrides) {
         Draft varied = with(overrides);
-        Map<String, FailureOutcome> copyRuns = new HashMap<>();
+        Map<String, FailureOutcome> copyRuns = new HashMap<>(); // Looked up, never iterated.
         return screened(varied, copyRuns)
                 .orElseGet(() -> judged(varied, each -> once(lengthened(each, copyRuns.get(each.text())))));
     }
 
     @Override
     public Optional<FailureTry> screened(List<String> overrides) {
-        return screened(with(overrides), new HashMap<>());
+        return screened(with(overrides), new HashMap<>()); // Looked up, never iterated.
     }
 
     /** Also notes the run of each copy, under the text of the real scenario. */

@@ -165,9 +165,9 @@ final class EventTimers {
         return all;
     }
 
-    /** Returns the chosen targets by the type, the fault and the time of their events. Looked up, never iterated. */
+    /** Returns the chosen targets by the type, the fault and the time of their events. */
     private Map<String, String> targets() {
-        Map<String, String> targets = new HashMap<>();
+        Map<String, String> targets = new HashMap<>(); // Looked up, never iterated.
         for (Occurrence each : run.faults.targeted) {
             Fault fault = run.scenario.faults().get(each.fault);
             targets.put(EventTypes.FAULT_INJECTED + fault.id() + each.at / 1e9, each.target(fault.action()));

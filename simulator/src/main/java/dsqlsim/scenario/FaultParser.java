@@ -42,7 +42,7 @@ final class FaultParser {
     private final Map<String, Integer> kinds = new HashMap<>(); // Looked up, never iterated.
 
     /** The ids of the faults without the key {@code disruption}. */
-    final Set<String> untyped = new HashSet<>();
+    final Set<String> untyped = new HashSet<>(); // Looked up, never iterated.
 
     /** {@code scope} includes the shards and partitions that ordered splits add. {@code initial} has the sizes at the start. */
     FaultParser(FaultScope scope, Topology initial, long durationNanos) {

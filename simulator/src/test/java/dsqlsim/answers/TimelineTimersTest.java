@@ -154,6 +154,13 @@ class TimelineTimersTest implements AnswerProperty {
                     .orElse(Double.POSITIVE_INFINITY);
         }
         String start = line.text().replaceFirst(" after .*", "");
+        if (start.endsWith(" is still down")) {
+            // The line stands at the run's end. The longer timer must prevent the recovery too.
+            return run -> Summary.of(run).timeline().stream()
+                            .anyMatch(each -> each.text().startsWith(start))
+                    ? (run.equals(result) ? line.at() : Double.POSITIVE_INFINITY)
+                    : 0;
+        }
         return run -> Summary.of(run).timeline().stream()
                 .filter(each -> each.text().startsWith(start))
                 .mapToDouble(TimelineLine::at)

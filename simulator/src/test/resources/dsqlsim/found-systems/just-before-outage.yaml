@@ -15,7 +15,7 @@ settings: {backup.stop-writes: on, operator.decision-time: 70s, network.connect-
   self-managed.backup-phase: 0s, self-managed.backup-duration: 1s, self-managed.backup-failure: 0%,
   self-managed.check-every: 1s, self-managed.detect: 10s, self-managed.decide: 5s, self-managed.provision: 1s,
   self-managed.promote-time: 1s, self-managed.validate: 1s, self-managed.repoint: 1s,
-  backup.data-size: 1MB, aurora.driver: dns, aurora-global.write-forwarding: off}
+  backup.data-size: 1MB, aurora.driver: dns, aurora-global.write-forwarding: off, aurora-global.old-primary: refuses}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
   - {name: app, region: us-east-2, clients: {count: 4, think: 1s}, transactions: {reads: 1, for-update: 1, writes: 1, statements: 2, work: 0ms}, keys: {table: orders, space: 2000}, connections: {pool: 5, wait: 10s}, deadline: 12s, retry: none, routing: {by: dns, failover: [us-east-1], reads: reader}, application: external}

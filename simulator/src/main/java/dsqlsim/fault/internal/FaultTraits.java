@@ -66,7 +66,7 @@ public final class FaultTraits {
     /** The largest slowdown on which sparse heartbeats are shown to agree. A slower server may fall behind the real ones. */
     private static final double AGREEING_SLOWDOWN = 20;
 
-    private static final List<Row<?>> ROWS = List.of(
+    private static final List<TraitRow<?>> ROWS = List.of(
             row(Crash.class, STOPS_NODES, ALLOWS_SPARSE_HEARTBEATS, TRUSTED_AT_SMALLER_LOAD),
             row(Pause.class, STOPS_NODES, FITS_EVERY_COPY, TRUSTED_AT_SMALLER_LOAD),
             row(Slow.class, DEGRADES_NODES, NEEDS_SPARE_CONNECTIONS, HINDERS_CONNECTING)
@@ -169,8 +169,8 @@ public final class FaultTraits {
         return rowOf(action).filter(row -> row.has(action, trait)).isPresent();
     }
 
-    static Optional<Row<?>> rowOf(Action action) {
-        for (Row<?> row : ROWS) {
+    static Optional<TraitRow<?>> rowOf(Action action) {
+        for (TraitRow<?> row : ROWS) {
             if (row.type.isInstance(action)) {
                 return Optional.of(row);
             }
@@ -189,12 +189,12 @@ public final class FaultTraits {
                 && links.delay().mean() + links.jitter().mean() <= MILD_DELAY_NANOS;
     }
 
-    private static <A extends Action> Row<A> row(Class<A> type, FaultTrait... traits) {
-        return new Row<>(type).when(action -> true, traits);
+    private static <A extends Action> TraitRow<A> row(Class<A> type, FaultTrait... traits) {
+        return new TraitRow<>(type).when(action -> true, traits);
     }
 
     /** The traits of one class of action. */
-    static final class Row<A extends Action> {
+    static final class TraitRow<A extends Action> {
         private record Rule<A>(Predicate<A> condition, List<FaultTrait> traits) {}
 
         private final Class<A> type;
@@ -203,18 +203,18 @@ public final class FaultTraits {
         private Function<A, List<Target>> isolated = action -> List.of();
         private ToLongFunction<A> decisionNanos = action -> 0;
 
-        private Row(Class<A> type) {
+        private TraitRow(Class<A> type) {
             this.type = type;
         }
 
         /** Adds traits that depend on the fields of the action. */
-        private Row<A> when(Predicate<A> condition, FaultTrait... traits) {
+        private TraitRow<A> when(Predicate<A> condition, FaultTrait... traits) {
             rules.add(new Rule<>(condition, List.of(traits)));
             return this;
         }
 
         /** States that the action delays or loses messages, and adds the traits that follow from that. */
-        private Row<A> impairs(Function<A, Impairment> links) {
+        private TraitRow<A> impairs(Function<A, Impairment> links) {
             impairment = links;
             return when(action -> true, AFFECTS_LINKS, NEEDS_SPARE_CONNECTIONS, HINDERS_CONNECTING)
                     .when(action -> links.apply(action).clients(), AFFECTS_CLIENT_LINKS)
@@ -226,13 +226,13 @@ public final class FaultTraits {
                             TRUSTED_AT_SMALLER_LOAD);
         }
 
-        private Row<A> isolates(Function<A, List<Target>> targets) {
+        private TraitRow<A> isolates(Function<A, List<Target>> targets) {
             isolated = targets;
             return this;
         }
 
         /** States that the action is an order, with its decision time. */
-        private Row<A> orderedAfter(ToLongFunction<A> nanos) {
+        private TraitRow<A> orderedAfter(ToLongFunction<A> nanos) {
             decisionNanos = nanos;
             return when(action -> true, ORDER);
         }
