@@ -50,7 +50,7 @@ final class WorkloadIntervals {
     private static final double ROUNDING_SECONDS = 1e-9;
 
     /** The reason why a row may begin at a slice, the strongest last. */
-    private enum Bound {
+    private enum RowStart {
         NONE,
         CHANGE,
         SETTLED,
@@ -59,13 +59,13 @@ final class WorkloadIntervals {
         FIRM
     }
 
-    private static final class Row {
+    private static final class SliceRow {
         final int first;
         final RequestCounts counts = new RequestCounts();
         /** The {@link #distance} from the row before. */
         double distance;
 
-        Row(int first) {
+        SliceRow(int first) {
             this.first = first;
         }
     }
@@ -76,14 +76,14 @@ final class WorkloadIntervals {
     /** By slice. */
     private final IntervalService[] services;
 
-    private final Bound[] bounds;
+    private final RowStart[] bounds;
 
     private WorkloadIntervals(Recorder recorder, int workload) {
         this.recorder = recorder;
         this.workload = workload;
         slices = recorder.clients.requests.all;
         services = new IntervalService[slices.size()];
-        bounds = new Bound[slices.size()];
+        bounds = new RowStart[slices.size()];
     }
 
     static List<WorkloadInterval> of(Recorder recorder, int workload, List<WorkloadPeriod> periods) {
@@ -157,34 +157,34 @@ final class WorkloadIntervals {
     }
 
     private void markBounds(List<WorkloadPeriod> periods) {
-        Arrays.setAll(bounds, i -> slices.get(i).followsChange ? Bound.CHANGE : Bound.NONE);
+        Arrays.setAll(bounds, i -> slices.get(i).followsChange ? RowStart.CHANGE : RowStart.NONE);
         periods.stream()
                 .filter(each -> each.fault() != null && each.status() == SettledStatus.SETTLED)
-                .forEach(each -> bound(Math.round(each.from() * 1e9), Bound.SETTLED));
+                .forEach(each -> bound(Math.round(each.from() * 1e9), RowStart.SETTLED));
         // The label of a row names an evicted region, so an eviction bounds it as a fault does.
-        slices.stream().filter(each -> each.changesMembers).forEach(each -> bound(each.from, Bound.FAULT));
+        slices.stream().filter(each -> each.changesMembers).forEach(each -> bound(each.from, RowStart.FAULT));
         List<Injection> injections = recorder.windows.injections();
         for (int fault = 0; fault < recorder.plan.faults().size(); fault++) {
             List<Injection> own = recorder.recoveries.outages().injectionsOf(fault);
             if (!own.isEmpty()) { // A repeating fault is one span.
-                bound(own.get(0).at(), Bound.FAULT);
-                bound(own.get(own.size() - 1).healed(), Bound.FAULT);
+                bound(own.get(0).at(), RowStart.FAULT);
+                bound(own.get(own.size() - 1).healed(), RowStart.FAULT);
             }
         }
         if (!injections.isEmpty()) {
-            bound(injections.get(0).at(), Bound.FIRM);
+            bound(injections.get(0).at(), RowStart.FIRM);
         }
         for (int i = 1; i < bounds.length; i++) {
             if (services[i] != services[i - 1]) {
-                bounds[i] = Bound.FIRM;
+                bounds[i] = RowStart.FIRM;
             } else if (services[i] != IntervalService.SERVED || start(i) >= recorder.endNanos()) {
-                bounds[i] = Bound.NONE;
+                bounds[i] = RowStart.NONE;
             }
         }
     }
 
     /** Sets the bound of the first slice that begins at or after a time. */
-    private void bound(long nanos, Bound reason) {
+    private void bound(long nanos, RowStart reason) {
         for (int i = 0; i < bounds.length; i++) {
             if (start(i) >= nanos) {
                 bounds[i] = reason;
@@ -197,18 +197,18 @@ final class WorkloadIntervals {
         return slice < slices.size() ? slices.get(slice).from : recorder.endNanos();
     }
 
-    private List<Row> rows() {
-        List<Row> rows = new ArrayList<>();
+    private List<SliceRow> rows() {
+        List<SliceRow> rows = new ArrayList<>();
         for (int i = 0; i < slices.size(); i++) {
-            if (i == 0 || (bounds[i] != Bound.NONE && start(i) < recorder.endNanos())) {
-                rows.add(new Row(i));
+            if (i == 0 || (bounds[i] != RowStart.NONE && start(i) < recorder.endNanos())) {
+                rows.add(new SliceRow(i));
             }
             rows.get(rows.size() - 1).counts.add(slices.get(i).of(workload));
         }
         return rows;
     }
 
-    private List<Row> joined(List<Row> rows) {
+    private List<SliceRow> joined(List<SliceRow> rows) {
         long most = (recorder.plan.workloads().size() > 2 ? ROWS_OF_MANY_MAX : ROWS_MAX)
                 + rows.stream()
                         .filter(each -> services[each.first] != IntervalService.SERVED)
@@ -229,15 +229,15 @@ final class WorkloadIntervals {
         return rows;
     }
 
-    private void measure(List<Row> rows, int from, int to) {
+    private void measure(List<SliceRow> rows, int from, int to) {
         for (int i = Math.max(1, from); i < Math.min(to, rows.size()); i++) {
             rows.get(i).distance = distance(rows.get(i - 1).counts, rows.get(i).counts, bounds[rows.get(i).first]);
         }
     }
 
     /** Returns at least 1 if a reader would notice the difference. The bound of a fault goes only if there are too many rows. */
-    private static double distance(RequestCounts earlier, RequestCounts later, Bound bound) {
-        if (bound == Bound.FIRM) {
+    private static double distance(RequestCounts earlier, RequestCounts later, RowStart bound) {
+        if (bound == RowStart.FIRM) {
             return Double.POSITIVE_INFINITY;
         }
         RequestCounts larger = earlier.requests > later.requests ? earlier : later;
@@ -245,11 +245,11 @@ final class WorkloadIntervals {
         double distance = 0;
         if (other.requests >= FEW_REQUESTS) {
             // A short row stays only if it would distort its neighbour.
-            boolean isShort = SHORT_RATIO * other.requests < larger.requests || bound == Bound.SETTLED;
+            boolean isShort = SHORT_RATIO * other.requests < larger.requests || bound == RowStart.SETTLED;
             distance = difference(
                     larger, isShort ? new RequestCounts().add(earlier).add(later) : other);
         }
-        return bound == Bound.FAULT ? distance + 1 : distance;
+        return bound == RowStart.FAULT ? distance + 1 : distance;
     }
 
     private static double difference(RequestCounts one, RequestCounts two) {
@@ -277,7 +277,7 @@ final class WorkloadIntervals {
         return Math.abs(one - two) / Math.max(1e-9, Math.min(one, two));
     }
 
-    private List<WorkloadInterval> of(List<Row> rows) {
+    private List<WorkloadInterval> of(List<SliceRow> rows) {
         List<WorkloadInterval> intervals = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
             int first = rows.get(i).first;

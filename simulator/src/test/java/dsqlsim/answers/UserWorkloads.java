@@ -30,7 +30,7 @@ final class UserWorkloads {
                         "distribution: zipf, skew: 0.3", "distribution: hotspot, hot-share: 10%, hot-keys: 100")
                 + "}"
                 + pool() + timeout() + retry() + routing(region, other) + application(other)
-                + choices.sometimes("autocommit: true") + "}\n";
+                + choices.sometimes("autocommit: true", "begin: with-statement") + "}\n";
         if (choices.feature("workloads", "one", "two").equals("two")) {
             text += "  - {name: jobs, region: " + (twoRegions ? choices.any(HOME, OTHER) : HOME) + ", "
                     + choices.any("arrivals: 2/s", "clients: {count: 2, think: 1s}")
