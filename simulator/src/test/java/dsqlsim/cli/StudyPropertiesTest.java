@@ -228,6 +228,8 @@ class StudyPropertiesTest {
         "faults.fault.for=8s, 1, 'rto: '",
         "workload.web.connections.pool=4, 1, latency.transaction.",
         "workload.web.transactions.work=90ms, 1, latency.transaction.",
+        "workload.web.transactions.work=70ms, 1, latency.transaction.",
+        "workload.web.arrivals=85/s, 1, latency.transaction.",
         "engine.statement-time=2ms, 1, latency.statement.",
         "workload.web.transactions.work=67ms, 0, latency.transaction."
     })

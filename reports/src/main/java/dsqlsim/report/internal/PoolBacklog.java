@@ -1,8 +1,11 @@
 package dsqlsim.report.internal;
 
+import dsqlsim.report.RunInputs;
+import dsqlsim.report.RunInputs.WorkloadInputs;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.WorkloadResult;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 
@@ -18,6 +21,9 @@ public record PoolBacklog(List<String> subjects) {
     /** Pools or loads that differ by more than this factor have changed. A longer backlog is then their effect. */
     private static final double UNCHANGED = 1.2;
 
+    /** The same for the time for which an attempt holds its connection. It lacks the noise of the arrivals. */
+    private static final double UNCHANGED_HOLD = 1.1;
+
     /** A shorter period does not show how many connections a load needs. */
     private static final double MEASURED_SECONDS = 5;
 
@@ -28,6 +34,7 @@ public record PoolBacklog(List<String> subjects) {
                 || !isSingleRunWithFault(before)
                 || !isSingleRunWithFault(now)
                 || before.workloads().size() != now.workloads().size()
+                || !statedLoads(before).equals(statedLoads(now))
                 || !new OutageDrift(before, now).differsOnlyInBacklogs()) {
             return none;
         }
@@ -37,13 +44,15 @@ public record PoolBacklog(List<String> subjects) {
             WorkloadResult b = now.workloads().get(i);
             if (a.pool() == null
                     || b.pool() == null
-                    || !isUnchanged(a.pool().size(), b.pool().size())) {
+                    || !isUnchanged(a.pool().size(), b.pool().size(), UNCHANGED)) {
                 return none;
             }
             DoubleSummaryStatistics x = utilizations(a);
             DoubleSummaryStatistics y = utilizations(b);
             if (Math.max(x.getMax(), y.getMax()) > ALMOST_FULL && !BatchMeans.isClosedLoop(now, b)) {
-                if (!isUnchanged(x.getMin(), y.getMin()) || !isUnchanged(x.getMax(), y.getMax())) {
+                if (!isUnchanged(x.getMin(), y.getMin(), UNCHANGED)
+                        || !isUnchanged(x.getMax(), y.getMax(), UNCHANGED)
+                        || !isUnchanged(holdSeconds(a), holdSeconds(b), UNCHANGED_HOLD)) {
                     return none;
                 }
                 subjects.add(b.name());
@@ -77,7 +86,26 @@ public record PoolBacklog(List<String> subjects) {
                 .summaryStatistics();
     }
 
-    private static boolean isUnchanged(double a, double b) {
-        return Math.max(a, b) <= UNCHANGED * Math.min(a, b);
+    /** A full pool cannot show that its load has grown, so the stated loads are compared too. */
+    private static List<String> statedLoads(RunResult result) {
+        RunInputs inputs = result.scenario().inputs();
+        return inputs == null
+                ? List.of()
+                : inputs.workloads().stream().map(WorkloadInputs::load).toList();
+    }
+
+    /** Returns the mean time for which an attempt holds a connection, in the period with the most attempts. */
+    private static double holdSeconds(WorkloadResult workload) {
+        return workload.periods().stream()
+                .filter(each -> each.figures().connections() != null)
+                .max(Comparator.comparingLong(each -> each.figures().attempts()))
+                .map(each -> each.figures().connections()
+                        * (each.to() - each.from())
+                        / each.figures().attempts())
+                .orElse(0.0);
+    }
+
+    private static boolean isUnchanged(double a, double b, double factor) {
+        return Math.max(a, b) <= factor * Math.min(a, b);
     }
 }
