@@ -17,11 +17,13 @@ import dsqlsim.report.SettledState;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.ConnectionLimit;
 import dsqlsim.report.internal.Outages;
+import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.run.Trial;
 import dsqlsim.run.internal.LatencyMargin;
 import dsqlsim.run.internal.MeasuredOutage;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
+import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -62,7 +64,6 @@ public final class CloseCalls {
     private static final String FULL_POOL = "a pool is almost fully used";
 
     private static final String SKIPPED = "service changed between two samples";
-    private static final String SKIPPED_BACKLOG = "time was skipped while a fault held replication back";
 
     /** The metrics that grow with a backlog of replication. */
     private static final String OF_BACKLOG =
@@ -148,7 +149,7 @@ public final class CloseCalls {
         }
         boolean unbounded = gaps.skippedBacklog() && objective.rpoVerdict() == Verdict.MET;
         if (rpo || unbounded) {
-            reasons.add(unbounded ? SKIPPED_BACKLOG : "the RPO is close to its limit");
+            reasons.add(unbounded ? SampleGaps.SKIPPED_BACKLOG : "the RPO is close to its limit");
         }
         return Judge.closeCall(fault, rto != null, rpo || unbounded);
     }
@@ -298,7 +299,7 @@ public final class CloseCalls {
         if (gaps.skippedBacklog() && stated.metric().matches(OF_BACKLOG)) {
             range = new MeasuredRange(range.least(), Double.POSITIVE_INFINITY);
             if (isClose(range, stated, found)) {
-                reasons.add(SKIPPED_BACKLOG);
+                reasons.add(SampleGaps.SKIPPED_BACKLOG);
             }
         }
         boolean doubtful = stated.metric().endsWith("rto")
@@ -457,14 +458,18 @@ public final class CloseCalls {
                 Math.min(range.most(), downtime(seconds - waited + whole, whole).most()));
     }
 
-    /** The real load has the timers of the exact run. Only the part of its downtime that depends on the load keeps the wide margin. */
+    /**
+     * The real load has the timers of the exact run. Only the part of its downtime that depends on the load keeps the wide margin. That
+     * includes the wait for a cached DNS answer, because skipped time changes its age.
+     */
     private MeasuredRange rto(List<FaultResult> faults, double seconds, double stated) {
         if (!limits.isReal()) {
             return downtime(seconds, stated);
         }
         double backlog = faults.stream()
                 .flatMap(each -> each.rto().stream())
-                .mapToDouble(each -> MeasuredOutage.backlogSeconds(each.parts()))
+                .mapToDouble(each -> MeasuredOutage.backlogSeconds(each.parts())
+                        + Math.min(RecoveryPhase.DNS.secondsIn(each.parts()), dnsCacheSeconds()))
                 .reduce(0, Math::max);
         MeasuredRange queued = around(Math.min(backlog, seconds - stated), ERROR, 0);
         MeasuredRange timed = around(
@@ -472,6 +477,16 @@ public final class CloseCalls {
                 ScaleModel.CLOSE_AT_REAL_LOAD,
                 ScaleModel.SPARSE_ERROR_SECONDS);
         return new MeasuredRange(stated + queued.least() + timed.least(), stated + queued.most() + timed.most());
+    }
+
+    private double dnsCacheSeconds() {
+        return scenario.workloads().stream()
+                        .map(WorkloadSpec::routing)
+                        .filter(each ->
+                                each.by() != RoutingSpec.By.CLIENT || each.policy() == RoutingSpec.Policy.WEIGHTED)
+                        .mapToLong(RoutingSpec::dnsTtlNanos)
+                        .reduce(scenario.settings().nanos("aurora.dns-ttl"), Math::max)
+                / 1e9;
     }
 
     /** The stated length of a fault is the same in every run, so only the rest of a downtime has a margin. */

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record SampleGaps(
         @Nullable String whyNoPass, @Nullable String whyNoMiss, boolean skippedChange, boolean skippedBacklog) {
     static final SampleGaps NONE = new SampleGaps(null, null, false, false);
+    static final String SKIPPED_BACKLOG = "time was skipped while a fault held replication back";
 
     /** Reads the gaps of a finished run. {@code realLoadBudget} is the setting with which its load would not be scaled. */
     public static SampleGaps of(
@@ -27,17 +28,23 @@ public record SampleGaps(
                 .map(each -> "a smaller load cannot pass the fault " + each.id() + " (--set " + realLoadBudget
                         + " would simulate the real load)");
         List<RareType> rare = watch.rareTypes(weights);
+        boolean backlog = watch.skippedBacklog(weights);
+        String whyNoPass = firstReason(rare);
+        if (watch.fillsReplication && !weights.periods().isEmpty()) {
+            whyNoPass = "time was skipped while the writes almost filled the capacity of replication";
+        } else if (watch.waitsForReplication && backlog) {
+            whyNoPass = SKIPPED_BACKLOG;
+        }
         return new SampleGaps(
-                untrusted.orElse(firstReason(rare)),
+                untrusted.orElse(whyNoPass),
                 firstReason(rare.stream().filter(RareType::occurred).toList()),
                 skippedChange,
-                watch.skippedBacklog(weights));
+                backlog);
     }
 
     private static @Nullable String firstReason(List<RareType> rare) {
         return rare.isEmpty()
                 ? null
-                : "the samples have too few transactions of " + rare.get(0).name()
-                        + ", which holds locks during client work";
+                : "the samples have too few transactions of " + rare.get(0).name();
     }
 }

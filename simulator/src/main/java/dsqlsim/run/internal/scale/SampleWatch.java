@@ -1,6 +1,10 @@
 package dsqlsim.run.internal.scale;
 
 import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.fault.BlueGreen;
+import dsqlsim.fault.Fault;
+import dsqlsim.fault.Load;
+import dsqlsim.ledger.Settings;
 import dsqlsim.measure.internal.SampleWeights;
 import dsqlsim.report.RunEstimate.ShortenedPeriod;
 import dsqlsim.scenario.Scenario;
@@ -12,85 +16,151 @@ import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /** Watches an estimate for what its samples can hide: a rare transaction type that blocks others, and a backlog of replication. */
 public final class SampleWatch implements Observer {
     private static final long SECOND = 1_000_000_000L;
 
-    /** A type must hold locks in this many sampled seconds. A single transaction can block only requests that have no weight. */
+    /** A type must block in this many sampled seconds. A single transaction can block only requests that have no weight. */
     private static final int MIN_SECONDS = 3;
 
     /** Replication is held back if its lag exceeds twice the highest lag before the first fault by this much. */
     private static final long HELD_NANOS = SECOND / 2;
 
+    /** From this utilization on, a replication stream can fall behind too slowly for a sample to show it. */
+    private static final double ALMOST_FULL = 0.8;
+
+    /** A type with this many statements and written rows holds its locks, or the replication stream, for a notable time. */
+    private static final int LARGE = 100;
+
+    /** A pool is small if one transaction, or one burst, takes this share of it. */
+    private static final double NOTABLE_POOL_SHARE = 0.2;
+
     /**
-     * A transaction type that can hold locks during client work.
+     * A transaction type that can block others.
      *
+     * @param name its name, with a clause on how it blocks
+     * @param blocks tests one transaction, because a step can be conditional
      * @param arrivals the times at which such a transaction arrived, at least a second apart
      */
-    private record LockingType(int workload, int kind, String name, List<Long> arrivals) {}
+    private record BlockingType(int workload, int kind, String name, Predicate<Plan> blocks, List<Long> arrivals) {}
 
-    /** A locking type of which the samples have too few transactions. If it {@code occurred}, each of those counts many times. */
+    /** A blocking type of which the samples have too few transactions. If it {@code occurred}, each of those counts many times. */
     record RareType(String name, boolean occurred) {}
 
     private record HeldSpan(long fromNanos, long toNanos) {}
 
     private final Scenario copy;
-    private final List<LockingType> lockingTypes = new ArrayList<>();
+    private final List<BlockingType> blockingTypes = new ArrayList<>();
     private final List<HeldSpan> held = new ArrayList<>();
+
+    /** True if the writes almost fill the stream to another region or to a green environment. */
+    final boolean fillsReplication;
+
+    /** True if requests can wait for a secondary region. */
+    final boolean waitsForReplication;
+
     private boolean faultBegan;
     private long usualLagNanos;
 
     public SampleWatch(Scenario copy, Family family) {
         this.copy = copy;
-        // DSQL takes no locks.
-        for (int i = 0; family != Family.DSQL && i < copy.workloads().size(); i++) {
-            WorkloadSpec workload = copy.workloads().get(i);
-            for (int kind = 0; kind < workload.transactions().size(); kind++) {
-                TransactionSpec type = workload.transactions().get(kind);
-                if (mayWorkWithLocks(type)) {
-                    lockingTypes.add(new LockingType(i, kind, workload.name() + "/" + type.name(), new ArrayList<>()));
-                }
+        for (int i = 0; i < copy.workloads().size(); i++) {
+            for (int kind = 0; kind < copy.workloads().get(i).transactions().size(); kind++) {
+                // DSQL takes no locks, and limits the size of a transaction.
+                watch(i, kind, family != Family.DSQL);
             }
+        }
+        Settings settings = copy.settings();
+        boolean global = family == Family.AURORA && copy.topology().multiRegion();
+        double rowsPerSecond = global
+                ? settings.number("aurora-global.bandwidth") / settings.number("aurora-global.record-size")
+                : Double.POSITIVE_INFINITY;
+        if (copy.faults().stream().anyMatch(each -> each.action() instanceof BlueGreen)) {
+            rowsPerSecond = Math.min(rowsPerSecond, settings.number("aurora.green-apply-rate"));
+        }
+        fillsReplication = mostRowsWrittenPerSecond() > ALMOST_FULL * rowsPerSecond;
+        waitsForReplication = global
+                && !(settings.text("aurora-global.db-rpo").equals("never")
+                        && settings.text("aurora-global.write-forwarding").equals("off"));
+    }
+
+    private double mostRowsWrittenPerSecond() {
+        double rows = 0;
+        for (WorkloadSpec workload : copy.workloads()) {
+            for (TransactionSpec type : workload.transactions()) {
+                rows += LoadEstimate.rate(workload, type) * type.writes();
+            }
+        }
+        for (Fault fault : copy.faults()) {
+            rows *= fault.action() instanceof Load load ? Math.max(1, load.factor()) : 1;
+        }
+        return rows;
+    }
+
+    private void watch(int index, int kind, boolean locks) {
+        WorkloadSpec workload = copy.workloads().get(index);
+        TransactionSpec type = workload.transactions().get(kind);
+        BiConsumer<String, Predicate<Plan>> add = (clause, blocks) -> blockingTypes.add(new BlockingType(
+                index, kind, workload.name() + "/" + type.name() + ", which " + clause, blocks, new ArrayList<>()));
+        double locked = locks ? longestWorkNanos(type, false) : 0;
+        if (locked > 0) {
+            add.accept("holds locks during client work", plan -> workNanos(plan, false) >= locked / 2);
+        }
+        double connected = longestWorkNanos(type, true);
+        double together = type.script() == null || type.script().burst() == null
+                ? 1
+                : type.script().burst().size();
+        if (connected > locked
+                && together >= NOTABLE_POOL_SHARE * workload.connections().pool()) {
+            add.accept("holds much of its pool during client work", plan -> workNanos(plan, true) >= connected / 2);
+        }
+        // The size of a type with steps is an upper bound.
+        long size = (long) type.writes() + type.statements();
+        if (locks && size >= LARGE && RowContention.claims(type)) {
+            add.accept("is large and holds locks", plan -> plan.writes() + plan.statements >= size / 4);
         }
     }
 
-    private static boolean mayWorkWithLocks(TransactionSpec type) {
+    /** Returns the mean of a type's longest step of client work. Unless {@code all} is set, only steps after a lock count. */
+    private static double longestWorkNanos(TransactionSpec type, boolean all) {
         if (type.script() == null) {
-            return type.writes() + type.forUpdate() > 0 && type.work().mean() > 0;
+            return all || RowContention.claims(type) ? type.work().mean() : 0;
         }
-        boolean locked = false;
+        boolean counts = all;
+        double longest = 0;
         for (StepSpec step : type.script().steps()) {
-            if (locked && step.work() != null && step.work().mean() > 0) {
-                return true;
+            if (counts && step.work() != null) {
+                longest = Math.max(longest, step.work().mean());
             }
-            locked |= step.rows().stream().anyMatch(each -> each.verb() != Verb.READ);
+            counts |= step.rows().stream().anyMatch(each -> each.verb() != Verb.READ);
         }
-        return false;
+        return longest;
     }
 
-    /** A step can be conditional, so only the plan shows whether one transaction works with locks. */
-    private static boolean worksWithLocks(Plan plan) {
-        boolean locked = false;
+    /** Returns the client work of a transaction. Unless {@code all} is set, only work after a lock counts. */
+    private static double workNanos(Plan plan, boolean all) {
+        boolean counts = all;
+        double nanos = 0;
         for (int statement = 0; statement < plan.statements; statement++) {
-            if (locked && plan.pauseBefore(statement) > 0) {
-                return true;
-            }
-            for (int access = plan.from(statement); !locked && access < plan.to(statement); access++) {
-                locked = plan.verb(access) != Verb.READ;
+            nanos += counts ? (double) plan.pauseBefore(statement) : 0;
+            for (int access = plan.from(statement); !counts && access < plan.to(statement); access++) {
+                counts = plan.verb(access) != Verb.READ;
             }
         }
-        return locked && plan.workNanos > 0;
+        return counts ? nanos + (double) plan.workNanos : 0;
     }
 
     @Override
     public void offered(int workload, int region, long transaction, Plan plan, long now) {
-        for (LockingType type : lockingTypes) {
+        for (BlockingType type : blockingTypes) {
             List<Long> arrivals = type.arrivals;
             if (type.workload == workload
                     && type.kind == plan.kind
                     && (arrivals.isEmpty() || now - arrivals.get(arrivals.size() - 1) >= SECOND)
-                    && worksWithLocks(plan)) {
+                    && type.blocks.test(plan)) {
                 arrivals.add(now);
             }
         }
@@ -121,11 +191,11 @@ public final class SampleWatch implements Observer {
                         .anyMatch(each -> each.fromNanos / 1e9 < period.to() && each.toNanos / 1e9 > period.from()));
     }
 
-    /** Returns the locking types that are too rare in the samples, or in a smaller load that thins them. */
+    /** Returns the blocking types that are too rare in the samples, or in a smaller load that thins them. */
     List<RareType> rareTypes(SampleWeights weights) {
         List<ShortenedPeriod> periods = weights.periods();
         List<RareType> rare = new ArrayList<>();
-        for (LockingType type : lockingTypes) {
+        for (BlockingType type : blockingTypes) {
             if (periods.isEmpty() && copy.settings().scale().weight(type.workload, type.kind) == 1) {
                 continue;
             }

@@ -219,7 +219,7 @@ class EstimateAgreementTest {
                 "seed: " + random.nextInt(1_000),
                 "duration: " + seconds + "s",
                 "topology: {architecture: " + topology + "}",
-                "settings: {" + (trait.equals("limits") ? limit : "") + "}",
+                "settings: {" + (trait.equals("limits") ? limit : isLong && !dsql ? "aurora.dns-ttl: 60s" : "") + "}",
                 "workload:",
                 "  - name: api",
                 "    region: us-east-1",
@@ -251,8 +251,8 @@ class EstimateAgreementTest {
         SplittableRandom random = new SplittableRandom(~(seed * 1_000_003 + number));
         String system = switch (number % 3) {
             case 0 -> lossySystem(random);
-            case 1 -> lockingSystem(random);
-            default -> laggingSystem(random);
+            case 1 -> lockingSystem(random, number / 3 % 4);
+            default -> number / 3 % 2 == 0 ? saturatedSystem(random, number / 6 % 2 == 1) : laggingSystem(random);
         };
         return String.join(
                 "\n",
@@ -285,11 +285,21 @@ class EstimateAgreementTest {
                 "expect:");
     }
 
-    /** The type that locks all rows arrives between twice a second and once in ten minutes. */
-    private static String lockingSystem(SplittableRandom random) {
+    /** A transaction blocks the others between twice a second and once in ten minutes. Each variant does so in another way. */
+    private static String lockingSystem(SplittableRandom random, int variant) {
         int rate = random.nextInt(200, 300);
         double everySeconds = 0.5 * Math.pow(1_200, Math.sqrt(random.nextDouble()));
         int workMillis = (int) Math.min(8_000, everySeconds * random.nextInt(5, 80));
+        int oneIn = variant == 1 ? (int) (2 * everySeconds) : 1;
+        String lock = "{lock: \"branch(1..50)\"}, ";
+        String read = "{read: \"branch(1)\"";
+        String work = "{work: " + workMillis + "ms";
+        String steps = switch (variant) {
+            case 0 -> lock + work + "}";
+            case 1 -> lock + "{work: 2ms}, " + work + ", when: \"random(1, " + oneIn + ") <= 1\"}";
+            case 2 -> lock + read + ", times: " + workMillis + "}";
+            default -> read + "}, " + work + "}";
+        };
         return String.join(
                 "\n",
                 "duration: 15m",
@@ -300,13 +310,33 @@ class EstimateAgreementTest {
                 "workload:",
                 "  - name: bank",
                 "    arrivals: " + rate + "/s",
+                variant == 3 ? "    connections: {pool: 2}" : "",
                 "    transactions:",
-                "      - {name: pay, weight: " + (int) (rate * everySeconds)
+                "      - {name: pay, weight: " + (int) (rate * everySeconds / oneIn)
                         + ", steps: [{update: \"branch(random(1, 50))\"}]}",
-                "      - {name: close, weight: 1, steps: [{lock: \"branch(1..50)\"}, {work: " + workMillis + "ms}]}",
+                "      - {name: close, weight: 1, steps: [" + steps + "]}",
                 "faults: [{at: 30s, for: 20s, " + oneOf(random, "zone-outage: us-east-1c", "load: {factor: x1.2}")
                         + "}]",
                 "expect:");
+    }
+
+    /** The writes use between half and slightly more than all of the capacity of the stream to a secondary, or to a green environment. */
+    private static String saturatedSystem(SplittableRandom random, boolean green) {
+        int rate = random.nextInt(120, 180);
+        int rows = (int) (10 * rate / (random.nextInt(4) == 0 ? 0.5 : random.nextDouble(0.95, 1.07)));
+        return String.join(
+                "\n",
+                "duration: 15m",
+                "topology: {architecture: aurora-global, regions: [us-east-1, us-west-2]}",
+                "settings: {aurora-global.db-rpo: " + oneOf(random, "never, ", "20s, ")
+                        + (green
+                                ? "aurora.green-apply-rate: " + rows + "/s}"
+                                : "aurora-global.bandwidth: " + rows + "KiB}"),
+                "workload: [{name: documents, region: us-east-1, arrivals: " + rate
+                        + "/s, transactions: {inserts: 10}, timeout: 5s}]",
+                "faults: [{at: 12m, " + (green ? "blue-green: {}" : "for: 20s, zone-outage: us-east-1c") + "}]",
+                "expect:",
+                "  - replication-lag.p90 < " + oneOf(random, "5s", "15s"));
     }
 
     private static String laggingSystem(SplittableRandom random) {

@@ -350,7 +350,9 @@ class EstimatedRunTest {
                 "10; [{lock: main(1..5)}, {work: 10ms}]; MET",
                 "90000; [{lock: main(1..5)}, {work: 3s}]; UNKNOWN",
                 "90000; [{work: 3s}, {lock: main(1..5)}]; MET",
-                "10; [{lock: main(1..5)}, {work: 3s, when: 'random(1, 9000) <= 1'}]; UNKNOWN"
+                "10; [{lock: main(1..5)}, {work: 3s, when: 'random(1, 9000) <= 1'}]; UNKNOWN",
+                "10; [{lock: main(1..5)}, {work: 5ms}, {work: 3s, when: 'random(1, 9000) <= 1'}]; UNKNOWN",
+                "90000; [{lock: main(1..5)}, {read: main(1), times: 3000}]; UNKNOWN"
             })
     void aPassNeedsEachTypeThatWorksWithLocksInTheSamples(int weight, String steps, Verdict verdict)
             throws InvalidScenario {
@@ -387,6 +389,41 @@ class EstimatedRunTest {
         assertThat(result.faults().get(0).objective().rpoVerdict()).isEqualTo(verdict);
     }
 
+    @ParameterizedTest
+    @CsvSource({"3, UNKNOWN", "20, MET"})
+    void aPassNeedsEachTypeThatWorksWithMuchOfItsPoolInTheSamples(int pool, Verdict verdict) throws InvalidScenario {
+        RunResult result = run(scenario(
+                "duration=20m",
+                "topology={architecture: aurora-multi-az, regions: [us-east-1]}",
+                "workload=[{name: api, arrivals: 30/s, connections: {pool: " + pool + "}, transactions:"
+                        + " [{name: pay, weight: 90000, writes: 1}, {name: report, weight: 1, reads: 1, work: 3s}]}]",
+                "faults=[]",
+                "expect=[latency.transaction.p50 < 500ms]"));
+
+        assertThat(verdicts(result)).containsExactly(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "aurora-global.bandwidth=290KiB, '', UNKNOWN",
+        "aurora-global.bandwidth=600KiB, '', MET",
+        "aurora.green-apply-rate=290/s, '{at: 10m, blue-green: {}}', UNKNOWN",
+        "aurora.green-apply-rate=600/s, '{at: 10m, blue-green: {}}', MET"
+    })
+    void nothingPassesIfTimeWasSkippedWhileReplicationWasAlmostFull(String capacity, String fault, Verdict verdict)
+            throws InvalidScenario {
+        RunResult result = run(scenario(
+                capacity,
+                "duration=15m",
+                "topology={architecture: aurora-global, regions: [us-east-1, us-west-2]}",
+                "workload=[{name: api, arrivals: 30/s, transactions: {inserts: 10}, timeout: 5s}]",
+                "faults=[" + fault + "]",
+                "expect=[availability > 50%]"));
+
+        assertThat(result.run().estimate().shortened()).isNotEmpty();
+        assertThat(verdicts(result)).containsExactly(verdict);
+    }
+
     @Test
     void anRtoAtTheRealLoadIsCloseOnlyWithinATenth() throws InvalidScenario {
         Scenario crash = crashWithin(600);
@@ -401,8 +438,22 @@ class EstimatedRunTest {
         }
     }
 
+    @Test
+    void aWaitForDnsKeepsTheWideMargin() throws InvalidScenario {
+        String ttl = "aurora.dns-ttl=60s";
+        double estimated = run(crashWithin(600, ttl)).faults().get(0).downtime().seconds();
+
+        assertThat(verdicts(run(crashWithin(Math.round(1.22 * estimated), ttl))))
+                .containsExactly(Verdict.UNKNOWN);
+    }
+
     private static Scenario crashWithin(long seconds) throws InvalidScenario {
+        return crashWithin(seconds, "aurora.dns-ttl=5s");
+    }
+
+    private static Scenario crashWithin(long seconds, String ttl) throws InvalidScenario {
         return scenario(
+                ttl,
                 "duration=10m",
                 "topology={architecture: aurora-multi-az, regions: [us-east-1]}",
                 "workload=[{name: api, arrivals: 30/s, transactions: {writes: 1}, timeout: 2s, connections: {pool: 50}}]",
