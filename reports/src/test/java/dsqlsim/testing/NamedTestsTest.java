@@ -1,11 +1,11 @@
 package dsqlsim.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,9 +47,8 @@ class NamedTestsTest {
         }
 
         @Test
-        void isSkipped() {
-            abort();
-        }
+        @Disabled("a sample of a skipped test")
+        void isSkipped() {}
 
         @Nested
         class Inner {
