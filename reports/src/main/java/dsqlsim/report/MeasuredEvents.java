@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import dsqlsim.event.EventTypes;
 import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OpenQuestions.PendingChange;
 import dsqlsim.report.Timeline.SystemMap.Part;
@@ -143,9 +144,18 @@ final class MeasuredEvents {
         }
         double at = endOf(time, result);
         String length = Figures.duration(at - time.from());
-        String text = time.seconds() != null
-                ? " recovers after " + length + (isOnlyDegraded(time) ? " of degraded service" : " of downtime")
-                : (Story.isStillDegraded(time) ? " is still degraded after " : " is still down after ") + length;
+        // The longest outage of a fault is a lower bound if the run ended before its recovery was confirmed.
+        boolean recovered = time.seconds() != null
+                && !(fault.downtime().is(ExtentKind.AT_LEAST)
+                        && time.seconds() >= fault.downtime().seconds());
+        String text;
+        if (recovered) {
+            text = " recovers after " + length + (isOnlyDegraded(time) ? " of degraded service" : " of downtime");
+        } else if (time.seconds() != null) {
+            text = " has no confirmed recovery after " + length;
+        } else {
+            text = (Story.isStillDegraded(time) ? " is still degraded after " : " is still down after ") + length;
+        }
         List<String> notes = new ArrayList<>();
         Set<String> timers = new LinkedHashSet<>();
         Outages.parts(time).forEach((id, seconds) -> {
@@ -175,7 +185,7 @@ final class MeasuredEvents {
                 shown,
                 "recovery " + subject,
                 subject + text + (notes.isEmpty() ? "" : " (" + String.join(", ", notes) + ")"),
-                time.seconds() == null ? Tone.UNSURE : Tone.GOOD,
+                recovered ? Tone.GOOD : Tone.UNSURE,
                 List.copyOf(timers),
                 0));
     }

@@ -154,7 +154,7 @@ class TimelineTimersTest implements AnswerProperty {
                     .orElse(Double.POSITIVE_INFINITY);
         }
         String start = line.text().replaceFirst(" after .*", "");
-        if (start.endsWith(" is still down")) {
+        if (start.matches(".* (is still (down|degraded)|has no confirmed recovery)")) {
             // The line stands at the run's end. The longer timer must prevent the recovery too.
             return run -> Summary.of(run).timeline().stream()
                             .anyMatch(each -> each.text().startsWith(start))
