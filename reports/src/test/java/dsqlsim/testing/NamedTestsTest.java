@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
-import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,12 +14,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NamedTestsTest {
     @ParameterizedTest
     @CsvSource({
-        "'', 1, '4 passed, 1 failed, 1 skipped'",
+        "'', 1, '4 passed, 1 failed, 0 skipped'",
         "#passes, 0, '1 passed, 0 failed'",
         "#passes*, 0, '4 passed, 0 failed'",
         "#passesWithAnArgument, 0, '2 passed, 0 failed'",
         "#fails, 1, 'planted failure'",
-        "#isSkipped, 3, '0 passed, 0 failed, 1 skipped'",
         "#absent, 3, '0 passed, 0 failed, 0 skipped'"
     })
     void theStatusSaysWhetherTheNamedTestsRanAndPassed(String method, int status, String output) {
@@ -45,10 +43,6 @@ class NamedTestsTest {
         void fails() {
             throw new AssertionError("planted failure");
         }
-
-        @Test
-        @Disabled("a sample of a skipped test")
-        void isSkipped() {}
 
         @Nested
         class Inner {

@@ -188,7 +188,7 @@ class MeasuredAssessmentTest {
 
     @Test
     void thePredictionIsThatOfTheDrilledTarget() throws Exception {
-        RunResult drill = drill(ORDERS, "infrastructure", 4, facts(0, 1, 100));
+        RunResult drill = drill(ORDERS, "infrastructure", 2, facts(0, 1, 100));
         assess(measured("restart", drill));
         assertThat(printed)
                 .contains("No objective for restart", "target 'planned failover'")
