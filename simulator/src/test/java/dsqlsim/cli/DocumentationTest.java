@@ -180,7 +180,7 @@ class DocumentationTest {
             assertThat(outcome.printed())
                     .containsPattern("RTO \\(downtime\\) +[1-9]")
                     .contains("RPO (data loss)")
-                    .containsPattern("Abort rate \\(95 % CI\\) +[0-9.]+ % \\(.*\\) +[1-9]");
+                    .containsPattern("Abort rate \\(95 % CI\\)\\R(.*\\R)*.* down .* [1-9][0-9.]* % \\(");
             assertThat(FOLDER.resolve(first.valuesOf("--html").get(0))).isNotEmptyFile();
         }
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an estimate cannot show, however far its figures are from their limits.
+ * The effects that an estimate cannot show, however far its figures are from their limits.
  *
  * @param whyNoPass the reason why no objective and no expectation passes, as a clause; null without one
  * @param whyNoMiss the reason why no expectation fails; null without one
