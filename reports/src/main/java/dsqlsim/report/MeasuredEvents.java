@@ -130,6 +130,13 @@ final class MeasuredEvents {
         return time.from() != null && (time.seconds() == null ? time.downtime() != null : time.seconds() > 0);
     }
 
+    /** Returns true if a fault's RTO is a lower bound because of an outage of this length, and not because another is still open. */
+    private static boolean isLowerBound(double seconds, FaultResult fault) {
+        return fault.downtime().is(ExtentKind.AT_LEAST)
+                && seconds >= fault.downtime().seconds()
+                && fault.rto().stream().allMatch(each -> each.seconds() != null);
+    }
+
     private static boolean isOnlyDegraded(RecoveryTime time) {
         return Objects.equals(ServiceReturn.of(time).after(), 0.0);
     }
@@ -144,10 +151,7 @@ final class MeasuredEvents {
         }
         double at = endOf(time, result);
         String length = Figures.duration(at - time.from());
-        // The longest outage of a fault is a lower bound if the run ended before its recovery was confirmed.
-        boolean recovered = time.seconds() != null
-                && !(fault.downtime().is(ExtentKind.AT_LEAST)
-                        && time.seconds() >= fault.downtime().seconds());
+        boolean recovered = time.seconds() != null && !isLowerBound(time.seconds(), fault);
         String text;
         if (recovered) {
             text = " recovers after " + length + (isOnlyDegraded(time) ? " of degraded service" : " of downtime");
