@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * Keeps one file {@code NAME-N.yaml} for each finding from its first miss on, so that a job that is stopped still leaves it. A file that
+ * Keeps one file {@code miss-N.yaml} or {@code miss-ID_N.yaml} for each finding from its first miss on, so that a job that is stopped still leaves it. A file that
  * was there before is reused if it has the same content, but is never replaced or deleted.
  */
 public final class MissFiles implements MissStore {
@@ -85,7 +85,7 @@ public final class MissFiles implements MissStore {
     private Path placeFor(String text, Path replaceable) {
         Path place = null;
         for (int number = 1; ; number++) {
-            Path file = folder.resolve(name + "-" + number + ".yaml");
+            Path file = folder.resolve(name + separator(name) + number + ".yaml");
             if (!Files.exists(file)) {
                 return place == null ? file : place;
             } else if (hasContent(file, text)) {
@@ -118,5 +118,10 @@ public final class MissFiles implements MissStore {
         } catch (IOException e) {
             // The remaining file is a valid miss too.
         }
+    }
+
+    /** Released tests expect a file name with one hyphen. */
+    private static String separator(String name) {
+        return name.contains("-") ? "_" : "-";
     }
 }
