@@ -161,13 +161,13 @@ final class FailureGenerator implements SystemFailures {
         return targets;
     }
 
-    private static KeyedRandom dice(long seed) {
+    private static KeyedRandom randomOf(long seed) {
         return new KeyedRandom(Randomness.key(seed, "objectives"));
     }
 
     /** Returns the targets in the order of one pass over all of them. */
     List<TargetedKind> order(long seed, int passNumber) {
-        KeyedRandom pass = dice(seed).of("pass", passNumber);
+        KeyedRandom pass = randomOf(seed).of("pass", passNumber);
         List<TargetedKind> order = new ArrayList<>(sources);
         order.sort(Comparator.comparingInt(TargetedKind::rank)
                 .thenComparingLong(each -> pass.of(each.kind).bits(each.target)));
@@ -188,7 +188,7 @@ final class FailureGenerator implements SystemFailures {
     @Override
     public VariedFailure generate(long seed, int number) {
         TargetedKind source = order(seed, number / sources.size()).get(number % sources.size());
-        KeyedRandom own = dice(seed).of("try", number);
+        KeyedRandom own = randomOf(seed).of("try", number);
         VariedFailure failure = source.generator.apply(own);
         return new VariedFailure(
                 source.kind,
