@@ -3,6 +3,7 @@ package dsqlsim.measure;
 import dsqlsim.fault.internal.ResponseRule;
 import dsqlsim.measure.internal.counts.FaultWindows;
 import dsqlsim.measure.internal.counts.FaultWindows.Injection;
+import java.util.List;
 import java.util.function.LongPredicate;
 
 /** Applies the {@link ResponseRule} during a run. An operator's action that responds to no fault is a disruption of its own. */
@@ -10,10 +11,12 @@ record OperatorActions(MeasurePlan plan, FaultWindows windows, LongPredicate cli
 
     /** The index of the plan's entry under which an order is measured; -1 if it is harmless or responds to a fault. */
     int disruption(String order, long now) {
-        for (int i = 0; i < plan.faults().size(); i++) {
-            MeasurePlan.FaultEntry entry = plan.faults().get(i);
-            if (order.equals(entry.order())) {
-                return responds(entry, now) ? -1 : i;
+        for (String key : List.of(ResponseRule.timedOrder(order, now), order)) {
+            for (int i = 0; i < plan.faults().size(); i++) {
+                MeasurePlan.FaultEntry entry = plan.faults().get(i);
+                if (key.equals(entry.order())) {
+                    return responds(entry, now) ? -1 : i;
+                }
             }
         }
         return -1;

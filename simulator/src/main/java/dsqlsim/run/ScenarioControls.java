@@ -76,7 +76,7 @@ record ScenarioControls(Experiment main, Scenario scenario) implements ControlRu
             return List.of(scenario.faults().get(index));
         }
         return scenario.around().operations().stream()
-                .filter(each -> each.order().toString().equals(entry.order()) && isDisruption(each))
+                .filter(each -> measures(index, each))
                 .toList();
     }
 
@@ -85,14 +85,17 @@ record ScenarioControls(Experiment main, Scenario scenario) implements ControlRu
     }
 
     private boolean isDisruption(ScheduledOrder operation) {
-        List<FaultEntry> entries = main.plan.faults();
-        for (int index = 0; index < entries.size(); index++) {
-            if (operation.order().toString().equals(entries.get(index).order())) {
-                List<Long> times = main.listeners.recorder.injectionTimes(index);
-                return operation.after() == null ? times.contains(operation.atNanos()) : !times.isEmpty();
-            }
-        }
-        return false;
+        return IntStream.range(0, main.plan.faults().size()).anyMatch(index -> measures(index, operation));
+    }
+
+    /** Returns true if an entry of the plan has measured an operation as a disruption. */
+    private boolean measures(int index, ScheduledOrder operation) {
+        String key = main.plan.faults().get(index).order();
+        List<Long> times = main.listeners.recorder.injectionTimes(index);
+        boolean shared = operation.order().toString().equals(key);
+        return operation.after() == null
+                ? (shared || MeasuredOperations.key(operation).equals(key)) && times.contains(operation.atNanos())
+                : shared && !times.isEmpty();
     }
 
     /** The responses in the order of time. */

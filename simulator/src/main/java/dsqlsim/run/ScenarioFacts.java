@@ -79,7 +79,7 @@ final class ScenarioFacts {
                     .filter(stated -> stated.disruption() == each.disruption())
                     .findFirst()
                     .orElse(new Objective(each.disruption(), -1, -1, -1));
-            faults.add(entry(each.id(), action, order.substring(action.length()).trim(), objective, order));
+            faults.add(entry(each.id(), action, order.substring(action.length()).trim(), objective, each.key()));
         }
         return new MeasurePlan(
                 scenario.durationNanos(),

@@ -1,6 +1,7 @@
 package dsqlsim.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.RunResult;
@@ -75,17 +76,42 @@ class FailoverTypeTest {
         assertThat(type(monitor.formatted("reaction: 20s, "))).isEqualTo(Disruption.REGION);
 
         assertThat(warnsOfItsType(monitor.formatted(""))).isTrue();
-        assertThat(warnsOfItsType(
-                        "faults=[]",
-                        "operations=[{at: 20s, failover: {to: us-east-1}}, {at: 55s, switchover: {to: us-east-2}},"
-                                + " {at: 59s, failover: {to: us-east-1}}]"))
-                .isTrue();
 
         assertThat(warnsOfItsType("faults.drill.disruption=region")).isFalse();
         assertThat(warnsOfItsType(
                         "duration=240s",
                         "faults=[{at: 5s, switchover: {to: us-east-2}}, {at: 130s, switchover: {to: us-east-1}}]"))
                 .isFalse();
+    }
+
+    @Test
+    @Tag("slow")
+    void anEqualFailbackDoesNotHideItAmongTheOperations() throws InvalidScenario {
+        String local = "failover: {to: us-east-1}}";
+        String away = "switchover: {to: us-east-2}}";
+        for (String operations : List.of(
+                "{at: 20s, " + local + ", {at: 90s, " + away + ", {at: 200s, " + local,
+                "{id: a, at: 20s, " + local + ", {id: b, after: a, delay: 60s, " + away + ", {after: b, delay: 100s, "
+                        + local)) {
+            Scenario scenario = read(
+                    "duration=320s",
+                    "faults=[]",
+                    "operations=[" + operations + "]",
+                    "objectives={infrastructure: {rto: 1s}, region: {rto: 1h}}");
+            List<FaultResult> measured = Experiment.run(
+                            scenario, scenario.topology().design(), 1, Options.STANDARD)
+                    .faults();
+
+            assertThat(measured)
+                    .extracting(
+                            FaultResult::id,
+                            FaultResult::disruption,
+                            each -> each.objective().rtoVerdict())
+                    .containsExactly(
+                            tuple("failover", "infrastructure", Verdict.MISSED),
+                            tuple("switchover", "region", Verdict.MET),
+                            tuple("failover-2", "region", Verdict.MET));
+        }
     }
 
     private static boolean warnsOfItsType(String... overrides) throws InvalidScenario {

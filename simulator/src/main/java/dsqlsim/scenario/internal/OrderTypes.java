@@ -50,6 +50,11 @@ public final class OrderTypes {
         return type(isLocal(order) && !failsBack);
     }
 
+    /** Returns the type of an operation at a fixed time, regardless of equal orders. */
+    public Disruption of(ScheduledOrder step) {
+        return type(isLocal(step.order()) && !canHaveMoved(step.atNanos(), other -> !waitsFor(other, step)));
+    }
+
     /** Returns the scenario in which some faults have their derived type. */
     public Scenario deriving(Predicate<Fault> chosen) {
         return scenario.facing(scenario.faults().stream()
