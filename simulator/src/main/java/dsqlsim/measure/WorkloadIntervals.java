@@ -100,7 +100,7 @@ final class WorkloadIntervals {
         RunOutages outages = recorder.recoveries.outages();
         Arrays.fill(services, IntervalService.SERVED);
         DowntimePeriods.withoutService(outages, workload).forEach(each -> mark(each, IntervalService.OUTAGE));
-        DowntimePeriods.of(outages, each -> each.workload() == workload)
+        DowntimePeriods.of(outages, each -> each.workload() == workload && each.carriesTransactions())
                 .forEach(each -> mark(each, IntervalService.DEGRADED));
         outages.injections().stream().map(Injection::fault).distinct().forEach(this::markRecovery);
         foldOutages();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.internal.matrix.CellMeasurement;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.internal.Outages;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +19,19 @@ class FoundSystemsTest {
     @Test
     void aPartitionDropsTheCloseOfAForwardedSession() throws Exception {
         new ArchitecturesHealTest().checkStored("dropped-close");
+    }
+
+    @Test
+    void onlyNewConnectionsFailDuringASwitchover() throws Exception {
+        new TableCoversRunTest().checkStored("only-connections-fail");
+    }
+
+    @Test
+    void aReaderRestartsWhileClientsAreReconfigured() throws Exception {
+        LoggedRun run = new LoggedRun(
+                StoredSystem.read("only-connections-fail").system().withFault());
+        assertThat(Outages.longest(run.result.faults()).orElseThrow().parts())
+                .containsOnlyKeys("decide", "elect", "repoint");
     }
 
     @Test

@@ -441,7 +441,8 @@ final class RecoveryParts {
             explained = true;
         }
         long readerRestarted = marks.lastUpTo(end, EventTypes.READER_RESTARTED);
-        if (!explained || (marks.renamed() == NONE && end - readerRestarted <= SOON_NANOS)) {
+        boolean redirected = marks.renamed() != NONE || marks.first(EventTypes.CLIENTS_RECONFIGURED) != NONE;
+        if (!explained || (!redirected && end - readerRestarted <= SOON_NANOS)) {
             step(REBUILD, readerRestarted);
         }
         step(DETECT, marks.first(EventTypes.READER_MISSED));
