@@ -27,7 +27,7 @@
  *       and {@code MembershipNews}.
  *   <li>From other adjudicators: {@code Vote}, {@code GoAhead}, {@code ReleaseReservation}, {@code LeaderHeard}, {@code HandOver} and
  *       {@code SplitRequest}.
- *   <li>From crossbars: {@code Release}, and {@code Replay} after a gap.
+ *   <li>From crossbars: {@code Release}, {@code SingleRelease} over an impaired link, and {@code Replay} after a gap.
  *   <li>From the control plane: {@code MembershipNews}, {@code HandOver}, {@code DrainNews} and {@code HealthProbe}.
  * </ul>
  *

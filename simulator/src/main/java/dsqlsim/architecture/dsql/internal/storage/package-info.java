@@ -16,7 +16,7 @@
  *
  * <ul>
  *   <li>From query processors: {@code Read}.
- *   <li>From crossbars: {@code Release}, and {@code Replay} after a gap.
+ *   <li>From crossbars: {@code Release}, {@code SingleRelease} over an impaired link, and {@code Replay} after a gap.
  *   <li>From the control plane: {@code MembershipNews}, {@code RestoreRows}, {@code MapNews} and {@code HealthProbe}.
  * </ul>
  *
