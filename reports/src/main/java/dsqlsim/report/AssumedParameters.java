@@ -110,15 +110,6 @@ final class AssumedParameters {
     }
 
     private static String effect(AssumedWaits figure, ParameterWait wait) {
-        List<ParameterWait> all = mentioned(figure);
-        double earlier = all.subList(0, all.indexOf(wait)).stream()
-                .mapToDouble(ParameterWait::seconds)
-                .sum();
-        if (earlier > 0
-                && !isPlacement(wait)
-                && Math.round(100 * (earlier + wait.seconds()) / figure.seconds()) > 100) {
-            return wait.step() + " took " + Figures.duration(wait.seconds()) + ", in parallel";
-        }
         long percent = Math.min(100, Math.round(100 * wait.seconds() / figure.seconds()));
         return isPlacement(wait) ? wait.step() : wait.step() + " is " + percent + " % of " + figure.subject();
     }

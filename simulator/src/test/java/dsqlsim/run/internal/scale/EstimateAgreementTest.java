@@ -22,7 +22,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compares the estimates of generated systems with their exact runs. The properties {@code dsqlsim.estimates}, {@code
@@ -50,10 +51,12 @@ class EstimateAgreementTest {
     /** With the budget divided by this, at least half of the systems are sampled or scaled. */
     private static final int TIGHT = 10;
 
-    @Test
+    /** The two kinds of system are counted apart, so that neither uses the other's share of cautious or inaccurate answers. */
+    @ParameterizedTest(name = "ordinary systems: {0}")
+    @ValueSource(booleans = {true, false})
     @FullOnly
-    void noEstimateContradictsItsExactRun() throws Exception {
-        int count = Integer.getInteger("dsqlsim.estimates", Campaign.size(0, 80, 400));
+    void noEstimateContradictsItsExactRun(boolean ordinary) throws Exception {
+        int count = Integer.getInteger("dsqlsim.estimates", Campaign.size(0, 40, 200));
         int from = Integer.getInteger("dsqlsim.estimates.from", 0);
         long seed = Long.getLong("dsqlsim.estimates.seed", 1);
         List<String> contradictions = new ArrayList<>();
@@ -70,7 +73,7 @@ class EstimateAgreementTest {
         int probes = 0;
         int passedProbes = 0;
         for (int number = from; number < from + count; number++) {
-            String text = number % 2 == 0 ? system(seed, number / 2) : hidingSystem(seed, number / 2);
+            String text = ordinary ? system(seed, number) : hidingSystem(seed, number);
             Campaign.running(text);
             Scenario scenario = ScenarioReader.read("system.yaml", text, List.of());
             RunResult exact = exact(text);
@@ -219,7 +222,11 @@ class EstimateAgreementTest {
                 "seed: " + random.nextInt(1_000),
                 "duration: " + seconds + "s",
                 "topology: {architecture: " + topology + "}",
-                "settings: {" + (trait.equals("limits") ? limit : isLong && !dsql ? "aurora.dns-ttl: 60s" : "") + "}",
+                "settings: {"
+                        + (trait.equals("limits")
+                                ? limit
+                                : isLong && !dsql && number % 16 < 8 ? "aurora.dns-ttl: 60s" : "")
+                        + "}",
                 "workload:",
                 "  - name: api",
                 "    region: us-east-1",
