@@ -100,11 +100,12 @@ final class WorkloadParser {
                         Shape.word(List.of("separate", WITH_STATEMENT)));
         RetrySpec retry = fields.optional("retry", "The retry policy for attempts that do not commit, or 'none'.")
                 .or(client.retry(), each -> RetryParser.parse(each, client.retry()));
+        Shape<Long> limit = endless("never", WorkloadSpec.NONE, Shape.TIME_SPAN);
         long timeout = fields.optional(
-                        "timeout", "Time limit per attempt, counted from when it has a connection. Default: none.")
-                .or(WorkloadSpec.NONE, Shape.TIME_SPAN);
-        long deadline = fields.optional("deadline", "Time limit per transaction, including retries. Default: none.")
-                .or(WorkloadSpec.NONE, Shape.TIME_SPAN);
+                        "timeout", "Time limit per attempt, counted from when it has a connection. Default: never.")
+                .or(WorkloadSpec.NONE, limit);
+        long deadline = fields.optional("deadline", "Time limit per transaction, including retries. Default: never.")
+                .or(WorkloadSpec.NONE, limit);
         ParsedConnections unstated = new ParsedConnections(client.connections(), poolSource(client));
         ParsedConnections connections = fields.optional("connections", "The connection pool that the clients share.")
                 .or(unstated, each -> ConnectionsParser.parse(each, unstated));

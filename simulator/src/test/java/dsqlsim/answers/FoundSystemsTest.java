@@ -35,6 +35,11 @@ class FoundSystemsTest {
     }
 
     @Test
+    void theTimelineNamesAMissingTimeout() throws Exception {
+        new TimelineTimersTest().checkStored("no-timeout");
+    }
+
+    @Test
     void aPoolThatFillsOnDemandBacksOff() throws Exception {
         new ClientPartitionEndsTest().checkStored("connect-backoff");
     }
