@@ -119,6 +119,22 @@ class LongestPhaseTest implements AnswerProperty {
                 .containsOnlyKeys("detect", "evict", "fault", "readmit");
     }
 
+    @Test
+    void aDnsUpdateDoesNotWaitForTheRebuildOfTheFormerPrimary() throws InvalidScenario {
+        String text = """
+                dsqlsim: 1
+                duration: 60s
+                topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+                settings: {aurora-global.failover-time: 5s, aurora-global.rebuild-time: 5s, aurora-global.dns-update: 9s}
+                workload: [{name: app, region: us-east-1, arrivals: 5/s, transactions: {writes: 1}, timeout: 2s}]
+                faults: [{id: first, at: 5s, failover: {to: us-east-2}}]
+                """;
+
+        assertThat(Outages.parts(worst(run(text, List.of())).orElseThrow()))
+                .containsKey("dns")
+                .doesNotContainKey("rebuild");
+    }
+
     @Override
     public void check(UserSystem system) throws InvalidScenario {
         assertThat(test(system).map(Finding::miss).orElse("")).isEmpty();

@@ -340,7 +340,9 @@ final class RecoveryParts {
             surgeBeforeFailure();
             database();
             long rebuilt = marks.lastInRegion(EventTypes.REBUILT);
-            step(REBUILD, open || end - rebuilt > RULES.lastingNanos() ? NONE : rebuilt);
+            // A DNS update runs beside the rebuild of the former primary, so the later of the two was awaited.
+            boolean awaited = !open && end - rebuilt <= RULES.lastingNanos() && marks.renamed() <= rebuilt;
+            step(REBUILD, awaited ? rebuilt : NONE);
             step(SCALE, marks.grewUnderLoad(end));
             step(RecoveryPhase.PROXY, marks.lastUpTo(end, EventTypes.PROXY_MARKED_UP));
             step(REPOINT, marks.lastUpTo(end, EventTypes.CLIENTS_RECONFIGURED));
