@@ -243,10 +243,10 @@ public record Comparison(
                         + " could not be simulated because of an internal error: " + each.error() + "."));
         if (worst.stream().anyMatch(each -> each.ran() && each.recovered() && each.rto() == null)) {
             boolean rejected =
-                    results.stream().flatMap(each -> each.faults().stream()).anyMatch(Story::wasRejected);
+                    results.stream().flatMap(each -> each.faults().stream()).anyMatch(Story::neverBegan);
             notes.add(
                     rejected
-                            ? "An RTO is unknown because maintenance was rejected."
+                            ? "An RTO is unknown because an action was rejected."
                             : "An RTO is unknown because the run had too few requests or ended too early.");
         }
         for (ComparedDesign design : designs) {

@@ -72,7 +72,7 @@ final class PeriodTitle {
         String label = single ? "before the fault" : "before the faults";
         for (FaultResult fault : result.faults()) {
             List<FaultResult.FaultWindow> begun = StateLane.Windows.of(fault).stream()
-                    .filter(each -> each.at() < to)
+                    .filter(each -> each.at() < to && !Story.neverBegan(fault))
                     .toList();
             boolean planned = Story.isOperation(fault) || Story.isMaintenance(fault);
             if (begun.isEmpty()) {

@@ -166,7 +166,12 @@ public final class Story {
 
     /** True for maintenance that did not start. */
     public static boolean wasRejected(FaultResult fault) {
-        return isMaintenance(fault)
+        return isMaintenance(fault) && neverBegan(fault);
+    }
+
+    /** True for rejected maintenance or a rejected operation. */
+    static boolean neverBegan(FaultResult fault) {
+        return (isMaintenance(fault) || isOperation(fault))
                 && fault.rtoUnknown() != null
                 && fault.healed() != null
                 && fault.healed() == fault.at();

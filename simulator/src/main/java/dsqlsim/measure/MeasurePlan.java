@@ -78,7 +78,7 @@ public record MeasurePlan(
      * @param slowIsServed true if late requests count as served while the latency is steady
      * @param servedShare the share of requests that must be served
      * @param rtoNanos the objective for its RTO, or {@link #NONE}
-     * @param order the text by which an operation is announced, with its time if the entry measures only that step; null for a fault
+     * @param order the text by which an operation is announced, or the key of its step if the entry measures only that; null for a fault
      */
     public record FaultEntry(
             String id,

@@ -9,9 +9,13 @@ import java.util.function.LongPredicate;
 /** Applies the {@link ResponseRule} during a run. An operator's action that responds to no fault is a disruption of its own. */
 record OperatorActions(MeasurePlan plan, FaultWindows windows, LongPredicate clientsAreFailing) {
 
-    /** The index of the plan's entry under which an order is measured; -1 if it is harmless or responds to a fault. */
-    int disruption(String order, long now) {
-        for (String key : List.of(ResponseRule.timedOrder(order, now), order)) {
+    /**
+     * The index of the plan's entry under which an order is measured; -1 if it is harmless or responds to a fault.
+     *
+     * @param step the key of the operation that gives the order; empty without one
+     */
+    int disruption(String step, String order, long now) {
+        for (String key : List.of(step, order)) {
             for (int i = 0; i < plan.faults().size(); i++) {
                 MeasurePlan.FaultEntry entry = plan.faults().get(i);
                 if (key.equals(entry.order())) {

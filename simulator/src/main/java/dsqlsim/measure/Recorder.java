@@ -97,6 +97,9 @@ public final class Recorder implements Observer {
     private long ledShards;
 
     private long orderedAt;
+    /** The key of the operation that is being performed; empty without one. */
+    private String step = "";
+
     private long endNanos;
     private IntUnaryOperator regionOfNode = node -> -1;
     private Consumer<Attempt> onCommit = attempt -> {};
@@ -403,6 +406,13 @@ public final class Recorder implements Observer {
         cacheReads.counted(hit ? HIT : MISS, region, now, 1);
     }
 
+    /** Runs an operation, whose order is measured under the plan's entry with this key if there is one. */
+    public void operate(String key, Runnable operation) {
+        step = key;
+        operation.run();
+        step = "";
+    }
+
     @Override
     public void noted(String type, String subject, String detail, long now) {
         if (type.equals(EventTypes.OPERATOR_DECIDED)
@@ -416,7 +426,7 @@ public final class Recorder implements Observer {
         }
         explains(type, now);
         if (type.equals(EventTypes.OPERATOR_DECIDED)) {
-            ordered = actions.disruption(subject, now);
+            ordered = actions.disruption(step, subject, now);
             orderedAt = now;
             if (ordered >= 0) {
                 phases.ordered(ordered, now);

@@ -113,7 +113,7 @@ public final class Experiment {
         plan = fixed == null ? facts.plan(architecture) : fixed;
         listeners =
                 new Listeners(options, plan, Listeners.limits(scenario, architecture), facts.checksReads(architecture));
-        Runbook runbook = new Runbook(scenario.around().operations());
+        Runbook runbook = new Runbook(scenario.around().operations(), listeners.recorder);
         Observer observer = runbook.addTo(listeners.observer());
         world = new World(simulation, geography, latency, clocks::of, observer);
         trace(facts);

@@ -1,13 +1,16 @@
 package dsqlsim.run;
 
 import dsqlsim.fault.Disruption;
-import dsqlsim.fault.internal.ResponseRule;
+import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.internal.OrderTypes;
+import dsqlsim.surroundings.MonitorSpec;
 import dsqlsim.surroundings.Order;
 import dsqlsim.surroundings.Order.ScheduledOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /** The operator actions of a scenario that can interrupt service. They are measured like faults unless they respond to one. */
 final class MeasuredOperations {
@@ -38,35 +41,46 @@ final class MeasuredOperations {
     }
 
     /**
-     * The actions that can interrupt service. Equal actions share one entry, like the repetitions of a fault. A step at a fixed time has
-     * its own entry if it stays in its region while an equal step is a failback.
+     * The actions that can interrupt service. Equal actions share one entry, like the repetitions of a fault. If their types differ or
+     * another action can lie between them, each step has its own entry: a control run without one action would change the later ones.
      */
     static List<MeasuredOrder> of(Scenario scenario) {
+        OrderTypes types = new OrderTypes(scenario);
+        List<MeasuredOrder> given = new ArrayList<>();
+        for (ScheduledOrder step : scenario.around().operations()) {
+            given.add(new MeasuredOrder(null, step.order(), typeOf(step.order(), types.of(step)), key(step)));
+        }
+        scenario.around().monitors().stream()
+                .map(MonitorSpec::order)
+                .filter(Objects::nonNull)
+                .forEach(order ->
+                        given.add(new MeasuredOrder(null, order, typeOf(order, types.of(order)), order.toString())));
+        given.removeIf(each -> !canInterrupt(each.order));
+        boolean ordersAmongFaults = scenario.faults().stream().anyMatch(FaultTrait.ORDER::holdsFor);
+        List<Order> orders = given.stream().map(MeasuredOrder::order).toList();
         List<String> ids = new ArrayList<>();
         scenario.faults().forEach(each -> ids.add(each.id()));
-        OrderTypes types = new OrderTypes(scenario);
         List<MeasuredOrder> all = new ArrayList<>();
-        List<ScheduledOrder> steps = scenario.around().operations();
-        List<Order> orders = orders(scenario); // The steps come first.
-        for (int index = 0; index < orders.size(); index++) {
-            Order order = orders.get(index);
-            ScheduledOrder step = index < steps.size() ? steps.get(index) : null;
-            Disruption shared = REGIONAL.contains(order.action()) ? types.of(order) : Disruption.INFRASTRUCTURE;
-            boolean apart = shared == Disruption.REGION
-                    && step != null
-                    && step.after() == null
-                    && types.of(step) == Disruption.INFRASTRUCTURE;
-            String key = apart ? key(step) : order.toString();
-            if (canInterrupt(order) && all.stream().noneMatch(each -> each.key.equals(key))) {
-                all.add(new MeasuredOrder(newId(order, ids), order, apart ? Disruption.INFRASTRUCTURE : shared, key));
+        for (MeasuredOrder each : given) {
+            List<MeasuredOrder> span = given.subList(orders.indexOf(each.order), orders.lastIndexOf(each.order) + 1);
+            boolean shared = (span.size() == 1 || !ordersAmongFaults)
+                    && span.stream()
+                            .allMatch(other -> other.order.equals(each.order) && other.disruption == each.disruption);
+            String key = shared ? each.order.toString() : each.key;
+            if (all.stream().noneMatch(other -> other.key.equals(key))) {
+                all.add(new MeasuredOrder(newId(each.order, ids), each.order, each.disruption, key));
             }
         }
         return all;
     }
 
-    /** Returns the key of an entry that measures only one step. */
+    private static Disruption typeOf(Order order, Disruption derived) {
+        return REGIONAL.contains(order.action()) ? derived : Disruption.INFRASTRUCTURE;
+    }
+
+    /** Returns the key of an entry that measures only one step. A control run, which lacks other steps, gives the same key. */
     static String key(ScheduledOrder step) {
-        return ResponseRule.timedOrder(step.order().toString(), step.atNanos());
+        return step.order() + " " + Arrays.asList(step.atNanos(), step.after(), step.delayNanos(), step.id());
     }
 
     private static String newId(Order order, List<String> taken) {

@@ -2,6 +2,7 @@ package dsqlsim.run;
 
 import dsqlsim.architecture.Deployment;
 import dsqlsim.event.EventTypes;
+import dsqlsim.measure.Recorder;
 import dsqlsim.surroundings.Order;
 import dsqlsim.surroundings.Order.ScheduledOrder;
 import dsqlsim.txn.Observer;
@@ -25,6 +26,7 @@ final class Runbook implements Observer {
     private record RunningStep(String id, Order order) {}
 
     private final List<ScheduledOrder> steps;
+    private final Recorder recorder;
     private final List<RunningStep> running = new ArrayList<>();
     private final Set<String> performed = new LinkedHashSet<>();
     private final Set<String> completed = new LinkedHashSet<>();
@@ -35,8 +37,9 @@ final class Runbook implements Observer {
     private World world;
     private Operators operators;
 
-    Runbook(List<ScheduledOrder> steps) {
+    Runbook(List<ScheduledOrder> steps, Recorder recorder) {
         this.steps = steps;
+        this.recorder = recorder;
     }
 
     /** Adds this runbook to the observer of a run, if a step waits for another. */
@@ -50,10 +53,13 @@ final class Runbook implements Observer {
         operators = byOperators;
         for (ScheduledOrder each : steps) {
             if (each.after() == null) {
-                world.simulation()
-                        .after(each.atNanos(), FaultTimeline.event(-1, () -> perform(each.id(), each.order())));
+                world.simulation().after(each.atNanos(), FaultTimeline.event(-1, () -> perform(each)));
             }
         }
+    }
+
+    private void perform(ScheduledOrder step) {
+        recorder.operate(MeasuredOperations.key(step), () -> perform(step.id(), step.order()));
     }
 
     /** Performs an action now. {@code id} is null if no step can wait for it. */
@@ -148,7 +154,7 @@ final class Runbook implements Observer {
                 dueNanos.add(world.now() + next.delayNanos());
                 world.simulation().after(next.delayNanos(), FaultTimeline.event(-1, () -> {
                     dueNanos.remove();
-                    perform(next.id(), next.order());
+                    perform(next);
                 }));
             }
         }

@@ -92,10 +92,9 @@ record ScenarioControls(Experiment main, Scenario scenario) implements ControlRu
     private boolean measures(int index, ScheduledOrder operation) {
         String key = main.plan.faults().get(index).order();
         List<Long> times = main.listeners.recorder.injectionTimes(index);
-        boolean shared = operation.order().toString().equals(key);
-        return operation.after() == null
-                ? (shared || MeasuredOperations.key(operation).equals(key)) && times.contains(operation.atNanos())
-                : shared && !times.isEmpty();
+        return (operation.order().toString().equals(key)
+                        || MeasuredOperations.key(operation).equals(key))
+                && (operation.after() == null ? times.contains(operation.atNanos()) : !times.isEmpty());
     }
 
     /** The responses in the order of time. */

@@ -119,19 +119,24 @@ class LongestPhaseTest implements AnswerProperty {
                 .containsOnlyKeys("detect", "evict", "fault", "readmit");
     }
 
-    @Test
-    void aDnsUpdateDoesNotWaitForTheRebuildOfTheFormerPrimary() throws InvalidScenario {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "aurora-global.dns-update: 9s",
+                "aurora-global.repoint: 9s, aurora-global.write-forwarding: session, aurora-global.endpoint: regional"
+            })
+    void redirectedClientsDoNotWaitForTheRebuildOfTheFormerPrimary(String redirection) throws InvalidScenario {
         String text = """
                 dsqlsim: 1
                 duration: 60s
                 topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
-                settings: {aurora-global.failover-time: 5s, aurora-global.rebuild-time: 5s, aurora-global.dns-update: 9s}
+                settings: {aurora-global.failover-time: 5s, aurora-global.rebuild-time: 5s, %s}
                 workload: [{name: app, region: us-east-1, arrivals: 5/s, transactions: {writes: 1}, timeout: 2s}]
                 faults: [{id: first, at: 5s, failover: {to: us-east-2}}]
-                """;
+                """.formatted(redirection);
 
         assertThat(Outages.parts(worst(run(text, List.of())).orElseThrow()))
-                .containsKey("dns")
+                .containsKey(redirection.contains("repoint") ? "repoint" : "dns")
                 .doesNotContainKey("rebuild");
     }
 

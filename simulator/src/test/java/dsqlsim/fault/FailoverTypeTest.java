@@ -1,7 +1,6 @@
 package dsqlsim.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.RunResult;
@@ -12,8 +11,11 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.scenario.internal.OrderTypes;
+import dsqlsim.testing.Campaign;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -84,34 +86,56 @@ class FailoverTypeTest {
                 .isFalse();
     }
 
+    /** Each generated step is a failover within the primary's region, or a switchover to the other region. */
     @Test
     @Tag("slow")
-    void anEqualFailbackDoesNotHideItAmongTheOperations() throws InvalidScenario {
-        String local = "failover: {to: us-east-1}}";
-        String away = "switchover: {to: us-east-2}}";
-        for (String operations : List.of(
-                "{at: 20s, " + local + ", {at: 90s, " + away + ", {at: 200s, " + local,
-                "{id: a, at: 20s, " + local + ", {id: b, after: a, delay: 60s, " + away + ", {after: b, delay: 100s, "
-                        + local)) {
+    @Tag("campaign")
+    void eachStepOfARunbookHasItsOwnTypeAndOutage() throws InvalidScenario {
+        // The bits of a number choose the steps. The first runbook has a local failover, two switchovers and the same
+        // failover.
+        for (int number = 0; number < Campaign.size(1, 32); number++) {
+            int moves = number ^ 0b0110;
+            boolean chained = number < 16;
+            List<String> steps = new ArrayList<>();
+            List<String> types = new ArrayList<>();
+            int primary = 1;
+            for (int step = 0; step < 4; step++) {
+                // The second region has no reader to fail over to.
+                boolean moving = (moves >> step & 1) == 1 || primary == 2;
+                primary = moving ? 3 - primary : primary;
+                types.add(moving || types.contains("region") ? "region" : "infrastructure");
+                String time = chained && step > 0
+                        ? "after: s" + (step - 1) + ", delay: 60s"
+                        : "at: " + (20 + 80 * step) + "s";
+                steps.add("{id: s%d, %s, %s: {to: us-east-%d}}"
+                        .formatted(step, time, moving ? "switchover" : "failover", primary));
+            }
+            Campaign.running(steps.toString());
             Scenario scenario = read(
-                    "duration=320s",
+                    "duration=400s",
                     "faults=[]",
-                    "operations=[" + operations + "]",
-                    "objectives={infrastructure: {rto: 1s}, region: {rto: 1h}}");
-            List<FaultResult> measured = Experiment.run(
-                            scenario, scenario.topology().design(), 1, Options.STANDARD)
-                    .faults();
+                    "operations=" + steps,
+                    "workload.0.timeout=2s",
+                    "aurora-global.switchover-time=10s",
+                    "objectives={infrastructure: {rto: 1s}, region: {rto: 30s}}");
 
-            assertThat(measured)
-                    .extracting(
-                            FaultResult::id,
-                            FaultResult::disruption,
-                            each -> each.objective().rtoVerdict())
-                    .containsExactly(
-                            tuple("failover", "infrastructure", Verdict.MISSED),
-                            tuple("switchover", "region", Verdict.MET),
-                            tuple("failover-2", "region", Verdict.MET));
+            Map<Double, String> found = new TreeMap<>();
+            for (FaultResult each : Experiment.run(scenario, scenario.topology().design(), 1, Options.STANDARD)
+                    .faults()) {
+                found.put(each.at(), each.disruption());
+                each.windows().forEach(window -> found.put(window.at(), each.disruption()));
+                assertThat(each.objective().rtoVerdict())
+                        .as("%s in %s", each.id(), steps)
+                        .isEqualTo(each.disruption().equals("region") ? Verdict.MET : Verdict.MISSED);
+            }
+            assertThat(found.values()).as("the types of %s", steps).containsExactlyElementsOf(types);
         }
+    }
+
+    @Test
+    void anOrderThatNoRegionCanTakeMovesNoPrimary() throws InvalidScenario {
+        assertThat(type(andFault("{at: 5s, failover: {to: us-east-2}}"), "topology.architecture=aurora-multi-az"))
+                .isEqualTo(Disruption.INFRASTRUCTURE);
     }
 
     private static boolean warnsOfItsType(String... overrides) throws InvalidScenario {
@@ -149,7 +173,7 @@ class FailoverTypeTest {
                 "operations=[{id: first, at: 5s, failover: {to: us-east-1}}, {id: away, after: first, switchover: {to: us-east-2}},"
                         + " {after: away, switchover: {to: us-east-1}}]");
         assertThat(scenario.around().operations())
-                .extracting(each -> new OrderTypes(scenario).of(each.order()))
+                .extracting(each -> new OrderTypes(scenario).of(each))
                 .containsExactly(Disruption.INFRASTRUCTURE, Disruption.REGION, Disruption.REGION);
     }
 

@@ -56,11 +56,6 @@ public record ResponseRule(String action, long atNanos, boolean failing) {
         }
     }
 
-    /** Returns the text that distinguishes an order from equal ones at other times. */
-    public static String timedOrder(String order, long atNanos) {
-        return order + " at " + atNanos;
-    }
-
     /** True if clients are failing after a fault, or if the fault lasts and is a reason to act before they do. */
     public boolean respondsTo(PossibleCause fault) {
         boolean urgent = atNanos - fault.atNanos < UNNOTICED_NANOS

@@ -1,5 +1,6 @@
 package dsqlsim.scenario.internal;
 
+import dsqlsim.architecture.Architecture;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Operate;
@@ -39,20 +40,15 @@ public final class OrderTypes {
         return type(isLocal(orderOf(fault)) && !canHaveMoved(last, step -> true));
     }
 
-    /** Returns the type of all operations and monitors that give one order. */
+    /** Returns the type of a monitor's order. */
     public Disruption of(Order order) {
-        boolean monitored = scenario.around().monitors().stream().anyMatch(each -> order.equals(each.order()));
-        boolean failsBack = (monitored && canHaveMoved(Long.MAX_VALUE, step -> true))
-                || steps.stream()
-                        .filter(own -> own.order().equals(order))
-                        .anyMatch(own -> canHaveMoved(
-                                own.after() == null ? own.atNanos() : Long.MAX_VALUE, step -> !waitsFor(step, own)));
-        return type(isLocal(order) && !failsBack);
+        return type(isLocal(order) && !canHaveMoved(Long.MAX_VALUE, step -> true));
     }
 
-    /** Returns the type of an operation at a fixed time, regardless of equal orders. */
+    /** Returns the type of an operation. One that waits for another can run at any later time. */
     public Disruption of(ScheduledOrder step) {
-        return type(isLocal(step.order()) && !canHaveMoved(step.atNanos(), other -> !waitsFor(other, step)));
+        long latest = step.after() == null ? step.atNanos() : Long.MAX_VALUE;
+        return type(isLocal(step.order()) && !canHaveMoved(latest, other -> !waitsFor(other, step)));
     }
 
     /** Returns the scenario in which some faults have their derived type. */
@@ -119,7 +115,10 @@ public final class OrderTypes {
         if (order.action().equals(Restore.NAME)) {
             return to == null ? hasCopies() : !to.equals(primary);
         }
-        return PROMOTIONS.contains(order.action()) && !isLocal(order);
+        Architecture design = scenario.topology().design();
+        return PROMOTIONS.contains(order.action())
+                && !isLocal(order)
+                && (design.span().several() || design.selfOperated());
     }
 
     /** Returns true if another region has backups. */

@@ -340,8 +340,8 @@ final class RecoveryParts {
             surgeBeforeFailure();
             database();
             long rebuilt = marks.lastInRegion(EventTypes.REBUILT);
-            // A DNS update runs beside the rebuild of the former primary, so the later of the two was awaited.
-            boolean awaited = !open && end - rebuilt <= RULES.lastingNanos() && marks.renamed() <= rebuilt;
+            // Clients are redirected while the former primary is rebuilt, so they waited for the later of the two.
+            boolean awaited = !open && end - rebuilt <= RULES.lastingNanos() && redirected() < rebuilt;
             step(REBUILD, awaited ? rebuilt : NONE);
             step(SCALE, marks.grewUnderLoad(end));
             step(RecoveryPhase.PROXY, marks.lastUpTo(end, EventTypes.PROXY_MARKED_UP));
@@ -443,11 +443,15 @@ final class RecoveryParts {
             explained = true;
         }
         long readerRestarted = marks.lastUpTo(end, EventTypes.READER_RESTARTED);
-        boolean redirected = marks.renamed() != NONE || marks.first(EventTypes.CLIENTS_RECONFIGURED) != NONE;
-        if (!explained || (!redirected && end - readerRestarted <= SOON_NANOS)) {
+        if (!explained || (redirected() == NONE && end - readerRestarted <= SOON_NANOS)) {
             step(REBUILD, readerRestarted);
         }
         step(DETECT, marks.first(EventTypes.READER_MISSED));
+    }
+
+    /** Returns the last time at which DNS or an operator sent the clients to a new writer. */
+    private long redirected() {
+        return Math.max(marks.renamed(), marks.lastUpTo(end, EventTypes.CLIENTS_RECONFIGURED));
     }
 
     /** An operator acted by a time. Detection lasts until the alarm, and the decision takes the rest. */
