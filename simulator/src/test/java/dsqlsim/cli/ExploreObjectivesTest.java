@@ -208,19 +208,27 @@ class ExploreObjectivesTest {
     @Tag("campaign")
     void aSoundSystemPassesOnEveryArchitecture() {
         for (String each : Architectures.names()) {
-            boolean several = Architectures.find(each).orElseThrow().span().several();
-            int status = explore(
-                    each,
-                    "--architecture " + each + " --runs " + Campaign.size(each.startsWith("active") ? 100 : 4, 100),
-                    "workload.0.application=external",
-                    "workload.0.timeout=5s",
-                    "workload.0.transactions={reads: 1, writes: 2}",
-                    "workload.0.retry={attempts: 4, base: 100ms, cap: 1s}",
-                    "topology.regions=" + (several ? "[eu-west-1, eu-west-2]" : "[eu-west-1]"),
-                    "settings={self-managed.standby: sync, self-managed.standbys: 2, self-managed.failover: automatic}",
-                    "objectives={infrastructure: {rto: 2m}, zone: {rto: 2m}}");
-            assertThat(status).as("%s: %s", each, printed).isZero();
+            int runs = Campaign.size(each.startsWith("active") ? 100 : 4, 100);
+            requirePass(each, "--exclude", runs - runs / 4);
             assertThat(printed).doesNotContain("tested nothing");
+            // An impaired link tests nothing if it carries no message, as between two zones of a region without
+            // leaders.
+            requirePass(each, "--kinds", runs / 4);
         }
+    }
+
+    private void requirePass(String architecture, String linkOption, int runs) {
+        boolean several = Architectures.find(architecture).orElseThrow().span().several();
+        int status = explore(
+                architecture + linkOption,
+                "--architecture " + architecture + " --runs " + runs + " " + linkOption + " slow-link,lossy-link",
+                "workload.0.application=external",
+                "workload.0.timeout=5s",
+                "workload.0.transactions={reads: 1, writes: 2}",
+                "workload.0.retry={attempts: 4, base: 100ms, cap: 1s}",
+                "topology.regions=" + (several ? "[eu-west-1, eu-west-2]" : "[eu-west-1]"),
+                "settings={self-managed.standby: sync, self-managed.standbys: 2, self-managed.failover: automatic}",
+                "objectives={infrastructure: {rto: 2m}, zone: {rto: 2m}}");
+        assertThat(status).as("%s: %s", architecture, printed).isZero();
     }
 }
