@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Performs a scenario's operations, each at its time or after the step that it waits for. It learns from the run's events that a step is
@@ -26,7 +27,9 @@ final class Runbook implements Observer {
     private record RunningStep(String id, Order order) {}
 
     private final List<ScheduledOrder> steps;
-    private final Recorder recorder;
+    /** Null in a run that only checks safety. */
+    private final @Nullable Recorder recorder;
+
     private final List<RunningStep> running = new ArrayList<>();
     private final Set<String> performed = new LinkedHashSet<>();
     private final Set<String> completed = new LinkedHashSet<>();
@@ -37,7 +40,7 @@ final class Runbook implements Observer {
     private World world;
     private Operators operators;
 
-    Runbook(List<ScheduledOrder> steps, Recorder recorder) {
+    Runbook(List<ScheduledOrder> steps, @Nullable Recorder recorder) {
         this.steps = steps;
         this.recorder = recorder;
     }
@@ -59,7 +62,12 @@ final class Runbook implements Observer {
     }
 
     private void perform(ScheduledOrder step) {
-        recorder.operate(MeasuredOperations.key(step), () -> perform(step.id(), step.order()));
+        Runnable operation = () -> perform(step.id(), step.order());
+        if (recorder == null) {
+            operation.run();
+        } else {
+            recorder.operate(MeasuredOperations.key(step), operation);
+        }
     }
 
     /** Performs an action now. {@code id} is null if no step can wait for it. */
