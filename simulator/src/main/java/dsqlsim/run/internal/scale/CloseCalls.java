@@ -61,6 +61,7 @@ public final class CloseCalls {
     private static final long RARE_STALL_NANOS = 400_000_000L;
 
     private static final String BY_CHANCE = "the outage depends on when a pool opens a connection";
+    private static final String FEWER_NEW_CONNECTIONS = "the real load can need connections that are refused";
     private static final String FULL_POOL = "a pool is almost fully used";
 
     private static final String SKIPPED = "service changed between two samples";
@@ -295,6 +296,10 @@ public final class CloseCalls {
         if (found.value() == null || found.verdict() == Verdict.UNKNOWN) {
             return found;
         }
+        if (found.verdict() == Verdict.MET && dependsOnNewConnections(stated)) {
+            reasons.add(FEWER_NEW_CONNECTIONS);
+            return Judge.closeCall(found);
+        }
         MeasuredRange range = range(stated, found.value());
         if (gaps.skippedBacklog() && stated.metric().matches(OF_BACKLOG)) {
             range = new MeasuredRange(range.least(), Double.POSITIVE_INFINITY);
@@ -312,6 +317,17 @@ public final class CloseCalls {
                                 other -> other.expectations().get(index).verdict())
                 ? Judge.closeCall(found)
                 : found;
+    }
+
+    /**
+     * The real load can need a new connection when a smaller load needs none. If that connection is refused, requests fail, wait or move to
+     * another region. An RTO has its own test, which also considers the length of the fault.
+     */
+    private boolean dependsOnNewConnections(Expectation stated) {
+        return weight > 1
+                && !stated.phase().equals("before")
+                && !stated.metric().matches(".*rto|violations|rpo|lost|unavailable|overwritten")
+                && sample.faults().stream().anyMatch(this::sparesOpenConnections);
     }
 
     private static boolean isClose(MeasuredRange range, Expectation stated, ExpectationResult found) {

@@ -141,8 +141,8 @@ class EstimateAgreementTest {
         assertThat(2 * reduced).isGreaterThanOrEqualTo(tight);
         assertThat(unknown).isLessThanOrEqualTo(moderate / 10);
         assertThat(accurate).isGreaterThanOrEqualTo(divisors.contains(1) ? count * 9 / 10 : 0);
-        // Another seed of the exact run would pass about half of these.
-        assertThat(passedProbes).isLessThanOrEqualTo(probes / 50);
+        // The exact run misses each of these limits, so a pass shows that the margin of a metric is too small.
+        assertThat(passedProbes).isZero();
     }
 
     private static String row(RunResult exact, RunResult estimate) {

@@ -331,7 +331,7 @@ class EstimatedRunTest {
     private static Scenario impaired(String impairment, long budget) throws InvalidScenario {
         return scenario(
                 BUDGET + budget,
-                "duration=20s",
+                "duration=8s",
                 "workload.api.keys.space=1000000",
                 "topology={architecture: aurora-multi-az, regions: [us-east-1]}",
                 "faults=[{at: 5s, for: 8s, impair: {between: [us-east-1a, us-east-1b], " + impairment + "}}]",
@@ -566,6 +566,24 @@ class EstimatedRunTest {
 
         assertThat(result.faults().get(0).downtime().seconds()).isGreaterThan(40);
         assertThat(result.run().estimate().closeCalls()).containsExactly("a pool is almost fully used");
+    }
+
+    /** At the real load, a refused connection moves the clients to the other region, which makes their requests slower. */
+    @Test
+    void aScaledLoadPassesNoLatencyWhileNewConnectionsAreRefused() throws InvalidScenario {
+        RunResult result = run(scenario(
+                "duration=20s",
+                "workload.api.keys.space=1000000",
+                "workload.api.routing={failover: [us-east-2]}",
+                "faults=[{at: 4s, connection-failure: {target: us-east-1, share: 100%, mode: refuse}}]",
+                "expect=[latency.transaction.p50 < 1s, latency.transaction.p50 < 1s during before, lost == 0]"));
+
+        assertThat(result.run().estimate().scale()).isGreaterThan(1);
+        assertThat(result.expectations())
+                .extracting(ExpectationResult::verdict)
+                .containsExactly(Verdict.UNKNOWN, Verdict.MET, Verdict.MET);
+        assertThat(result.run().estimate().closeCalls())
+                .containsExactly("the real load can need connections that are refused");
     }
 
     @Test
