@@ -31,6 +31,7 @@ import dsqlsim.report.internal.AbortSample;
 import dsqlsim.report.internal.DetectorNotes;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.RecoveryPhase;
+import dsqlsim.run.internal.RefusedConnections;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.scenario.internal.ScenarioInputs;
@@ -352,23 +353,14 @@ final class ResultOfRun implements Names {
     private List<String> unnoticedRefusals(List<FaultResult> results) {
         List<String> found = new ArrayList<>();
         for (Fault fault : scenario.faults()) {
-            if (fault.action() instanceof ConnectionFailure failure
-                    && (failure.mode().equals("refuse") || endsBeforeOnset(fault, failure))
+            if (fault.action() instanceof ConnectionFailure
+                    && RefusedConnections.sparesOpen(scenario, fault)
                     && results.stream().anyMatch(each -> each.id().equals(fault.id()) && hasNoOutage(each))) {
                 found.add("fault '" + fault.id() + "': only new connections were refused, and the pools kept their open"
                         + " ones. Set 'mode: drop' to close those too.");
             }
         }
         return found;
-    }
-
-    private boolean endsBeforeOnset(Fault fault, ConnectionFailure failure) {
-        long lastsNanos = fault.lasts() ? scenario.durationNanos() - fault.atNanos() : fault.forNanos();
-        return failure.isDrill()
-                && scenario.settings()
-                                .distribution("faults.connection-failure-onset")
-                                .cdf((double) lastsNanos)
-                        < 1;
     }
 
     private static boolean hasNoOutage(FaultResult fault) {

@@ -1,6 +1,5 @@
 package dsqlsim.run.internal.scale;
 
-import dsqlsim.fault.ConnectionFailure;
 import dsqlsim.measure.Measures;
 import dsqlsim.measure.Metric;
 import dsqlsim.measure.Metric.Unit;
@@ -21,6 +20,7 @@ import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.run.Trial;
 import dsqlsim.run.internal.LatencyMargin;
 import dsqlsim.run.internal.MeasuredOutage;
+import dsqlsim.run.internal.RefusedConnections;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.workload.RoutingSpec;
@@ -248,9 +248,7 @@ public final class CloseCalls {
 
     private boolean sparesOpenConnections(FaultResult fault) {
         return scenario.faults().stream()
-                .anyMatch(each -> each.id().equals(fault.id())
-                        && each.action() instanceof ConnectionFailure failure
-                        && failure.mode().equals("refuse"));
+                .anyMatch(each -> each.id().equals(fault.id()) && RefusedConnections.sparesOpen(scenario, each));
     }
 
     /** A rare type can have no failure in the sample, so its abort rate counts too. */

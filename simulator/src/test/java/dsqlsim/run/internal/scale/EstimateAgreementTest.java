@@ -193,7 +193,13 @@ class EstimateAgreementTest {
         if (global) {
             fault = "region-outage: us-east-1";
         } else if (random.nextInt(4) == 0) {
-            fault = "connection-failure: {target: us-east-1, share: 100%, mode: " + oneOf(random, "drop}", "refuse}");
+            String failure = "connection-failure: {target: us-east-1, share: 100%, mode: ";
+            fault = oneOf(
+                    random,
+                    failure + "drop}",
+                    failure + "refuse}",
+                    failure + "fis}",
+                    "dns: {target: us-east-1, what: empty}");
         }
         int rate = (int) (1_000 * Math.pow(isLong ? 1.2 : dsql ? 10 : 1.5, random.nextDouble()));
         int seconds = number % 8 == 7 ? (dsql ? 1_000 : 1_700) : isLong ? 240 : dsql ? 36 : 100;

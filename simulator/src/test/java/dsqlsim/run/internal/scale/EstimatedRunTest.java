@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An estimate describes the real load and the whole duration, and withholds the verdicts that its sample cannot give. */
 @Tag("slow")
@@ -331,7 +332,7 @@ class EstimatedRunTest {
     private static Scenario impaired(String impairment, long budget) throws InvalidScenario {
         return scenario(
                 BUDGET + budget,
-                "duration=8s",
+                "duration=20s",
                 "workload.api.keys.space=1000000",
                 "topology={architecture: aurora-multi-az, regions: [us-east-1]}",
                 "faults=[{at: 5s, for: 8s, impair: {between: [us-east-1a, us-east-1b], " + impairment + "}}]",
@@ -569,13 +570,19 @@ class EstimatedRunTest {
     }
 
     /** At the real load, a refused connection moves the clients to the other region, which makes their requests slower. */
-    @Test
-    void aScaledLoadPassesNoLatencyWhileNewConnectionsAreRefused() throws InvalidScenario {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "connection-failure: {target: us-east-1, share: 100%, mode: refuse}",
+                "connection-failure: {target: us-east-1, share: 100%}",
+                "dns: {target: us-east-1, what: empty}"
+            })
+    void aScaledLoadPassesNoLatencyWhileNewConnectionsAreRefused(String fault) throws InvalidScenario {
         RunResult result = run(scenario(
-                "duration=20s",
+                "duration=8s",
                 "workload.api.keys.space=1000000",
                 "workload.api.routing={failover: [us-east-2]}",
-                "faults=[{at: 4s, connection-failure: {target: us-east-1, share: 100%, mode: refuse}}]",
+                "faults=[{at: 4s, " + fault + "}]",
                 "expect=[latency.transaction.p50 < 1s, latency.transaction.p50 < 1s during before, lost == 0]"));
 
         assertThat(result.run().estimate().scale()).isGreaterThan(1);
