@@ -257,6 +257,20 @@ class MisleadingVerdictsTest {
     }
 
     @Test
+    void aRepairWithoutASpareMachinePromisesNone() throws InvalidScenario {
+        String topology = "topology={architecture: self-managed, regions: [us-east-1]}";
+        String timers = "settings={self-managed.detect: 5s, self-managed.decide: 5s, self-managed.provision: 5m}";
+        RunResult blocked = run(topology, timers, faults("{id: dark, at: 10s, region-outage: us-east-1}"));
+        RunResult rebuilding = run(topology, timers, faults("{id: lost, at: 10s, crash: {role: database}}"));
+
+        assertThat(new String(ReportFormat.HTML.bytes(blocked), StandardCharsets.UTF_8))
+                .contains("no recovery step is pending", "no second region")
+                .doesNotContain("a new machine is ready");
+        assertThat(new String(ReportFormat.HTML.bytes(rebuilding), StandardCharsets.UTF_8))
+                .contains("pending when the run ends: a new machine is ready");
+    }
+
+    @Test
     void occasionalFailuresCallForRetries() throws InvalidScenario {
         RunResult result = run(
                 "topology={regions: [us-east-1]}",

@@ -121,13 +121,18 @@ final class Repair {
                     "the lease expires, and the standby takes over",
                     "self-managed.failover-after",
                     desk.world().now());
-        } else if (!working() || step == RepairStep.REPOINTING) {
+        } else if (step == RepairStep.REPOINTING || (!working() && !isStuck())) {
             Deadline.addStep(
                     all,
                     step.outcome,
                     step == RepairStep.NONE ? "self-managed.check-every" : setting,
                     step == RepairStep.NONE ? check.dueNanos() : done.dueNanos());
         }
+    }
+
+    /** Without a spare machine or a readable backup, provisioning repeats until a fault ends. */
+    private boolean isStuck() {
+        return step == RepairStep.PROVISIONING && !canRestore();
     }
 
     private boolean agentsRecover() {
