@@ -123,7 +123,7 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
         public List<String> firstFailures() {
             List<String> first = new ArrayList<>(failures.subList(0, Math.min(FAILURES_SHOWN, failures.size())));
             if (failures.size() > FAILURES_SHOWN) {
-                first.add(failures.size() - FAILURES_SHOWN + " more checks did not pass.");
+                first.add(Figures.counted(failures.size() - FAILURES_SHOWN, "more check") + " did not pass.");
             }
             return first;
         }

@@ -60,8 +60,7 @@ public final class CloseCalls {
     /** A lost packet can stall requests for this long. A sample has too few packets to show that. */
     private static final long RARE_STALL_NANOS = 400_000_000L;
 
-    private static final String BY_CHANCE = "the outage depends on when a pool opens a connection";
-    private static final String FEWER_NEW_CONNECTIONS = "the real load can need connections that are refused";
+    private static final String BY_CHANCE = "the result depends on when a pool opens a connection";
     private static final String FULL_POOL = "a pool is almost fully used";
 
     private static final String SKIPPED = "service changed between two samples";
@@ -294,8 +293,8 @@ public final class CloseCalls {
         if (found.value() == null || found.verdict() == Verdict.UNKNOWN) {
             return found;
         }
-        if (found.verdict() == Verdict.MET && dependsOnNewConnections(stated)) {
-            reasons.add(FEWER_NEW_CONNECTIONS);
+        if (dependsOnNewConnections(stated)) {
+            reasons.add(BY_CHANCE);
             return Judge.closeCall(found);
         }
         MeasuredRange range = range(stated, found.value());
@@ -318,13 +317,13 @@ public final class CloseCalls {
     }
 
     /**
-     * The real load can need a new connection when a smaller load needs none. If that connection is refused, requests fail, wait or move to
-     * another region. An RTO has its own test, which also considers the length of the fault.
+     * An estimate and the exact run open connections at different times. If a connection is refused, requests fail, wait or move to
+     * another region. The metric {@code rto} has its own test, which also considers the length of the fault.
      */
     private boolean dependsOnNewConnections(Expectation stated) {
         return weight > 1
                 && !stated.phase().equals("before")
-                && !stated.metric().matches(".*rto|violations|rpo|lost|unavailable|overwritten")
+                && !stated.metric().matches("rto|violations|rpo|lost|unavailable|overwritten")
                 && sample.faults().stream().anyMatch(this::sparesOpenConnections);
     }
 

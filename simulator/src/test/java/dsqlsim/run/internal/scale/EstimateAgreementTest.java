@@ -35,7 +35,7 @@ class EstimateAgreementTest {
             List.of("plain", "small-pool", "hot-rows", "limits", "expiry", "zipf", "two-workloads");
     private static final String BUDGET = "measure.estimate-budget";
 
-    /** Each estimate gets a limit on these metrics that its exact run only just misses. */
+    /** Each estimate gets two limits on these metrics. Its exact run only just misses one, and only just meets the other. */
     private static final List<String> PROBED = List.of(
             "rto < %.6fs",
             "rpo < %.6fs",
@@ -71,7 +71,7 @@ class EstimateAgreementTest {
                 .map(Integer::valueOf)
                 .toList();
         int probes = 0;
-        int passedProbes = 0;
+        int wrongProbes = 0;
         for (int number = from; number < from + count; number++) {
             String text = ordinary ? system(seed, number) : hidingSystem(seed, number);
             Campaign.running(text);
@@ -84,9 +84,8 @@ class EstimateAgreementTest {
                         run(text, probes(exact), List.of(Scenario.ESTIMATE + "=on", BUDGET + "=" + budget));
                 assertThat(estimate.workloads().get(0).pool().size())
                         .isEqualTo(exact.workloads().get(0).pool().size());
-                if (estimate.expectations().get(stated).verdict() == Verdict.MISSED
-                        || (HotRows.of(exact).isEmpty() && !HotRows.of(estimate).isEmpty())) {
-                    contradictions.add("spurious failures or hot rows with " + budget + " events: " + text);
+                if (HotRows.of(exact).isEmpty() && !HotRows.of(estimate).isEmpty()) {
+                    contradictions.add("spurious hot rows with " + budget + " events: " + text);
                 }
                 boolean withheld = false;
                 for (int i = 0; i <= stated; i++) {
@@ -111,24 +110,24 @@ class EstimateAgreementTest {
                 if (divisor == 1 && Math.abs(rto(estimate) - rto(exact)) <= Math.max(1.5, 0.25 * rto(exact))) {
                     accurate++;
                 }
-                List<String> passed = estimate.expectations().stream()
-                        .skip(stated + 1L)
-                        .filter(each -> each.verdict() == Verdict.MET)
+                List<String> wrong = estimate.expectations().stream()
+                        .skip(stated)
+                        .filter(each -> each.verdict() == (each.text().contains("=") ? Verdict.MISSED : Verdict.MET))
                         .map(each -> each.text() + " at " + each.value())
                         .toList();
-                probes += estimate.expectations().size() - stated - 1;
-                passedProbes += passed.size();
-                System.out.println("budget/" + divisor + " " + row(exact, estimate) + (passed.isEmpty() ? "" : passed));
+                probes += estimate.expectations().size() - stated;
+                wrongProbes += wrong.size();
+                System.out.println("budget/" + divisor + " " + row(exact, estimate) + (wrong.isEmpty() ? "" : wrong));
             }
         }
         System.out.printf(
                 Locale.ROOT,
-                "UNKNOWN: %d of %d; RTO within 25 %% or 1.5 s: %d of %d; limits at the exact value that passed: %d of %d%n",
+                "UNKNOWN: %d of %d; RTO within 25 %% or 1.5 s: %d of %d; wrong verdicts at the exact value: %d of %d%n",
                 unknown,
                 moderate,
                 accurate,
                 count,
-                passedProbes,
+                wrongProbes,
                 probes);
         System.out.printf(
                 Locale.ROOT,
@@ -141,8 +140,8 @@ class EstimateAgreementTest {
         assertThat(2 * reduced).isGreaterThanOrEqualTo(tight);
         assertThat(unknown).isLessThanOrEqualTo(moderate / 10);
         assertThat(accurate).isGreaterThanOrEqualTo(divisors.contains(1) ? count * 9 / 10 : 0);
-        // The exact run misses each of these limits, so a pass shows that the margin of a metric is too small.
-        assertThat(passedProbes).isZero();
+        // A wrong verdict on one of these limits shows that the margin of a metric is too small.
+        assertThat(wrongProbes).isZero();
     }
 
     private static String row(RunResult exact, RunResult estimate) {
@@ -376,18 +375,18 @@ class EstimateAgreementTest {
         return choices[random.nextInt(choices.length)];
     }
 
+    /** The exact run misses each strict limit, and meets each limit that allows equality. */
     private static String probes(RunResult exact) {
-        // The exact run meets this first limit, so no estimate may miss it.
-        StringBuilder text = new StringBuilder(
-                "  - gave-up <= " + exact.metrics().get("gave-up").longValue() + "\n");
+        StringBuilder text = new StringBuilder();
         for (String each : PROBED) {
             Double value = exact.metrics().get(each.substring(0, each.indexOf(' ')));
             if (value != null && Double.isFinite(value)) {
-                // The rounded limit must stay on the side that the exact run misses.
-                double limit = each.contains("<") ? Math.floor(value * 1e6) / 1e6 : Math.ceil(value * 1e6) / 1e6;
-                text.append("  - ")
-                        .append(String.format(Locale.ROOT, each, limit))
-                        .append('\n');
+                double below = Math.floor(value * 1e6) / 1e6;
+                double above = Math.ceil(value * 1e6) / 1e6;
+                boolean upper = each.contains("<");
+                String strict = "  - " + each + "\n";
+                text.append(String.format(Locale.ROOT, strict, upper ? below : above));
+                text.append(String.format(Locale.ROOT, strict.replaceFirst("[<>]", "$0="), upper ? above : below));
             }
         }
         return text.toString();

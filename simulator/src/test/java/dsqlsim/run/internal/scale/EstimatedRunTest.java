@@ -569,7 +569,7 @@ class EstimatedRunTest {
         assertThat(result.run().estimate().closeCalls()).containsExactly("a pool is almost fully used");
     }
 
-    /** At the real load, a refused connection moves the clients to the other region, which makes their requests slower. */
+    /** A refused connection moves the clients to the slower region. That can happen in the estimate alone, or in the exact run alone. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -577,20 +577,21 @@ class EstimatedRunTest {
                 "connection-failure: {target: us-east-1, share: 100%}",
                 "dns: {target: us-east-1, what: empty}"
             })
-    void aScaledLoadPassesNoLatencyWhileNewConnectionsAreRefused(String fault) throws InvalidScenario {
+    void aScaledLoadDecidesNoLatencyWhileNewConnectionsAreRefused(String fault) throws InvalidScenario {
         RunResult result = run(scenario(
                 "duration=8s",
                 "workload.api.keys.space=1000000",
                 "workload.api.routing={failover: [us-east-2]}",
                 "faults=[{at: 4s, " + fault + "}]",
-                "expect=[latency.transaction.p50 < 1s, latency.transaction.p50 < 1s during before, lost == 0]"));
+                "expect=[latency.transaction.p50 < 1s, latency.transaction.p50 < 1ms,"
+                        + " latency.transaction.p50 < 1s during before, lost == 0]"));
 
         assertThat(result.run().estimate().scale()).isGreaterThan(1);
         assertThat(result.expectations())
                 .extracting(ExpectationResult::verdict)
-                .containsExactly(Verdict.UNKNOWN, Verdict.MET, Verdict.MET);
+                .containsExactly(Verdict.UNKNOWN, Verdict.UNKNOWN, Verdict.MET, Verdict.MET);
         assertThat(result.run().estimate().closeCalls())
-                .containsExactly("the real load can need connections that are refused");
+                .containsExactly("the result depends on when a pool opens a connection");
     }
 
     @Test
