@@ -1,0 +1,247 @@
+package dsqlsim.run.internal.scale;
+
+import dsqlsim.measure.Measures;
+import dsqlsim.measure.Metric;
+import dsqlsim.measure.Metric.Unit;
+import dsqlsim.measure.MetricCatalog;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.MeasuredRange;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.internal.Outages;
+import dsqlsim.report.internal.RecoveryPhase;
+import dsqlsim.run.internal.MeasuredOutage;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.Scenario.Expectation;
+import dsqlsim.workload.RoutingSpec;
+import dsqlsim.workload.WorkloadSpec;
+import java.util.List;
+import java.util.Objects;
+
+/** Bounds the figures of the exact run from those of an estimate. */
+final class MetricRanges {
+    /** The factor by which a downtime, a loss or a count of failures can differ in the exact run. */
+    private static final double ERROR = 1.5;
+
+    /** The same for the figures of a steady load: latency, throughput, cost and the use of a pool. */
+    static final double STEADY_ERROR = 1.15;
+
+    /** The model need not keep an abort rate below this. */
+    private static final double ABORT_ERROR = 0.002;
+
+    private static final double DEVIATIONS = 3;
+
+    /** The share of the requests of an outage that can fail in the exact run, although they only wait in the model. */
+    private static final double STALLED_ERROR = 0.05;
+
+    private final CopyLimits limits;
+    private final Scenario scenario;
+    private final RunResult sample;
+    private final Measures measures;
+    private final double weight;
+
+    MetricRanges(CopyLimits limits, Measures measures, double weight) {
+        this.limits = limits;
+        this.scenario = limits.copy();
+        this.sample = limits.result();
+        this.measures = measures;
+        this.weight = weight;
+    }
+
+    /** Returns the values that a metric can have in the exact run. */
+    MeasuredRange range(Expectation of, double value) {
+        return switch (of.metric()) {
+            case "rto" ->
+                rto(
+                        sample.faults(),
+                        value,
+                        sample.faults().stream()
+                                .filter(each -> each.downtime().seconds() == value)
+                                .mapToDouble(this::statedSeconds)
+                                .min()
+                                .orElse(0));
+            case "endpoint-rto", "failover-gap", "leader-gap", "time-to", "catch-up", "overload-time" ->
+                downtime(value, 0);
+            case "violations" -> MeasuredRange.exactly(value);
+            case "events", "election-terms", "shards", "partitions" -> around(value, ERROR, 0);
+            case "rpo" ->
+                new MeasuredRange(
+                        value / ERROR, loss(Math.max(value, secondsAtRisk())).most());
+            case "lost", "unavailable", "overwritten" -> secondsAtRisk() > 0 ? count(value) : around(value, ERROR, 0);
+            case "cost" -> around(value, STEADY_ERROR, 0);
+            case "throughput" -> throughput(of, value);
+            case "abort-rate" -> {
+                List<Double> ends =
+                        measures.abortRateInterval(of.arguments(), of.phase()).orElse(List.of(0.0, 1.0));
+                yield new MeasuredRange(ends.get(0) / ERROR, Math.min(1, ends.get(1) * STEADY_ERROR + ABORT_ERROR));
+            }
+            case "availability", "availability-time" -> {
+                MeasuredRange failed = share(1 - value, of);
+                yield new MeasuredRange(Math.max(0, 1 - failed.most()), 1 - failed.least());
+            }
+            case "retry-amplification" -> {
+                MeasuredRange retries = share(Math.max(0, value - 1), of);
+                yield new MeasuredRange(Math.min(1, value) + retries.least(), 1 + retries.most() + ABORT_ERROR);
+            }
+            default -> rangeByUnit(of, value);
+        };
+    }
+
+    /** The samples can hold few transactions of a rare workload, or none. */
+    private MeasuredRange throughput(Expectation of, double value) {
+        double noise = DEVIATIONS * Math.sqrt(weight / offered(of, of.phase()));
+        double slack = value * (ERROR - 1) * (1 - value("availability", of));
+        return Double.isInfinite(noise)
+                ? new MeasuredRange(0, Double.POSITIVE_INFINITY)
+                : around(value, Math.max(STEADY_ERROR, 1 + noise + noise * noise), slack);
+    }
+
+    private MeasuredRange rangeByUnit(Expectation of, double value) {
+        String metric = of.metric();
+        Unit unit = MetricCatalog.find(metric).orElseThrow().unit();
+        // The sample lacks the extremes, and these counts cover only a part of the load or of the time.
+        if (metric.endsWith(".max")
+                || metric.endsWith(".p99.9")
+                || metric.equals("stale-reads")
+                || (unit == Unit.COUNT && of.phase().startsWith("settled "))) {
+            return new MeasuredRange(value / ERROR, Double.POSITIVE_INFINITY);
+        }
+        if (unit != Unit.DURATION) {
+            return unit == Unit.COUNT ? failures(value, of) : share(value, of);
+        }
+        double heartbeat =
+                metric.startsWith("read-wait") ? scenario.settings().scale().heartbeatNanos() / 1e9 : 0;
+        // A percentile jumps if the requests of an outage make up about as much as its tail.
+        double factor = metric.endsWith(".p50") ? STEADY_ERROR : ERROR * ERROR;
+        return new MeasuredRange(
+                measures.withTails(ERROR).value(metric, of.arguments(), of.phase()) / factor - heartbeat,
+                measures.withTails(1 / ERROR / factor).value(metric, of.arguments(), of.phase()) * factor + heartbeat);
+    }
+
+    private double secondsAtRisk() {
+        return sample.faults().stream()
+                .mapToDouble(each -> each.dataLoss().seconds())
+                .reduce(0, Math::max);
+    }
+
+    private MeasuredRange share(double value, Expectation of) {
+        double offered = (double) Math.max(1, offered(of, of.phase()));
+        MeasuredRange range = failures(value * offered, of);
+        return new MeasuredRange(range.least() / offered, range.most() / offered);
+    }
+
+    private MeasuredRange failures(double count, Expectation of) {
+        boolean steady = of.phase().equals("before") || of.phase().startsWith("settled ");
+        double seconds = sample.faults().stream()
+                .mapToDouble(each -> each.downtime().seconds())
+                .sum();
+        double rate = steady ? 0 : offered(of, Expectation.WHOLE) / sample.run().simulated();
+        // After a fault, reads succeed for up to two sparse heartbeats. Their commits then fail, although the real ones
+        // only wait.
+        double spurious = Math.min(
+                seconds,
+                2e-9
+                        * scenario.settings().scale().heartbeatNanos()
+                        * sample.faults().size());
+        return new MeasuredRange(
+                count(Math.max(0, count - rate * spurious)).least(),
+                count(count).most() + (outwaits(seconds) ? 0 : STALLED_ERROR * rate * seconds));
+    }
+
+    /** Returns true if a downtime had the real load and heartbeats, and is clearly shorter than a request can wait for a connection. */
+    private boolean outwaits(double seconds) {
+        double nanos = downtime(seconds, 0).most() * 1e9;
+        return limits.isReal()
+                && scenario.settings().scale().heartbeatNanos() == 0
+                && scenario.workloads().stream()
+                        .allMatch(each -> nanos < (double) each.deadlineNanos()
+                                && nanos / each.retry().attempts()
+                                        < (double) each.connections().waitNanos());
+    }
+
+    private long offered(Expectation of, String phase) {
+        boolean ofClients = MetricCatalog.find(of.metric()).orElseThrow().takes(Metric.Argument.REGION_OR_WORKLOAD);
+        return measures.offered(ofClients ? of.arguments() : List.of(), phase);
+    }
+
+    private MeasuredRange count(double value) {
+        double noise = DEVIATIONS * Math.sqrt(value * weight);
+        return new MeasuredRange(Math.max(0, value / ERROR - noise), value * ERROR + noise + DEVIATIONS * weight);
+    }
+
+    /** An outage that began late could have begun sooner, but not before the only fault. */
+    MeasuredRange downtime(FaultResult fault) {
+        double seconds = fault.downtime().seconds();
+        MeasuredRange range = rto(List.of(fault), seconds, statedSeconds(fault));
+        double waited = Outages.longest(fault)
+                .map(each -> MeasuredOutage.of(each).waitedSeconds())
+                .orElse(0.0);
+        if (fault.healed() == null || sample.faults().size() > 1 || waited == 0) {
+            return range;
+        }
+        double whole = Math.max(waited, fault.healed() - fault.at());
+        return new MeasuredRange(
+                range.least(),
+                Math.min(range.most(), downtime(seconds - waited + whole, whole).most()));
+    }
+
+    /**
+     * The real load has the timers of the exact run. Only the part of its downtime that depends on the load keeps the wide margin. That
+     * includes the wait for a cached DNS answer, because skipped time changes its age.
+     */
+    private MeasuredRange rto(List<FaultResult> faults, double seconds, double stated) {
+        if (!limits.isReal()) {
+            return downtime(seconds, stated);
+        }
+        double backlog = faults.stream()
+                .flatMap(each -> each.rto().stream())
+                .mapToDouble(each -> MeasuredOutage.backlogSeconds(each.parts())
+                        + Math.min(RecoveryPhase.DNS.secondsIn(each.parts()), dnsCacheSeconds()))
+                .reduce(0, Math::max);
+        MeasuredRange queued = around(Math.min(backlog, seconds - stated), ERROR, 0);
+        MeasuredRange timed = around(
+                Math.max(0, seconds - stated - backlog),
+                ScaleModel.CLOSE_AT_REAL_LOAD,
+                ScaleModel.SPARSE_ERROR_SECONDS);
+        return new MeasuredRange(stated + queued.least() + timed.least(), stated + queued.most() + timed.most());
+    }
+
+    private double dnsCacheSeconds() {
+        return scenario.workloads().stream()
+                        .map(WorkloadSpec::routing)
+                        .filter(each ->
+                                each.by() != RoutingSpec.By.CLIENT || each.policy() == RoutingSpec.Policy.WEIGHTED)
+                        .mapToLong(RoutingSpec::dnsTtlNanos)
+                        .reduce(scenario.settings().nanos("aurora.dns-ttl"), Math::max)
+                / 1e9;
+    }
+
+    /** The stated length of a fault is the same in every run, so only the rest of a downtime has a margin. */
+    static MeasuredRange downtime(double seconds, double stated) {
+        MeasuredRange rest = around(seconds - stated, ERROR, ScaleModel.SPARSE_ERROR_SECONDS);
+        return new MeasuredRange(stated + rest.least(), stated + rest.most());
+    }
+
+    /** The span of the lost commits can be short by the gaps between simulated commits. */
+    MeasuredRange loss(double seconds) {
+        double gaps = seconds == 0 ? 0 : 2 * DEVIATIONS / Math.max(1, LoadEstimate.rate(scenario));
+        return new MeasuredRange(seconds / ERROR, seconds * ERROR + gaps);
+    }
+
+    private static MeasuredRange around(double value, double factor, double slack) {
+        return new MeasuredRange(Math.max(0, (value - slack) / factor), value * factor + slack);
+    }
+
+    private double value(String metric, Expectation of) {
+        return value(metric, of.arguments(), of.phase());
+    }
+
+    double value(String metric, List<String> arguments, String phase) {
+        return Objects.requireNonNullElse(measures.value(metric, arguments, phase), 0.0);
+    }
+
+    double statedSeconds(FaultResult fault) {
+        return Outages.longest(fault)
+                .map(each -> MeasuredOutage.of(each).statedSeconds(scenario))
+                .orElse(0.0);
+    }
+}
