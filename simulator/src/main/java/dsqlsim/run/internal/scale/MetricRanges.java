@@ -6,6 +6,7 @@ import dsqlsim.measure.Metric.Unit;
 import dsqlsim.measure.MetricCatalog;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.MeasuredRange;
+import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
@@ -63,10 +64,9 @@ final class MetricRanges {
                 downtime(value, 0);
             case "violations" -> MeasuredRange.exactly(value);
             case "events", "election-terms", "shards", "partitions" -> around(value, ERROR, 0);
-            case "rpo" ->
-                new MeasuredRange(
-                        value / ERROR, loss(Math.max(value, secondsAtRisk())).most());
-            case "lost", "unavailable", "overwritten" -> secondsAtRisk() > 0 ? count(value) : around(value, ERROR, 0);
+            case "rpo" -> rpo(value);
+            case "lost", "unavailable", "overwritten" ->
+                secondsAtRisk() > 0 ? commits(value, of) : around(value, ERROR, 0);
             case "cost" -> around(value, STEADY_ERROR, 0);
             case "throughput" -> throughput(of, value);
             case "abort-rate" -> {
@@ -115,6 +115,33 @@ final class MetricRanges {
         return new MeasuredRange(
                 measures.withTails(ERROR).value(metric, of.arguments(), of.phase()) / factor - heartbeat,
                 measures.withTails(1 / ERROR / factor).value(metric, of.arguments(), of.phase()) * factor + heartbeat);
+    }
+
+    /** A sample that loses many commits shows that the exact run loses some. */
+    private MeasuredRange rpo(double seconds) {
+        boolean many = sample.faults().stream()
+                .anyMatch(each -> each.rpo().transactions().size() > DEVIATIONS * DEVIATIONS);
+        return new MeasuredRange(
+                Math.max(many ? Math.min(seconds, Double.MIN_VALUE) : 0, (seconds - lagSeconds()) / ERROR),
+                loss(Math.max(seconds, secondsAtRisk())).most());
+    }
+
+    private MeasuredRange commits(double affected, Expectation of) {
+        double inLag =
+                lagSeconds() * offered(of, Expectation.WHOLE) / sample.run().simulated();
+        double some = Math.min(1, count(affected).least());
+        return new MeasuredRange(
+                Math.max(some, count(Math.max(0, affected - inLag)).least()),
+                count(Math.max(affected, inLag)).most());
+    }
+
+    /** Returns the exposure to replication lag. The timing of single commits decides how much of it a run loses. */
+    private double lagSeconds() {
+        return sample.faults().stream()
+                .map(each -> each.findings().exposure())
+                .filter(each -> each != null && each.cause().equals(RpoExposure.REPLICATION_LAG))
+                .mapToDouble(RpoExposure::seconds)
+                .reduce(0, Math::max);
     }
 
     private double secondsAtRisk() {

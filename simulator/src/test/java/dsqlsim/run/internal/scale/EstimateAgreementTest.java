@@ -39,6 +39,7 @@ class EstimateAgreementTest {
     private static final List<String> PROBED = List.of(
             "rto < %.6fs",
             "rpo < %.6fs",
+            "lost < %.0f",
             "gave-up < %.0f",
             "abort-rate < %.9f",
             "availability > %.9f",

@@ -595,6 +595,25 @@ class EstimatedRunTest {
     }
 
     @Test
+    void aLimitOnDataLossWithinTheReplicationLagIsACloseCall() throws InvalidScenario {
+        RunResult result = run(scenario(
+                "duration=15s",
+                "topology={architecture: aurora-global, regions: [us-east-1, us-east-2]}",
+                "aurora-global.failover-time=1s",
+                "aurora-global.lag=uniform(300ms, 2s)",
+                "workload.api.keys.space=1000000",
+                "workload.api.timeout=2s",
+                "faults=[{at: 5s, region-outage: us-east-1}]",
+                "operations=[{at: 6s, failover: {to: us-east-2}}]",
+                "expect=[rpo == 0s, rpo < 100ms, rpo < 5s, lost == 0, lost < 100, lost < 20000]"));
+
+        assertThat(result.run().estimate().scale()).isGreaterThan(1);
+        assertThat(verdicts(result))
+                .containsExactly(
+                        Verdict.MISSED, Verdict.UNKNOWN, Verdict.MET, Verdict.MISSED, Verdict.UNKNOWN, Verdict.MET);
+    }
+
+    @Test
     void aLoadThatCannotBeScaledSaysWhy() throws InvalidScenario {
         Scenario scenario = scenario("faults=[]", "duration=5s", "workload.api.connections.pool=20");
 
