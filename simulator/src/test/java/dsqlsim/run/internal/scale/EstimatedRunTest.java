@@ -614,6 +614,23 @@ class EstimatedRunTest {
     }
 
     @Test
+    void aSampleThatLosesNothingByChancePassesNoLimitOnLostCommits() throws InvalidScenario {
+        RunResult result = run(scenario(
+                "duration=12s",
+                "topology={architecture: aurora-global, regions: [us-east-1, us-west-2]}",
+                "aurora-global.failover-time=1s",
+                "workload.api.keys.space=1000000",
+                "workload.api.connections.pool=200",
+                "workload.api.timeout=2s",
+                "faults=[{at: 3s, region-outage: us-east-1}]",
+                "operations=[{at: 5s, failover: {to: us-west-2}}]",
+                "expect=[lost < 50]"));
+
+        assertThat(result.metrics().get("lost")).isZero();
+        assertThat(verdicts(result)).containsExactly(Verdict.UNKNOWN);
+    }
+
+    @Test
     void aLoadThatCannotBeScaledSaysWhy() throws InvalidScenario {
         Scenario scenario = scenario("faults=[]", "duration=5s", "workload.api.connections.pool=20");
 
