@@ -8,6 +8,7 @@ import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.WorkloadInterval.IntervalService;
 import dsqlsim.report.WorkloadResult.LatencyStats;
+import dsqlsim.report.internal.RunAccount.SteadyState;
 import dsqlsim.report.internal.Summary.WorkloadStates;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -82,6 +83,30 @@ final class IntervalTable {
         Section section = new Section(SummaryScreen.SECTIONS.get(0), "", brief(result));
         return TerminalReport.render(new ComposedReport(null, List.of(section)), false, COLUMNS)
                 .strip();
+    }
+
+    /** Returns the rows that have a steady state, and the first row of each workload that was served. */
+    static List<SteadyState> steady(RunResult result) {
+        IntervalTable table = new IntervalTable(result, true);
+        List<SteadyState> states = new ArrayList<>();
+        for (WorkloadResult workload : result.workloads()) {
+            for (WorkloadInterval each : workload.intervals()) {
+                if (each.service() == IntervalService.SERVED
+                        && (each.connections() != null
+                                || each.equals(workload.intervals().get(0)))) {
+                    Function<String, LatencyStats> latency =
+                            key -> each.latency().getOrDefault(key, LatencyStats.NONE);
+                    states.add(new SteadyState(
+                            workload.name(),
+                            result.faults().isEmpty() ? "whole run" : table.state(each),
+                            table.abortRate(each),
+                            latency.apply(WorkloadInterval.COMMIT).mean(),
+                            latency.apply(WorkloadInterval.READ).p99(),
+                            latency.apply(WorkloadInterval.WRITE).p99()));
+                }
+            }
+        }
+        return states;
     }
 
     private List<ReportBlock> blocks() {
@@ -170,7 +195,7 @@ final class IntervalTable {
         }
     }
 
-    private static boolean fits(ReportTable table) {
+    static boolean fits(ReportTable table) {
         int width = -2;
         for (int i = 0; i < table.columns().size(); i++) {
             int widest = table.columns().get(i).title().length();

@@ -52,6 +52,14 @@ public final class OutageParts {
                         : seconds > phase.secondsIn(parts) ? ", with the steps that ran meanwhile" : ""));
     }
 
+    /** Returns the same for a table: {@code detection, 2.9 s}. */
+    static Optional<String> brief(FaultResult fault, RecoveryTime time) {
+        return longest(fault, time)
+                .map(known ->
+                        label(Outages.phase(time).id(), time) + ", " + Figures.duration(Outages.phaseSeconds(time))
+                                + (Outages.isOpen(fault, time) ? " so far" : ""));
+    }
+
     /** Returns the phases of an outage that did not end; none for any other. */
     static Map<String, Double> soFar(RecoveryTime time) {
         return time.downtime() == null || time.downtime().evidence() == null

@@ -1,12 +1,16 @@
 package dsqlsim.report;
 
 import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.RunInputs.WorkloadInputs;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
+import dsqlsim.report.internal.AssumedWaits;
 import dsqlsim.report.internal.BilledInstances;
 import dsqlsim.report.internal.DetectorNotes;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.PoolNotes;
+import dsqlsim.report.internal.RunAccount;
+import dsqlsim.report.internal.RunAccount.RunEffect;
 import dsqlsim.report.internal.StudySummary;
 import dsqlsim.report.internal.Summary;
 import dsqlsim.report.internal.Summary.SummaryLine;
@@ -50,6 +54,63 @@ final class Summarizer {
                 assumed(timeline),
                 result.warnings().stream().filter(each -> !isAssumption(each)).toList(),
                 RunCaveats.unjudged(result));
+    }
+
+    RunAccount account() {
+        StudySummary run = StudySummary.of(
+                result.run().seed(),
+                result.faults(),
+                result.workloads(),
+                result.expectations(),
+                result.safety(),
+                result.metrics());
+        List<SummaryLine> lines = inputs();
+        result.faults().stream()
+                .filter(each -> each.objective() != null)
+                .map(this::objective)
+                .distinct()
+                .forEach(each -> add(lines, "Objective", each));
+        add(
+                lines,
+                "Objective",
+                String.join(
+                        "; ",
+                        result.expectations().stream()
+                                .map(ExpectationResult::text)
+                                .toList()));
+        Optional<WorstOutage> outage =
+                WorstOutage.explained(result).filter(each -> each.cause().isPresent());
+        Optional<DecidingWait> wait =
+                outage.map(each -> OutageCause.waitOf(each.time())).filter(each -> each.setting() != null);
+        RunEffect effect = new RunEffect(
+                run.status(),
+                run.downtime(),
+                run.close(),
+                outage.map(each -> (hasSeveralFaults() ? PeriodTitle.described(each.fault()) + ": " : "")
+                                + OutageCause.of(result, each.time()).clause())
+                        .orElse(null),
+                outage.flatMap(each -> OutageParts.brief(each.fault(), each.time()))
+                        .orElse(null),
+                wait.map(DecidingWait::setting).orElse(null),
+                wait.map(DecidingWait::value).orElse(null),
+                wait.filter(each -> AssumedWaits.isAssumed(result, each.setting()))
+                        .isPresent());
+        return new RunAccount(
+                run.seed(),
+                result.run().reproduce(),
+                lines,
+                assumed(EventTimeline.of(result)),
+                effect,
+                WorkloadFigures.effects(result),
+                IntervalTable.steady(result),
+                List.of());
+    }
+
+    private String objective(FaultResult fault) {
+        List<String> limits = new ArrayList<>();
+        Optional.ofNullable(fault.objective().rto()).ifPresent(each -> limits.add("RTO " + Figures.duration(each)));
+        Optional.ofNullable(fault.objective().rpo()).ifPresent(each -> limits.add("RPO " + Figures.duration(each)));
+        return (hasSeveralFaults() ? fault.disruption() + " faults: " : "") + String.join(", ", limits);
     }
 
     private String subject() {

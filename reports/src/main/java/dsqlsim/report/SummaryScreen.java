@@ -14,7 +14,7 @@ import java.util.List;
 /** Lays out a summary for the terminal. It leaves out no part of it. */
 final class SummaryScreen {
     /** The terminal aligns the labels and tables of the sections with these ids. */
-    static final List<String> SECTIONS = List.of("run-summary", "inputs", "cause", EventTimeline.SECTION);
+    static final List<String> SECTIONS = List.of("run-summary", "inputs", "cause", "assumed", EventTimeline.SECTION);
 
     static final String WARNING = "warning:";
 

@@ -30,7 +30,7 @@ public final class TerminalReport {
 
     private static final int CURVE = 60;
     private static final int CURVE_NAME = 16;
-    private static final String LABEL_INDENT = " ".repeat(9);
+    private static final int LABEL_WIDTH = 9;
 
     private final Ink ink;
     private final Screen screen;
@@ -78,9 +78,13 @@ public final class TerminalReport {
             screen.wrap(ink.bold(Ink.safe(section.title())) + Ink.safe(lead), "");
             indent = "  ";
         }
+        boolean wide = section.blocks().stream()
+                .anyMatch(each -> each instanceof ReportText line
+                        && line.phrases().size() == 2
+                        && line.phrases().get(0).text().equals("Objective"));
         for (ReportBlock block : section.blocks().stream().limit(section.most()).toList()) {
             if (SummaryScreen.SECTIONS.contains(section.id())) {
-                aligned(block);
+                aligned(block, " ".repeat(wide ? LABEL_WIDTH + 2 : LABEL_WIDTH));
             } else {
                 block(block, indent);
             }
@@ -89,7 +93,7 @@ public final class TerminalReport {
     }
 
     /** Prints a block of a summary. Successive statements under one label print it once. */
-    private void aligned(ReportBlock block) {
+    private void aligned(ReportBlock block, String indent) {
         if (block instanceof ReportTable table) {
             boolean prose = table.columns().get(table.columns().size() - 1).kind() == CellKind.PROSE;
             (prose ? lines(table).inOnePiece() : lines(table))
@@ -99,9 +103,9 @@ public final class TerminalReport {
             ComposedReport.Phrase name = line.phrases().get(0);
             String shown = name.text().equals(label) && !label.equals(SummaryScreen.WARNING) ? "" : name.text();
             label = name.text();
-            String start = ink.tone(name.tone(), shown)
-                    + LABEL_INDENT.substring(Math.min(shown.length(), LABEL_INDENT.length() - 1));
-            screen.wrap(Ink.safe(line.phrases().get(1).text()), start, LABEL_INDENT);
+            String start =
+                    ink.tone(name.tone(), shown) + indent.substring(Math.min(shown.length(), indent.length() - 1));
+            screen.wrap(Ink.safe(line.phrases().get(1).text()), start, indent);
         } else {
             block(block, "");
         }

@@ -4,6 +4,7 @@ import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.WorkloadResult.LatencyStats;
+import dsqlsim.report.internal.RunAccount.WorkloadEffect;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,9 +15,7 @@ final class WorkloadFigures {
 
     /** Returns a row for each of several workloads. Without a fault it is empty, because the table of requests has the same rows. */
     static ReportTable table(RunResult result) {
-        List<FaultResult> faults = result.faults().stream()
-                .filter(each -> !Story.isResponse(each) && each.noEffect() == null)
-                .toList();
+        List<FaultResult> faults = tested(result);
         List<WorkloadResult> rows = faults.isEmpty() || result.workloads().size() == 1 ? List.of() : result.workloads();
         TableOf<WorkloadResult> table =
                 new TableOf<>(rows).name("Workload" + FigureOverRuns.firstRun(result), WorkloadResult::name);
@@ -33,6 +32,29 @@ final class WorkloadFigures {
                     "Slowest", each -> slowest(List.of(each)).map(Extent::text).orElse(Figures.NONE));
         }
         return table.table("Results by workload");
+    }
+
+    static List<WorkloadEffect> effects(RunResult result) {
+        List<FaultResult> faults = tested(result);
+        boolean known = faults.stream().anyMatch(each -> !each.workloadRto().isEmpty());
+        return result.workloads().stream()
+                .map(each -> new WorkloadEffect(
+                        each.name(),
+                        known ? downtime(each, faults) : null,
+                        each.transactions().gaveUp(),
+                        faults.stream().anyMatch(MistakeStory::servesWrongData)
+                                ? null
+                                : each.transactions().late(),
+                        RunFigures.hasBacklog(result)
+                                ? (Long) each.transactions().open()
+                                : null))
+                .toList();
+    }
+
+    private static List<FaultResult> tested(RunResult result) {
+        return result.faults().stream()
+                .filter(each -> !Story.isResponse(each) && each.noEffect() == null)
+                .toList();
     }
 
     /** Returns the summed outages of the worst fault and operation. */

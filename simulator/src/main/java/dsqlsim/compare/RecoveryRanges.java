@@ -135,7 +135,7 @@ public final class RecoveryRanges {
         return ScaleModel.withSparseHeartbeats(real)
                 .map(sparse -> follow(sparse, itsSeed, request))
                 .filter(faults -> verdicts(faults).equals(realVerdicts))
-                .filter(faults -> faults.stream().noneMatch(ScaleModel::isCloseCall))
+                .filter(faults -> faults.stream().noneMatch(Outages::isCloseCall))
                 .orElseGet(() -> follow(real, itsSeed, request));
     }
 

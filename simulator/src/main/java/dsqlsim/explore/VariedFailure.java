@@ -20,6 +20,7 @@ import dsqlsim.report.SearchResult.SearchFinding;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.DetectorNotes;
 import dsqlsim.report.internal.OutageCause;
+import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.report.internal.Summary;
 import dsqlsim.run.Experiment;
@@ -257,7 +258,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft, TryScreen scree
                 .map(scenario -> once(varied, scenario))
                 .filter(tried ->
                         tried.verdict() != Verdict.UNKNOWN && tried.result().verdict() != RunVerdict.VIOLATED)
-                .filter(tried -> tried.result().faults().stream().noneMatch(ScaleModel::isCloseCall));
+                .filter(tried -> tried.result().faults().stream().noneMatch(Outages::isCloseCall));
     }
 
     /** {@code run} makes one exact run of a draft. */

@@ -22,7 +22,21 @@ public final class Outages {
             .thenComparing(each -> ServiceReturn.of(each).after() == null)
             .thenComparing(each -> each.operation().equals("write"));
 
+    /** A downtime is close to its objective within these seconds, plus this share of the objective. */
+    private static final double CLOSE_SECONDS = 1.5;
+
+    private static final double CLOSE_SHARE = 0.1;
+
     private Outages() {}
+
+    /** Returns true if a downtime is so near its RTO objective that another seed, or a run at full size, can reverse the verdict. */
+    public static boolean isCloseCall(FaultResult fault) {
+        Double limit = fault.objective() == null ? null : fault.objective().rto();
+        double seconds = longest(fault)
+                .map(each -> each.seconds() == null ? Double.POSITIVE_INFINITY : each.seconds())
+                .orElse(0.0);
+        return limit != null && Math.abs(seconds - limit) <= CLOSE_SECONDS + CLOSE_SHARE * limit;
+    }
 
     /** Returns the longest outage of a fault, which can have length 0; empty if the fault has no recovery time. */
     public static Optional<RecoveryTime> longest(FaultResult fault) {

@@ -45,6 +45,8 @@ import java.util.stream.Stream;
  * @param rto the objective in seconds; null unless all judged faults share one, and likewise {@code rpo}
  * @param attempts the attempts of all runs that committed or aborted
  * @param first null in a result, which has these facts elsewhere
+ * @param close true if a downtime of any run is near its objective
+ * @param worst the run with the highest {@link RunRank}; null in a result, and up to 0.9.0
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record StudySummary(
@@ -59,7 +61,9 @@ public record StudySummary(
         Double rpo,
         Double cost,
         long attempts,
-        FirstRun first) {
+        FirstRun first,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean close,
+        @JsonProperty("worst-run") RunAccount worst) {
     /** The name of the RTO in which an open outage counts with its proven length. */
     public static final String DOWNTIME = "downtime";
 
@@ -76,7 +80,7 @@ public record StudySummary(
 
     /** Returns the summary of a run of which only the status is stored. */
     public static StudySummary of(RunStatus status, long seed) {
-        return new StudySummary(status, 1, 1, seed, null, null, null, null, null, null, 0, null);
+        return new StudySummary(status, 1, 1, seed, null, null, null, null, null, null, 0, null, false, null);
     }
 
     /** Summarizes one run without assembling its result, which can take a control run. */
@@ -116,7 +120,21 @@ public record StudySummary(
                 : RunStatus.valueOf(PassStatus.of(verdict).name());
         Double rto = limit(faults, ObjectiveResult::rto);
         Double rpo = limit(faults, ObjectiveResult::rpo);
-        return new StudySummary(status, 1, 1, seed, why, down, loss, rto, rpo, metrics.get("cost"), attempts, null);
+        return new StudySummary(
+                status,
+                1,
+                1,
+                seed,
+                why,
+                down,
+                loss,
+                rto,
+                rpo,
+                metrics.get("cost"),
+                attempts,
+                null,
+                faults.stream().anyMatch(Outages::isCloseCall),
+                null);
     }
 
     /** Summarizes a result of any release. */
@@ -133,7 +151,20 @@ public record StudySummary(
         Extent down = worse(all.downtime(), one.downtime);
         long sum = one.attempts * runs;
         return new StudySummary(
-                status, runs, runs, seed, one.reason, down, all.dataAtRisk(), one.rto, one.rpo, all.cost(), sum, first);
+                status,
+                runs,
+                runs,
+                seed,
+                one.reason,
+                down,
+                all.dataAtRisk(),
+                one.rto,
+                one.rpo,
+                all.cost(),
+                sum,
+                first,
+                one.close,
+                null);
     }
 
     private static long answered(List<WorkloadResult> workloads) {
@@ -207,15 +238,32 @@ public record StudySummary(
 
     /** Merges the summary of later runs into this one. */
     public StudySummary and(StudySummary later) {
-        StudySummary worst = later.severity() > severity() ? later : this;
+        StudySummary severest = later.severity() > severity() ? later : this;
         int all = runs + later.runs;
-        int same = later.severity() == severity() ? alike + later.alike : worst.alike;
+        int same = later.severity() == severity() ? alike + later.alike : severest.alike;
         Extent down = worse(downtime, later.downtime);
         Extent loss = worse(dataAtRisk, later.dataAtRisk);
         Double most = cost == null || (later.cost != null && later.cost > cost) ? later.cost : cost;
         long sum = attempts + later.attempts;
+        RunAccount shown =
+                worst == null || (later.worst != null && later.worst.rank().isWorseThan(worst.rank()))
+                        ? later.worst
+                        : worst;
         return new StudySummary(
-                worst.status, all, same, worst.seed, worst.reason, down, loss, rto, rpo, most, sum, first);
+                severest.status,
+                all,
+                same,
+                severest.seed,
+                severest.reason,
+                down,
+                loss,
+                rto,
+                rpo,
+                most,
+                sum,
+                first,
+                close || later.close,
+                shown);
     }
 
     /** Returns 2 for FAIL, 1 for UNKNOWN, and otherwise 0. */
@@ -251,7 +299,13 @@ public record StudySummary(
     }
 
     public StudySummary with(FirstRun all) {
-        return new StudySummary(status, runs, alike, seed, reason, downtime, dataAtRisk, rto, rpo, cost, attempts, all);
+        return new StudySummary(
+                status, runs, alike, seed, reason, downtime, dataAtRisk, rto, rpo, cost, attempts, all, close, worst);
+    }
+
+    public StudySummary withWorst(RunAccount run) {
+        return new StudySummary(
+                status, runs, alike, seed, reason, downtime, dataAtRisk, rto, rpo, cost, attempts, first, close, run);
     }
 
     /** Returns this summary with pooled abort rates. Each list holds the states of all runs around one fault. */

@@ -34,7 +34,10 @@ public final class ScenarioInputs {
                 places.fullRegions() > 1 && scenario.topology().design().span().several();
         String system = spread
                 ? String.join(places.fullRegions() == 2 ? " and " : ", ", places.fullRegionNames())
-                        + (places.witness() < 0 ? "" : ", witness " + places.witnessName())
+                        + (places.witness() < 0
+                                        || !scenario.topology().design().span().witness()
+                                ? ""
+                                : ", witness " + places.witnessName())
                 : places.regionName(0) + " (" + Figures.counted(places.zones(0), "zone") + ")";
         boolean scaled = scenario.settings().scale().workloads().stream()
                 .anyMatch(load -> load.types().stream().anyMatch(type -> type.weight() > 1));

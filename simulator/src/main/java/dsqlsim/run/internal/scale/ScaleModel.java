@@ -10,7 +10,6 @@ import dsqlsim.kernel.Durations;
 import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.internal.AcuRange;
-import dsqlsim.report.FaultResult;
 import dsqlsim.report.internal.ConnectionLimit;
 import dsqlsim.run.ShortRun;
 import dsqlsim.run.internal.LatencyMargin;
@@ -308,14 +307,6 @@ public record ScaleModel(
             return Optional.empty();
         }
         return Optional.of(unscaled(nanos, false, null).apply(scenario, RunFidelity.SCALED));
-    }
-
-    /** Returns true if a downtime with sparse heartbeats is so close to its RTO objective that the real ones could reverse the verdict. */
-    public static boolean isCloseCall(FaultResult fault) {
-        Double limit = fault.objective() == null ? null : fault.objective().rto();
-        return limit != null
-                && Math.abs(LongestOutage.downtimeSeconds(fault) - limit)
-                        <= SPARSE_ERROR_SECONDS + (CLOSE_AT_REAL_LOAD - 1) * limit;
     }
 
     /** Returns the highest fidelity that simulates the same as this one. */

@@ -1,0 +1,251 @@
+package dsqlsim.report;
+
+import dsqlsim.report.ComposedReport.FileLines;
+import dsqlsim.report.ComposedReport.Importance;
+import dsqlsim.report.ComposedReport.ReportBlock;
+import dsqlsim.report.ComposedReport.ReportText;
+import dsqlsim.report.ComposedReport.Section;
+import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.ReportTable.TableOf;
+import dsqlsim.report.internal.RunAccount;
+import dsqlsim.report.internal.RunAccount.RunEffect;
+import dsqlsim.report.internal.RunAccount.SteadyState;
+import dsqlsim.report.internal.RunAccount.WorkloadEffect;
+import dsqlsim.report.internal.Summary.SummaryLine;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The parts that all reports of many runs share. Each row is the {@link RunAccount} of one run. */
+final class RunRows {
+
+    /** A PASS of fewer runs is marked if it is close. */
+    static final int CONFIRMING_RUNS = 20;
+
+    static final String CLOSE = " (close)";
+
+    /** The terminal prints the commands of at most this many rows. */
+    private static final int COMMANDS_SHOWN = 6;
+
+    private static final int ROWS_SHOWN = 60;
+
+    private record LabelledPart<T>(String label, boolean first, T part) {}
+
+    private final String title;
+    private final Map<String, RunAccount> rows = new LinkedHashMap<>();
+
+    /** {@code title} heads the column of the labels. The account of a row from an older file is null. */
+    RunRows(String title, Map<String, RunAccount> byLabel) {
+        this.title = title;
+        rows.putAll(byLabel);
+        rows.values().removeIf(Objects::isNull);
+    }
+
+    boolean isEmpty() {
+        return rows.isEmpty();
+    }
+
+    Section inputs() {
+        return SharedLines.section("inputs", "System and load", lines(RunAccount::inputs));
+    }
+
+    /** Returns the recorded causes of some rows. Rows share a cause only if they waited for the same setting. */
+    Section causes(Predicate<RunAccount> explained) {
+        return SharedLines.section(
+                "cause",
+                "Causes",
+                lines(each -> each.effect().cause() == null || !explained.test(each)
+                        ? List.of()
+                        : List.of(new SummaryLine("Cause", cause(each.effect()) + "."))));
+    }
+
+    static String cause(RunEffect effect) {
+        return effect.cause()
+                + (effect.setting() == null || effect.cause().contains(effect.setting())
+                        ? ""
+                        : " (" + effect.setting() + ")");
+    }
+
+    Section assumed() {
+        return SharedLines.section(
+                "assumed",
+                "Assumptions",
+                lines(each -> Stream.concat(
+                                each.assumed().stream()
+                                        .map(text -> new SummaryLine(
+                                                "Assumed", text.replace("use --ranges", "use 'run --ranges'"))),
+                                each.notes().stream().map(text -> new SummaryLine("Method", text)))
+                        .toList()));
+    }
+
+    private Map<String, List<SummaryLine>> lines(Function<RunAccount, List<SummaryLine>> of) {
+        Map<String, List<SummaryLine>> lines = new LinkedHashMap<>();
+        rows.forEach((label, account) -> lines.put(label, of.apply(account)));
+        return lines;
+    }
+
+    /**
+     * Returns a report's own table with the unserved requests and the longest phase of each row, followed by the timers. A terminal that
+     * is too narrow for that gets two tables.
+     */
+    <T> List<ReportBlock> results(String name, Supplier<TableOf<T>> own, Function<T, RunAccount> account, int most) {
+        ReportTable whole = effects(own.get(), account).table(name).asRecords().atMost(most);
+        List<ReportBlock> blocks = new ArrayList<>();
+        if (isEmpty() || IntervalTable.fits(whole.showing(Set.of(Importance.FIRST)))) {
+            blocks.add(whole);
+        } else {
+            blocks.add(own.get().table(name).asRecords().atMost(most));
+            blocks.add(effects(new TableOf<>(List.copyOf(rows.keySet())).name(title, each -> each), rows::get)
+                    .table("Requests and longest phase")
+                    .asRecords()
+                    .atMost(most));
+        }
+        List<String> timers = timers();
+        for (int i = 0; i < timers.size(); i++) {
+            blocks.add(new ReportText(Tone.SOFT, "[" + (i + 1) + "] " + timers.get(i))
+                    .only(i < most ? Importance.FIRST : Importance.DETAIL));
+        }
+        return blocks;
+    }
+
+    /** Returns the explanation of {@link #CLOSE}. */
+    static ReportText closeNote() {
+        return new ReportText(
+                Tone.UNSURE,
+                "Close: the downtime is near its objective, so another seed can fail. Confirm the PASS with --repeat "
+                        + CONFIRMING_RUNS + ".");
+    }
+
+    private <T> TableOf<T> effects(TableOf<T> table, Function<T, RunAccount> account) {
+        counts(
+                table,
+                row -> account.apply(row) == null
+                        ? List.of()
+                        : account.apply(row).workloads());
+        List<String> timers = timers();
+        if (rows.values().stream()
+                .anyMatch(each -> !phase(each.effect(), timers).isEmpty())) {
+            table.name(
+                    "Longest phase",
+                    row -> account.apply(row) == null
+                            ? ""
+                            : phase(account.apply(row).effect(), timers));
+        }
+        return table;
+    }
+
+    private <T> void counts(TableOf<T> table, Function<T, List<WorkloadEffect>> workloads) {
+        Map<String, Function<WorkloadEffect, Long>> counts = new LinkedHashMap<>();
+        counts.put("Failed", WorkloadEffect::failed);
+        counts.put("Late", WorkloadEffect::late);
+        counts.put("Unfinished", WorkloadEffect::unfinished);
+        counts.forEach((name, count) -> {
+            if (parts(RunAccount::workloads).stream().anyMatch(each -> count.apply(each.part) != null)) {
+                table.figure(
+                        name,
+                        row -> workloads.apply(row).stream()
+                                .map(count)
+                                .filter(Objects::nonNull)
+                                .reduce(Long::sum)
+                                .map(Figures::count)
+                                .orElse(Figures.NONE));
+            }
+        });
+    }
+
+    private static String phase(RunEffect effect, List<String> timers) {
+        return (Objects.toString(effect.phase(), "")
+                        + (effect.setting() == null ? "" : " [" + (timers.indexOf(timer(effect)) + 1) + "]"))
+                .strip();
+    }
+
+    private List<String> timers() {
+        return rows.values().stream()
+                .map(RunAccount::effect)
+                .filter(each -> each.setting() != null)
+                .map(RunRows::timer)
+                .distinct()
+                .toList();
+    }
+
+    private static String timer(RunEffect effect) {
+        return effect.setting() + " = " + effect.value() + (effect.assumed() ? ", assumed" : "");
+    }
+
+    /** Returns the downtime and the unserved requests of each workload; empty if there is only one. */
+    Section workloads() {
+        List<LabelledPart<WorkloadEffect>> parts = parts(each -> hasSeveralWorkloads() ? each.workloads() : List.of());
+        TableOf<LabelledPart<WorkloadEffect>> table = labelled(parts).name("Workload", each -> each.part.name());
+        optional(table, parts, "Downtime", each -> Objects.toString(each.downtime(), Figures.NONE));
+        counts(table, each -> List.of(each.part));
+        return section("workloads", "By workload", table);
+    }
+
+    Section states() {
+        List<LabelledPart<SteadyState>> parts = parts(RunAccount::states);
+        TableOf<LabelledPart<SteadyState>> table = labelled(parts);
+        table.name(
+                hasSeveralWorkloads() ? "Workload and state" : "State",
+                each -> (hasSeveralWorkloads() ? each.part.workload() + ": " : "") + each.part.state());
+        optional(table, parts, "Abort rate (95 % CI)", SteadyState::abortRate);
+        optional(table, parts, "Commit mean", each -> Figures.duration(each.commitMean()));
+        optional(table, parts, "Read p99", each -> Figures.duration(each.readP99()));
+        optional(table, parts, "Write p99", each -> Figures.duration(each.writeP99()));
+        return section("steady", "Steady periods (p99 is that of whole transactions)", table);
+    }
+
+    private boolean hasSeveralWorkloads() {
+        return rows.values().stream().anyMatch(each -> each.workloads().size() > 1);
+    }
+
+    private static Section section(String id, String heading, TableOf<?> table) {
+        return new Section(
+                id, heading, "", List.of(table.table(heading).asRecords().atMost(ROWS_SHOWN)));
+    }
+
+    private <T> TableOf<LabelledPart<T>> labelled(List<LabelledPart<T>> parts) {
+        return new TableOf<>(parts).prose(title, LabelledPart::label, each -> each.first ? Tone.PLAIN : Tone.SOFT);
+    }
+
+    private static <T> void optional(
+            TableOf<LabelledPart<T>> table, List<LabelledPart<T>> parts, String name, Function<T, String> cell) {
+        if (parts.stream().anyMatch(each -> !cell.apply(each.part).equals(Figures.NONE))) {
+            table.figure(name, each -> cell.apply(each.part));
+        }
+    }
+
+    private <T> List<LabelledPart<T>> parts(Function<RunAccount, List<T>> of) {
+        List<LabelledPart<T>> parts = new ArrayList<>();
+        rows.forEach((label, account) -> {
+            int before = parts.size();
+            of.apply(account).forEach(each -> parts.add(new LabelledPart<>(label, parts.size() == before, each)));
+        });
+        return parts;
+    }
+
+    /** Returns the command of each row. The terminal omits them if they are many, or if they contain a whole scenario. */
+    List<ReportBlock> commands() {
+        List<String> lines = new ArrayList<>();
+        rows.forEach((label, account) -> lines.add(label + ": " + account.command()));
+        if (rows.size() <= COMMANDS_SHOWN
+                && rows.values().stream().allMatch(each -> each.command().startsWith("dsqlsim"))) {
+            return isEmpty() ? List.of() : List.of(new FileLines(lines));
+        }
+        return List.of(
+                new TableOf<>(List.copyOf(rows.keySet()))
+                        .name(title, each -> each)
+                        .code("Command", each -> rows.get(each).command())
+                        .table("The run of each row")
+                        .asRecords()
+                        .only(Importance.DETAIL),
+                new ReportText("The --html and --json files have a 'run' command for each row.")
+                        .only(Importance.BRIEF));
+    }
+}

@@ -1,0 +1,105 @@
+package dsqlsim.report.internal;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dsqlsim.report.Extent;
+import dsqlsim.report.Figures;
+import dsqlsim.report.RunReport;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.RunStatus;
+import dsqlsim.report.internal.Summary.SummaryLine;
+import java.util.List;
+import java.util.regex.Matcher;
+
+/**
+ * The part of one run's {@link Summary} that a row of a sweep, a comparison or a diff shows.
+ *
+ * @param command the {@code run} command that repeats the run
+ * @param inputs the system, the load, the clients, the faults and the objectives
+ * @param assumed the summary's Assumed lines
+ * @param notes sentences on figures that are approximate, missing or from another run
+ */
+public record RunAccount(
+        long seed,
+        String command,
+        List<SummaryLine> inputs,
+        List<String> assumed,
+        RunEffect effect,
+        List<WorkloadEffect> workloads,
+        List<SteadyState> states,
+        List<String> notes) {
+
+    /**
+     * The verdict and the longest outage of a run.
+     *
+     * @param rto null if no fault was tested
+     * @param close true if a downtime is so near its objective that another seed can change the verdict
+     * @param cause the recorded cause, as a clause; null without an outage
+     * @param phase the longest phase with its length; null if none is recorded
+     * @param setting the setting that the outage waited for; null if none is recorded, as is its {@code value}
+     * @param assumed true if that value is not published
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record RunEffect(
+            RunStatus status,
+            Extent rto,
+            boolean close,
+            String cause,
+            String phase,
+            @JsonProperty("waited-for") String setting,
+            String value,
+            boolean assumed) {}
+
+    /**
+     * The downtime and the unserved requests of one workload. A count is null if it is unknown.
+     *
+     * @param downtime as text; null if no fault was tested
+     * @param unfinished the backlog at the end of the run; null without one
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record WorkloadEffect(String name, String downtime, Long failed, Long late, Long unfinished) {}
+
+    /**
+     * A period of one workload without an outage or a backlog. Latencies are in seconds, and null without a sample.
+     *
+     * @param abortRate as text, with its 95 % interval
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record SteadyState(
+            String workload,
+            String state,
+            @JsonProperty("abort-rate") String abortRate,
+            @JsonProperty("commit-mean") Double commitMean,
+            @JsonProperty("read-p99") Double readP99,
+            @JsonProperty("write-p99") Double writeP99) {}
+
+    /** Returns the account of a result's first run. */
+    public static RunAccount of(RunResult result) {
+        return RunReport.account(result);
+    }
+
+    public RunRank rank() {
+        return new RunRank(
+                effect.rto,
+                effect.status,
+                workloads.stream()
+                        .filter(each -> each.failed != null)
+                        .mapToLong(WorkloadEffect::failed)
+                        .sum());
+    }
+
+    public RunAccount withCommand(String line) {
+        return new RunAccount(seed, line, inputs, assumed, effect, workloads, states, notes);
+    }
+
+    /** Returns this account with the highest price of the row's runs, as {@code run --repeat} shows it. */
+    public RunAccount costing(Double dollars) {
+        String price = Matcher.quoteReplacement("about " + Figures.value(dollars, "USD") + " a month");
+        List<SummaryLine> priced = inputs.stream()
+                .map(each -> dollars != null && each.label().equals("System")
+                        ? new SummaryLine(each.label(), each.text().replaceFirst("about [^;]*? a month", price))
+                        : each)
+                .toList();
+        return new RunAccount(seed, command, priced, assumed, effect, workloads, states, notes);
+    }
+}
