@@ -3,6 +3,7 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.report.internal.RunAccount;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  * @param downtime the worst downtime with its kind; null in older files
  * @param dataLoss the most data at risk with its kind; null in older files
  * @param settled the state before and after the fault; null (and left out) without a fault
+ * @param run the run that the report shows; null up to 0.9.0. Its Java type is internal, and can change in any release
  */
 public record CaseFindings(
         @JsonInclude(JsonInclude.Include.NON_NULL) RpoExposure exposure,
@@ -26,7 +28,21 @@ public record CaseFindings(
         @JsonProperty("data-loss") @JsonInclude(JsonInclude.Include.NON_NULL)
         Extent dataLoss,
 
-        @JsonInclude(JsonInclude.Include.NON_NULL) SettledState settled) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) SettledState settled,
+
+        @JsonProperty("worst-run") @JsonInclude(JsonInclude.Include.NON_NULL)
+        RunAccount run) {
+
+    /** Creates findings without the worst run. */
+    public CaseFindings(
+            RpoExposure exposure,
+            ServiceReturn service,
+            RunShare share,
+            Extent downtime,
+            Extent dataLoss,
+            SettledState settled) {
+        this(exposure, service, share, downtime, dataLoss, settled, null);
+    }
 
     /** Creates findings without the kinds of the downtime and the data loss. */
     public CaseFindings(RpoExposure exposure, ServiceReturn service, RunShare share) {
@@ -61,7 +77,8 @@ public record CaseFindings(
                 share,
                 downtime,
                 dataLoss,
-                states.stream().reduce(StateReport::worse).orElse(null));
+                states.stream().reduce(StateReport::worse).orElse(null),
+                run);
     }
 
     CaseFindings withWorst(Stream<Extent> downtimes, Stream<Extent> losses, Stream<SettledState> states) {

@@ -188,12 +188,12 @@ final class ComparisonColumns {
     }
 
     /** Returns the explanations without which the main table would mislead. */
-    List<String> legend() {
+    List<String> legend(boolean withLatency) {
         List<String> notes = new ArrayList<>();
         if (ran.stream().anyMatch(WorstCase::allUnavailable)) {
             notes.add("* No data can be read until the failed component recovers.");
         }
-        if (!clients.isEmpty()) {
+        if (withLatency && !clients.isEmpty()) {
             notes.add("Commit p50: " + clients.get(0) + " clients" + (hasFaults() ? ", before the fault." : "."));
         }
         if (comparison.passing().size() > 1) {
@@ -218,7 +218,7 @@ final class ComparisonColumns {
 
     /** Returns the explanations of all marks and labels in the main table. */
     List<String> footnotes() {
-        List<String> notes = legend();
+        List<String> notes = legend(true);
         List<String> extended = new ArrayList<>();
         for (WorstCase each : ran) {
             if (each.detail() != null && each.detail().restoredFromBackup()) {
@@ -275,7 +275,17 @@ final class ComparisonColumns {
         String which = failed.isEmpty() ? "" : " " + (failed.size() == 1 ? failed.get(0) : "both");
         return design.verdict() == null
                 ? Figures.NONE
-                : PassStatus.of(Judge.verdict(comparison, design)).text() + which;
+                : PassStatus.of(Judge.verdict(comparison, design)).text()
+                        + which
+                        + (isClose(design) ? RunRows.CLOSE : "");
+    }
+
+    boolean isClose(WorstCase design) {
+        CaseFindings found = design.findingsOrNone();
+        return design.verdict() == Verdict.MET
+                && found.run() != null
+                && found.run().effect().close()
+                && (found.share() == null ? comparison.repeat() : found.share().runs()) < RunRows.CONFIRMING_RUNS;
     }
 
     /** Red marks a missed objective; without objectives, it marks harm. */

@@ -19,6 +19,7 @@ import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.WorkloadResult.ErrorCount;
+import dsqlsim.report.internal.RunAccount;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,15 +29,15 @@ import java.util.stream.Collectors;
 
 /** The composition of a comparison's report: a method for each section, in the order of reading. */
 public final class ComparisonReport {
-    private static final int SCREEN_COLUMNS = 100;
-    /** Of 50 lines, this leaves two for a long command to continue on. */
-    private static final int SCREEN_LINES = 48;
+    /** The terminal shows this many notes. */
+    private static final int NOTES_SHOWN = 6;
 
     private final Comparison comparison;
     private final List<String> designs;
     private final boolean repeated;
     private final ComparisonSummary summary;
     private final ComparisonColumns columns;
+    private final RunRows rows;
 
     private ComparisonReport(Comparison comparison) {
         this.comparison = comparison;
@@ -45,6 +46,10 @@ public final class ComparisonReport {
         this.repeated = comparison.repeat() > 1;
         this.summary = new ComparisonSummary(comparison, false);
         this.columns = new ComparisonColumns(comparison);
+        Map<String, RunAccount> accounts = new LinkedHashMap<>();
+        ranked().forEach(each ->
+                accounts.put(each.architecture(), each.findingsOrNone().run()));
+        this.rows = new RunRows("Architecture", accounts);
     }
 
     /** The report of a comparison. */
@@ -54,19 +59,26 @@ public final class ComparisonReport {
                 report.head(),
                 List.of(
                         report.summary(),
-                        new MissCauses(comparison, false).section(),
+                        new MissCauses(comparison).section(),
+                        report.rows.inputs(),
                         report.rto(),
+                        report.rows.workloads(),
                         DowntimeByFault.of(comparison),
-                        StateReport.of(report.ranked()),
+                        report.rows.states(),
+                        report.rows.isEmpty()
+                                ? StateReport.of(report.ranked())
+                                : StateReport.of(report.ranked()).collapsed(),
                         report.details(),
                         report.errors().collapsed(),
                         report.uncertainty(),
+                        report.rows.assumed(),
                         report.overTime(),
                         report.figures().collapsed(),
                         report.promises().collapsed(),
                         report.reasons().collapsed(),
                         report.differences().collapsed(),
                         report.notes(),
+                        new Section("commands", "The run of each row", report.rows.commands()).collapsed(),
                         report.again()));
     }
 
@@ -76,7 +88,7 @@ public final class ComparisonReport {
         return new ComposedReport(report.head(), List.of(report.summary()));
     }
 
-    /** Returns the report for a terminal: the answer, one table, causes and ranges. Lists are cut to fit one screen, but causes never are. */
+    /** Returns the report for a terminal: the answer, the worst run of each architecture, causes, ranges and assumptions. */
     public static ComposedReport brief(Comparison comparison) {
         return brief(comparison, false);
     }
@@ -84,32 +96,20 @@ public final class ComparisonReport {
     /** Returns the same. If the whole report is {@code written} to a file, it omits the advice on how to get one. */
     public static ComposedReport brief(Comparison comparison, boolean written) {
         ComparisonReport report = new ComparisonReport(comparison);
-        ReportHead head = report.head();
+
         List<Section> sections = new ArrayList<>(List.of(report.summary()));
         sections.addAll(report.belowTable(written));
-        for (int most : new int[] {8, 6, 4, 3, 2, 1, 0}) {
-            for (String id : List.of("by-fault", "notes", "certainty")) {
-                String text = TerminalReport.render(new ComposedReport(head, sections), false, SCREEN_COLUMNS);
-                if (text.chars().filter(each -> each == '\n').count() > SCREEN_LINES) {
-                    int kept = id.equals("certainty") ? 2 * most + 1 : most;
-                    sections.replaceAll(each -> each.id().equals(id) ? each.atMost(kept) : each);
-                }
-            }
-        }
-        return new ComposedReport(head, sections);
+        return new ComposedReport(report.head(), sections);
     }
 
     /** Returns the continuation of {@link #headline}, for a caller that prints the table before the ranges are known. */
     public static ComposedReport certainty(Comparison comparison) {
-        ComparisonReport report = new ComparisonReport(comparison);
-        String assumed = report.summary.assumedVerdict().strip();
-        List<Section> sections = new ArrayList<>(report.belowTable(false));
-        sections.add(0, new Section("assumed", "", assumed.isEmpty() ? List.of() : List.of(new ReportText(assumed))));
-        return new ComposedReport(null, sections);
+        return new ComposedReport(null, new ComparisonReport(comparison).belowTable(false));
     }
 
     private List<Section> belowTable(boolean written) {
-        List<Section> sections = new ArrayList<>(List.of(new MissCauses(comparison, true).section()));
+        List<Section> sections = new ArrayList<>(
+                List.of(new MissCauses(comparison).section(), rows.inputs(), rows.workloads(), rows.states()));
         if (summary.stated().isEmpty()) {
             sections.add(DowntimeByFault.brief(comparison));
         }
@@ -123,8 +123,16 @@ public final class ComparisonReport {
                 "Range of the RTO over seeds and plausible parameter values (main parameter)",
                 "",
                 ranges));
-        sections.add(
-                new Section("notes", "", caveats().stream().map(ReportText::new).toList()));
+        sections.add(rows.assumed());
+        sections.add(new Section(
+                        "notes",
+                        "",
+                        caveats().stream()
+                                .filter(each -> !rows.assumes(each.replaceFirst("^Warning: ", "")))
+                                .map(ReportText::new)
+                                .toList())
+                .atMost(NOTES_SHOWN));
+        sections.add(new Section("commands", "", rows.commands()));
         ReportText more = new ReportText(
                 "For all metrics, guarantees and notes, add --html FILE, --markdown FILE or --json FILE.");
         CommandToRepeat again = new CommandToRepeat(comparison.reproduce());
@@ -183,7 +191,7 @@ public final class ComparisonReport {
                 : "";
     }
 
-    private Section summary() {
+    private TableOf<WorstCase> verdictTable() {
         TableOf<WorstCase> table =
                 new TableOf<>(ranked()).drawn("Architecture", WorstCase::architecture, this::described);
         for (ComparisonColumns.SummaryColumn column : columns.main()) {
@@ -192,24 +200,35 @@ public final class ComparisonReport {
             } else {
                 table.figure(column.title(), column::text, column::tone);
             }
-            if (column.title().equals("Degradation")) {
-                table.only(DETAIL); // The terminal has it among the causes.
+            if (column.title().equals("Degradation") || (column.title().equals("Commit p50") && !rows.isEmpty())) {
+                table.only(DETAIL); // The terminal has the causes and the steady periods.
             }
         }
         if (!comparison.failedRegions().isEmpty()) {
             table.figure("Failed region", each -> each.struck() == null ? Figures.NONE : each.struck())
                     .only(DETAIL);
         }
+        return table;
+    }
+
+    private Section summary() {
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(new ReportText(summary.title() + "."));
-        blocks.add(table.table("Worst result of each architecture").asRecords());
-        blocks.add(new ReportText(Tone.SOFT, String.join(" ", columns.legend())).only(BRIEF));
+        blocks.addAll(rows.results(
+                "Worst result of each architecture",
+                this::verdictTable,
+                each -> each.findingsOrNone().run(),
+                Integer.MAX_VALUE));
+        if (ranked().stream().anyMatch(columns::isClose)) {
+            blocks.add(RunRows.closeNote());
+        }
+        blocks.add(new ReportText(Tone.SOFT, String.join(" ", columns.legend(rows.isEmpty()))).only(BRIEF));
         blocks.add(new ReportText(Tone.SOFT, String.join(" ", columns.footnotes())).only(DETAIL));
-        if (!columns.billedSizes().isEmpty()) {
+        if (rows.isEmpty() && !columns.billedSizes().isEmpty()) {
             blocks.add(new ReportText(Tone.SOFT, String.join(" ", columns.billedSizes())));
         }
         summary.tradeOff().ifPresent(each -> blocks.add(new ReportText(each).only(DETAIL)));
-        summary.assumption().ifPresent(each -> blocks.add(new ReportText(each).only(DETAIL)));
+
         return new Section("summary", "", blocks);
     }
 

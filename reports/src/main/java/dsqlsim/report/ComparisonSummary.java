@@ -1,9 +1,10 @@
 package dsqlsim.report;
 
+import dsqlsim.report.internal.RunAccount.RunEffect;
+import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Replications.Scalar;
-import dsqlsim.report.internal.AssumedWaits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -96,8 +97,8 @@ public final class ComparisonSummary {
     /** Returns a line for each architecture that did not pass, with the cause. */
     public List<String> causes() {
         List<String> lines = new ArrayList<>();
-        worst.forEach(each ->
-                new MissCauses(comparison, false).of(each).ifPresent(text -> lines.add(name(each) + ": " + text)));
+        worst.forEach(
+                each -> new MissCauses(comparison).of(each).ifPresent(text -> lines.add(name(each) + ": " + text)));
         return lines;
     }
 
@@ -144,7 +145,7 @@ public final class ComparisonSummary {
         if (worst.stream().allMatch(each -> each.verdict() == null)) {
             return columns.isAboutRecovery() ? withoutObjectives() : inNormalOperation();
         }
-        return choice() + assumedVerdict();
+        return choice();
     }
 
     private String choice() {
@@ -159,45 +160,6 @@ public final class ComparisonSummary {
         return passing.size() == 1
                 ? "Recommended: " + name(passing.get(0)) + " (" + count + " passes)."
                 : "Recommended: " + name(passing.get(0)) + " (the cheapest; " + count + " pass).";
-    }
-
-    /**
-     * Returns two sentences if an assumption decides the verdict of the scenario's own architecture, of the recommended one or of a cheaper
-     * one; otherwise empty.
-     */
-    String assumedVerdict() {
-        WorstCase best = comparison.passing().stream().findFirst().orElse(null);
-        return worst.stream()
-                .filter(each -> isOwn(each) || best == null || each.equals(best) || isCheaper(each, best))
-                .filter(this::restsOnAssumption)
-                .min(Comparator.comparing((WorstCase each) -> !isOwn(each)).thenComparing(each -> !each.equals(best)))
-                .map(each -> " The assumed " + each.range().restsOn().get(0) + " decides the verdict on " + name(each)
-                        + ". "
-                        + AssumedParameters.ifMeasurable(
-                                each.range().restsOn().get(0), "Measure it with 'dsqlsim drill' before you choose."))
-                .orElse("");
-    }
-
-    private boolean isOwn(WorstCase design) {
-        return design.architecture().equals(comparison.primary());
-    }
-
-    private static boolean isCheaper(WorstCase one, WorstCase other) {
-        return one.costMonth() != null && other.costMonth() != null && one.costMonth() < other.costMonth();
-    }
-
-    /** Returns true if only the RTO can fail, its range lies on both sides of the objective, and an assumed parameter moves it. */
-    private boolean restsOnAssumption(WorstCase design) {
-        RecoveryRange range = design.range();
-        Double allowed = stated().size() == 1 ? stated().get(0).rto() : null;
-        return range != null
-                && allowed != null
-                && !range.restsOn().isEmpty()
-                && range.low() != null
-                && range.low() <= allowed
-                && (range.high() == null || range.high() > allowed)
-                && (design.verdict() == Verdict.MET
-                        || (design.failedObjectives().equals(List.of("RTO")) && !design.isDegraded()));
     }
 
     /** Returns a sentence on an architecture that misses only because of a partial failure; empty without one. */
@@ -288,21 +250,14 @@ public final class ComparisonSummary {
 
     // ---- uncertainty
 
-    /** The main unpublished assumption behind the RTO of the recommended architecture, or else of the first one. */
-    Optional<String> assumption() {
-        WorstCase design = comparison.passing().isEmpty()
-                ? worst.get(0)
-                : comparison.passing().get(0);
-        if (!hasOutage(design)) {
-            return Optional.empty();
-        }
-        RunResult result = comparison.hardest(design);
-        AssumedWaits figure = AssumedParameters.ofHeadline(result);
-        return AssumedParameters.first(
-                result, new AssumedWaits(figure.seconds(), "the RTO of " + name(design), figure.waits()));
-    }
+    /** Returns a sentence if the worst run of the recommended architecture, or else of the first one, waited for an assumed timer. */
+Optional<String> assumption() {
+WorstCase design = comparison.passing().stream().findFirst().orElse(worst.get(0));
+return Optional.ofNullable(design.findingsOrNone().run()).map(RunAccount::effect).filter(RunEffect::assumed)
+ .map(each -> name(design) + " waited for " + each.setting() + " = " + each.value() + ", which is assumed, not published.");
+}
 
-    private static boolean hasOutage(WorstCase design) {
+private static boolean hasOutage(WorstCase design) {
         return design.ran() && design.recovered() && design.rto() != null && design.rto() > 0;
     }
 
@@ -334,12 +289,17 @@ public final class ComparisonSummary {
                 + (parameters.isEmpty() ? "" : " (" + parameters.get(0) + ")") + exceeds(design);
     }
 
-    /** Warns if an architecture passes only with the assumed values. */
+    /** Returns a clause if the range lies on both sides of the RTO objective. */
     private String exceeds(WorstCase design) {
         Double high = design.range().high();
         Double allowed = stated().size() == 1 ? stated().get(0).rto() : null;
-        boolean exceeds = design.verdict() == Verdict.MET && allowed != null && (high == null || high > allowed);
-        return exceeds ? "; the upper end misses the objective" : "";
+        Double low = design.range().low();
+        if (allowed == null || (high != null && high <= allowed)) {
+            return "";
+        }
+        return design.verdict() == Verdict.MET
+                ? "; the upper end misses the objective"
+                : low != null && low <= allowed ? "; this includes the objective" : "";
     }
 
     // ---- outages of single results

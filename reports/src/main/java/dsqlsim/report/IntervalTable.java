@@ -90,15 +90,19 @@ final class IntervalTable {
         IntervalTable table = new IntervalTable(result, true);
         List<SteadyState> states = new ArrayList<>();
         for (WorkloadResult workload : result.workloads()) {
+            List<String> seen = new ArrayList<>();
             for (WorkloadInterval each : workload.intervals()) {
                 if (each.service() == IntervalService.SERVED
                         && (each.connections() != null
                                 || each.equals(workload.intervals().get(0)))) {
                     Function<String, LatencyStats> latency =
                             key -> each.latency().getOrDefault(key, LatencyStats.NONE);
+                    String state = result.faults().isEmpty() ? "whole run" : table.state(each);
+                    String since = seen.contains(state) ? ", from " + time(each.from(), 1) : "";
+                    seen.add(state);
                     states.add(new SteadyState(
                             workload.name(),
-                            result.faults().isEmpty() ? "whole run" : table.state(each),
+                            state + since,
                             table.abortRate(each),
                             latency.apply(WorkloadInterval.COMMIT).mean(),
                             latency.apply(WorkloadInterval.READ).p99(),

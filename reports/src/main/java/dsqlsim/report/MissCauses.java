@@ -7,9 +7,9 @@ import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.internal.OutageCause;
-import dsqlsim.report.internal.RecoveryPhase;
+import dsqlsim.report.internal.RunAccount;
+import dsqlsim.report.internal.RunAccount.RunEffect;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +19,9 @@ import java.util.Optional;
 /** The cause of each miss in a comparison. Its figures are those of the summary. */
 final class MissCauses {
     private final Comparison comparison;
-    /** True to leave out the figures of data at risk. */
-    private final boolean brief;
 
-    MissCauses(Comparison comparison, boolean brief) {
+    MissCauses(Comparison comparison) {
         this.comparison = comparison;
-        this.brief = brief;
     }
 
     /** Returns a section with a paragraph for each explanation, which architectures can share. */
@@ -70,15 +67,12 @@ final class MissCauses {
         if (design.detail() != null && design.detail().rpoVerdict() == Verdict.MISSED && !design.allUnavailable()) {
             sentences.addAll(loss(design));
         }
-        if (!brief || sentences.isEmpty()) {
-            List<String> others = new ArrayList<>(VerdictReasons.uncovered(result));
-            if (sentences.isEmpty() && others.isEmpty()) {
-                comparison.runsOf(design).forEach(each -> others.addAll(Story.failures(each)));
-            }
-            if (!others.isEmpty()) {
-                sentences.add(
-                        "In " + comparison.firstRuns() + ": " + (brief ? others.get(0) : String.join(" ", others)));
-            }
+        List<String> others = new ArrayList<>(VerdictReasons.uncovered(result));
+        if (sentences.isEmpty() && others.isEmpty()) {
+            comparison.runsOf(design).forEach(each -> others.addAll(Story.failures(each)));
+        }
+        if (!others.isEmpty()) {
+            sentences.add("In " + comparison.firstRuns() + ": " + String.join(" ", others));
         }
         return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
     }
@@ -98,68 +92,32 @@ final class MissCauses {
         }
         List<String> sentences = new ArrayList<>();
         if (design.isDegraded()) {
-            sentences.add(
-                    brief
-                            ? "It fails to serve "
-                                    + DegradationLabel.of(design.service().degradation())
-                                    + (design.recovered() ? " for a time." : ".")
-                            : design.openDowntime()
-                                    .map(design.service()::sentence)
-                                    .orElse(design.service().sentence()));
+            sentences.add(design.openDowntime()
+                    .map(design.service()::sentence)
+                    .orElse(design.service().sentence()));
         } else if (design.rto() == null && design.detail().rtoVerdict() == Verdict.UNKNOWN) {
             result.faults().stream()
                     .filter(WorstOutage::isUnknown)
                     .findFirst()
                     .ifPresent(each -> sentences.add("The RTO is unknown: " + WorstOutage.reason(each) + "."));
         }
-        cause(design, result).ifPresent(each -> sentences.add("RTO" + each + "."));
+        RunAccount run = design.findingsOrNone().run();
+        RunEffect effect = (run == null ? RunAccount.of(result) : run).effect();
+        if (effect.cause() != null) {
+            sentences.add("RTO" + (run == null ? " in run 1: " : ": ") + RunRows.cause(effect) + ".");
+        }
+        // The longest outage can meet its own objective while a shorter one misses another.
+        WorstOutage.of(
+                        result,
+                        result.faults().stream().filter(WorstOutage::missesRto).toList())
+                .filter(miss -> miss.cause().isPresent()
+                        && WorstOutage.explained(result)
+                                .filter(each -> !WorstOutage.missesRto(each.fault()))
+                                .isPresent())
+                .ifPresent(miss ->
+                        sentences.add("The RTO of " + miss.fault().id() + " is missed in " + comparison.firstRuns()
+                                + ": " + OutageCause.of(result, miss.time()).clause() + "."));
         return sentences.isEmpty() ? List.of("RTO: the cause was not recorded for the worst run.") : sentences;
-    }
-
-    /**
-     * Returns the cause of the downtime, after a colon. Only the replications keep their evidence. If they disagree with the summary's run,
-     * the longest phase of that run is the cause.
-     */
-    private Optional<String> cause(WorstCase design, RunResult result) {
-        Optional<RecoveryPhase> phase = longestPhase(design.parts()).filter(each -> design.rto() != null);
-        Optional<String> ofSummary =
-                phase.map(each -> ": " + OutageCause.of(each, null).clause());
-        WorstOutage outage = worstMiss(result)
-                .or(() -> WorstOutage.explained(result))
-                .filter(each -> each.cause().isPresent())
-                .orElse(null);
-        if (outage == null) {
-            return ofSummary;
-        }
-        boolean agrees = design.recovered()
-                ? longestPhase(outage.time().parts()).equals(phase)
-                : outage.time().seconds() == null;
-        if (!agrees && phase.isPresent() && outage.seconds() >= ComparisonSummary.longestOutage(result)) {
-            return ofSummary;
-        }
-        boolean several = result.faults().stream()
-                        .filter(each -> !Story.isOperation(each))
-                        .count()
-                > 1;
-        OutageCause cause =
-                brief ? OutageCause.withoutSetting(result, outage.time()) : OutageCause.of(result, outage.time());
-        return Optional.of((several ? " of " + outage.fault().id() : "")
-                + (agrees ? "" : " in " + comparison.firstRuns()) + ": " + cause.clause());
-    }
-
-    private static Optional<RecoveryPhase> longestPhase(Map<String, Double> parts) {
-        return parts.entrySet().stream()
-                .max(Comparator.comparingDouble(each -> each.getValue()))
-                .flatMap(each -> RecoveryPhase.of(each.getKey()));
-    }
-
-    /** Returns the longest outage of the faults that missed their RTO objective, or else of all faults. */
-    private static Optional<WorstOutage> worstMiss(RunResult result) {
-        List<FaultResult> missed = result.faults().stream()
-                .filter(each -> each.objective() != null && each.objective().rtoVerdict() == Verdict.MISSED)
-                .toList();
-        return WorstOutage.of(result, missed.isEmpty() ? result.faults() : missed)
-                .filter(each -> each.seconds() > 0);
     }
 
     private List<String> loss(WorstCase design) {
@@ -168,9 +126,6 @@ final class MissCauses {
         if (exposure == null || design.leavesDamage()) {
             return List.of(loss.sentences());
         }
-        return List.of(
-                brief
-                        ? "RPO: " + exposure.because() + "."
-                        : exposure.sentence(loss.grows() ? loss.kind() : ExtentKind.MEASURED));
+        return List.of(exposure.sentence(loss.grows() ? loss.kind() : ExtentKind.MEASURED));
     }
 }

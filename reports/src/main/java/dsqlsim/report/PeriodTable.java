@@ -1,30 +1,29 @@
 package dsqlsim.report;
 
+import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.WorkloadPeriod.PeriodKind;
 import dsqlsim.report.internal.StudySummary;
 import dsqlsim.report.internal.Summary.WorkloadStates;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The states before and after the faults, for several points of a study or both sides of a difference. */
 final class PeriodTable {
     private static final int ROWS_SHOWN = 24;
-
-    /** Mean commit times within this ratio can differ by chance. */
-    private static final double COMMIT_RATIO = 1.25;
 
     private record PeriodRow(String label, WorkloadPeriod before, WorkloadPeriod after) {}
 
     private PeriodTable() {}
 
     static Section of(String title, Map<String, StudySummary> summaries) {
+        return of(title, summaries, Importance.FIRST);
+    }
+
+    static Section of(String title, Map<String, StudySummary> summaries, Importance importance) {
         List<PeriodRow> rows = new ArrayList<>();
         summaries.forEach((label, summary) -> rows.addAll(rows(label, summary)));
         boolean faults = rows.stream().anyMatch(each -> each.after != null);
@@ -42,7 +41,10 @@ final class PeriodTable {
         String heading = (faults ? "Before and after the fault" : "Normal operation")
                 + " (95 % intervals; mean commit time" + (repeated ? " of run 1)" : ")");
         return new Section(
-                "states", heading, "", List.of(table.table(heading).asRecords().atMost(ROWS_SHOWN)));
+                "states",
+                heading,
+                "",
+                List.of(table.table(heading).asRecords().atMost(ROWS_SHOWN).only(importance)));
     }
 
     /** Each workload shows its worst period after a fault. A steady period is preferred, because it excludes the outage. */
@@ -72,20 +74,6 @@ final class PeriodTable {
 
     private static Double commit(WorkloadPeriod period) {
         return period == null ? null : period.commitMean();
-    }
-
-    /** Returns a clause if the first workload's commit time after the fault clearly differs between two summaries. */
-    static Optional<String> commitChange(StudySummary a, StudySummary b) {
-        List<Double> both = Stream.of(a, b)
-                .flatMap(each -> rows("", each).stream().limit(1))
-                .filter(each ->
-                        commit(each.after) != null && each.after.status().isSteady())
-                .map(each -> commit(each.after))
-                .toList();
-        return both.size() == 2 && Collections.max(both) > COMMIT_RATIO * Collections.min(both)
-                ? Optional.of("a commit after the fault goes from " + Figures.duration(both.get(0)) + " to "
-                        + Figures.duration(both.get(1)))
-                : Optional.empty();
     }
 
     static String text(Extent extent) {

@@ -85,6 +85,13 @@ final class RunRows {
                         .toList()));
     }
 
+    /** Returns true if an Assumed line already has the text of a warning. */
+    boolean assumes(String warning) {
+        return rows.values().stream()
+                .anyMatch(each -> each.assumed().stream()
+                        .anyMatch(line -> line.equalsIgnoreCase(warning) || line.equalsIgnoreCase(warning + ".")));
+    }
+
     private Map<String, List<SummaryLine>> lines(Function<RunAccount, List<SummaryLine>> of) {
         Map<String, List<SummaryLine>> lines = new LinkedHashMap<>();
         rows.forEach((label, account) -> lines.put(label, of.apply(account)));
@@ -119,7 +126,7 @@ final class RunRows {
     static ReportText closeNote() {
         return new ReportText(
                 Tone.UNSURE,
-                "Close: the downtime is near its objective, so another seed can fail. Confirm the PASS with --repeat "
+                "Close: the downtime is near its objective, so another seed can fail. Check with --repeat "
                         + CONFIRMING_RUNS + ".");
     }
 
@@ -185,29 +192,41 @@ final class RunRows {
         TableOf<LabelledPart<WorkloadEffect>> table = labelled(parts).name("Workload", each -> each.part.name());
         optional(table, parts, "Downtime", each -> Objects.toString(each.downtime(), Figures.NONE));
         counts(table, each -> List.of(each.part));
-        return section("workloads", "By workload", table);
+        return new Section(
+                "workloads",
+                "By workload",
+                "",
+                List.of(table.table("Results by workload").asRecords().atMost(ROWS_SHOWN)));
     }
 
+    /** Returns a table of the steady periods for each workload. */
     Section states() {
-        List<LabelledPart<SteadyState>> parts = parts(RunAccount::states);
-        TableOf<LabelledPart<SteadyState>> table = labelled(parts);
-        table.name(
-                hasSeveralWorkloads() ? "Workload and state" : "State",
-                each -> (hasSeveralWorkloads() ? each.part.workload() + ": " : "") + each.part.state());
+        List<String> names = parts(RunAccount::states).stream()
+                .map(each -> each.part.workload())
+                .distinct()
+                .toList();
+        return new Section(
+                "steady",
+                "Steady periods (p99 is that of whole transactions)",
+                "",
+                names.stream().map(this::states).toList());
+    }
+
+    private ReportTable states(String workload) {
+        List<LabelledPart<SteadyState>> parts = parts(run -> run.states().stream()
+                .filter(each -> each.workload().equals(workload))
+                .toList());
+        TableOf<LabelledPart<SteadyState>> table = labelled(parts)
+                .name(hasSeveralWorkloads() ? "State of " + workload : "State", each -> each.part.state());
         optional(table, parts, "Abort rate (95 % CI)", SteadyState::abortRate);
         optional(table, parts, "Commit mean", each -> Figures.duration(each.commitMean()));
         optional(table, parts, "Read p99", each -> Figures.duration(each.readP99()));
         optional(table, parts, "Write p99", each -> Figures.duration(each.writeP99()));
-        return section("steady", "Steady periods (p99 is that of whole transactions)", table);
+        return table.table("Steady periods of " + workload).asRecords().atMost(ROWS_SHOWN);
     }
 
     private boolean hasSeveralWorkloads() {
         return rows.values().stream().anyMatch(each -> each.workloads().size() > 1);
-    }
-
-    private static Section section(String id, String heading, TableOf<?> table) {
-        return new Section(
-                id, heading, "", List.of(table.table(heading).asRecords().atMost(ROWS_SHOWN)));
     }
 
     private <T> TableOf<LabelledPart<T>> labelled(List<LabelledPart<T>> parts) {

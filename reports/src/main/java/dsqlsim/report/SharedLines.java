@@ -31,10 +31,13 @@ final class SharedLines {
         for (String label : LABELS) {
             List<SummaryLine> lines = new ArrayList<>();
             owners.forEach((line, rows) -> {
+                if (line.label().equals(label) && rows.size() == byRow.size()) {
+                    lines.add(line);
+                }
+            });
+            owners.forEach((line, rows) -> {
                 if (line.label().equals(label) && rows.size() < byRow.size()) {
                     lines.add(new SummaryLine(label, "[" + String.join(separator, rows) + "] " + line.text()));
-                } else if (line.label().equals(label)) {
-                    lines.add(line);
                 }
             });
             List<ReportText> texts = SummaryScreen.blocks(lines);

@@ -1,5 +1,7 @@
 package dsqlsim.report;
 
+import static dsqlsim.report.internal.StudySummary.POINTS_SHOWN;
+
 import dsqlsim.report.ComposedReport.CommandToRepeat;
 import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.Picture;
@@ -15,10 +17,12 @@ import dsqlsim.report.SweepResult.PairedDifference;
 import dsqlsim.report.SweepResult.PathEffect;
 import dsqlsim.report.SweepResult.Point;
 import dsqlsim.report.internal.AbortSample;
+import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.SampledRuns;
 import dsqlsim.report.internal.Significance;
 import dsqlsim.report.internal.StudySummary;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -54,8 +58,6 @@ public final class SweepReport {
     /** The points or lines that a sentence names. */
     private static final int NAMED = 3;
 
-    /** Points that a page shows, so that it can be sent by mail; files have all. */
-    private static final int POINTS_SHOWN = 500;
     /** Drawn points that a first screen shows. */
     private static final int DRAWN_SHOWN = 10;
 
@@ -65,6 +67,7 @@ public final class SweepReport {
     private final List<String> asked;
     private final SweepPicture pictures;
     private final boolean hasFaults;
+    private final RunRows rows;
 
     /** The metrics that a terminal has room for. */
     private final List<String> brief;
@@ -72,16 +75,19 @@ public final class SweepReport {
     private SweepReport(SweepResult sweep, Map<String, String> units, List<String> metrics) {
         this.sweep = sweep;
         this.units = units;
-        this.metrics = metrics.isEmpty() ? usual(sweep) : new ArrayList<>(metrics);
+
         this.pictures = new SweepPicture(sweep);
         this.hasFaults = sweep.points().stream().anyMatch(each -> each.summary().downtime() != null);
+        this.metrics = metrics.isEmpty()
+                ? usual(sweep).stream().filter(each -> !mixesPeriods(each)).toList()
+                : new ArrayList<>(metrics);
         this.brief = new ArrayList<>(this.metrics);
         if (metrics.isEmpty()) {
-            brief.retainAll(
-                    hasFaults
-                            ? List.of("rto", "availability-time")
-                            : List.of("rto", "abort-rate", "latency.commit.p99"));
+            brief.retainAll(hasFaults ? List.of() : List.of("abort-rate", "latency.commit.p99"));
         }
+        Map<String, RunAccount> accounts = new LinkedHashMap<>();
+        first(sweep.points()).forEach(each -> accounts.put(label(each), account(each)));
+        this.rows = new RunRows(titles(), accounts);
         this.asked = metrics;
         if (metrics.contains("rpo") && !metrics.contains(StudySummary.DATA_AT_RISK)) {
             this.metrics.add(metrics.indexOf("rpo"), StudySummary.DATA_AT_RISK); // The RPO objective judges it.
@@ -96,7 +102,7 @@ public final class SweepReport {
      */
     public static ComposedReport of(SweepResult sweep, Map<String, String> units, List<String> metrics) {
         SweepReport report = new SweepReport(sweep, units, metrics);
-        String runs = sweep.repeat() + (sweep.repeat() == 1 ? " run each" : " replications each");
+        String runs = sweep.repeat() + (sweep.repeat() == 1 ? " run each" : " runs each; a row is its worst run");
         if (!sweep.precision().isEmpty() && !sweep.points().isEmpty()) {
             IntSummaryStatistics each =
                     sweep.points().stream().mapToInt(Point::runs).summaryStatistics();
@@ -115,11 +121,17 @@ public final class SweepReport {
                         sweep.scenario().question(),
                         ""),
                 List.of(
+                        report.rows.inputs(),
                         report.effects(),
                         report.table(),
-                        report.states(),
-                        report.pictures(),
+                        report.metrics(),
                         report.differences(),
+                        report.ofGrid(report.rows.workloads()),
+                        report.ofGrid(report.rows.states()),
+                        report.pooledStates(),
+                        report.pictures(),
+                        report.rows.causes(each -> each.effect().status() != RunStatus.PASS),
+                        report.rows.assumed(),
                         report.warnings(),
                         report.again()));
     }
@@ -133,12 +145,28 @@ public final class SweepReport {
                 .toList();
     }
 
+    /** Returns true for a latency or an availability of the whole run, if there is a fault. Its value then depends on the run's length. */
+    private boolean mixesPeriods(String metric) {
+        return hasFaults && metric.matches("(latency|availability).*") && !metric.matches(".* during (?!whole$).*");
+    }
+
+    private static RunAccount account(Point point) {
+        RunAccount worst = point.summary().worst();
+        return worst == null ? null : worst.costing(point.summary().cost());
+    }
+
+    /** Sampled points are too many for a table of their periods. */
+    private Section ofGrid(Section section) {
+        return sweep.design() == null ? section : new Section(section.id(), "", List.of());
+    }
+
     private String answer() {
         if (sweep.points().isEmpty()) {
             return "The study has too many points to list. See the files in the study folder.";
         }
         if (sweep.design() != null) {
             return sweep.effects().stream()
+                    .filter(each -> !mixesPeriods(each.metric()))
                     .findFirst()
                     .map(each -> each.metric() + " is most sensitive to " + each.path() + ", which explains "
                             + Figures.share(each.total()) + " of its variance.")
@@ -147,15 +175,18 @@ public final class SweepReport {
         }
         String path = sweep.vary().keySet().iterator().next();
         List<Point> line = pictures.lines().values().iterator().next();
+        List<String> told = hasFaults && asked.isEmpty()
+                ? List.of()
+                : metrics.stream().filter(each -> !mixesPeriods(each)).toList();
+        if (told.isEmpty()) {
+            return verdicts(path, line) + downtimes();
+        }
         String others = pictures.lines().keySet().iterator().next();
         Point last = line.get(line.size() - 1);
         String ends = path + " goes from " + line.get(0).values().get(path) + " to "
                 + last.values().get(path) + (others.isEmpty() ? "" : " with " + others);
         List<String> moves = new ArrayList<>();
-        for (String metric : metrics) {
-            if (metric.equals("availability-time") && asked.isEmpty() && hasFaults) {
-                PeriodTable.commitChange(line.get(0).summary(), last.summary()).ifPresent(moves::add);
-            }
+        for (String metric : told) {
             // A metric that returns to its first value is described by a point in between.
             line.stream()
                     .filter(each -> differs(line.get(0), each, metric))
@@ -167,12 +198,38 @@ public final class SweepReport {
         }
         String none = metrics.stream().allMatch(this::isMissing)
                 ? "No run has the requested metrics."
-                : (asked.isEmpty() ? "No metric" : "No requested metric") + " changes measurably as " + ends + "."
+                : (told.size() < metrics.size()
+                                ? "None of " + String.join(", ", told)
+                                : asked.isEmpty() ? "No metric" : "No requested metric")
+                        + " changes measurably as " + ends + "."
                         + (sweep.repeat() == 1 ? " To find small changes, use --repeat." : "");
         if (metrics.stream().anyMatch(this::isCutShort)) {
             none = "The effect of " + path + " is unknown, because some figures are lower bounds.";
         }
         return verdicts(path, line) + (moves.isEmpty() ? none : "As " + ends + ", " + moves.get(0) + ".");
+    }
+
+    /** Returns a sentence on the shortest and the longest RTO of the rows. */
+    private String downtimes() {
+        List<Point> sorted = sweep.points().stream()
+                .filter(each -> each.summary().downtime() != null)
+                .sorted(Comparator.comparing(
+                                (Point each) -> each.summary().downtime().is(Extent.ExtentKind.UNTIL_REPAIR))
+                        .thenComparingDouble(each -> each.summary().downtime().seconds()))
+                .toList();
+        if (sorted.isEmpty()) {
+            return "No run has a result.";
+        }
+        Point best = sorted.get(0);
+        Point worst = sorted.get(sorted.size() - 1);
+        String shortest = best.summary().downtime().text();
+        String longest = worst.summary().downtime().text();
+        return sweep.points().stream()
+                        .allMatch(each ->
+                                PeriodTable.text(each.summary().downtime()).equals(shortest))
+                ? "RTO at every point: " + shortest + "."
+                : "Shortest RTO: " + shortest + " (at " + label(best) + "). Longest: " + longest + " (at "
+                        + label(worst) + ").";
     }
 
     /** Says where the verdict changes. Neighbours with the same verdict form one range. */
@@ -196,7 +253,7 @@ public final class SweepReport {
             sentences.add(String.join("; ", ranges) + (others.isEmpty() ? ". " : " (" + others + "). "));
         });
         long passed = sweep.points().stream()
-                .filter(each -> status(each).equals("PASS"))
+                .filter(each -> status(each).startsWith("PASS"))
                 .count();
         return sentences.size() > NAMED
                 ? "PASS at " + passed + " of " + sweep.points().size() + " points. "
@@ -204,7 +261,13 @@ public final class SweepReport {
     }
 
     private static String status(Point point) {
-        return point.failed() > 0 ? "ERROR" : point.summary().badge().text();
+        return point.failed() > 0 ? "ERROR" : point.summary().badge().text() + (isClose(point) ? RunRows.CLOSE : "");
+    }
+
+    private static boolean isClose(Point point) {
+        return point.summary().status() == RunStatus.PASS
+                && point.summary().close()
+                && point.runs() < RunRows.CONFIRMING_RUNS;
     }
 
     /** An older folder has no sample sizes, so only the size of a change counts there. */
@@ -252,7 +315,9 @@ public final class SweepReport {
     // ---- sections
 
     private Section effects() {
-        ReportTable table = new TableOf<>(sweep.effects())
+        ReportTable table = new TableOf<>(sweep.effects().stream()
+                        .filter(each -> !asked.isEmpty() || !mixesPeriods(each.metric()))
+                        .toList())
                 .name("metric", PathEffect::metric)
                 .name("parameter", PathEffect::path)
                 .figure("first-order effect", each -> share(each.alone(), each.aloneInterval()))
@@ -320,42 +385,20 @@ public final class SweepReport {
         return String.join(", ", point.values().values());
     }
 
+    private int rowsShown() {
+        return sweep.design() == null ? POINTS_SHOWN : DRAWN_SHOWN;
+    }
+
     private Section table() {
-        TableOf<Point> table = byPoint(sweep.points());
-        table.name(
-                "verdict",
-                SweepReport::verdict,
-                point -> point.summary().badge().tone());
-        boolean repeated = sweep.repeat() > 1;
-        if (hasFaults) {
-            table.figure(
-                    repeated ? "worst RTO" : "RTO",
-                    point -> PeriodTable.text(point.summary().downtime()));
-            table.figure(
-                    "data at risk", point -> PeriodTable.text(point.summary().dataAtRisk()));
-        }
-        if (sweep.points().stream().anyMatch(each -> each.summary().cost() != null)) {
-            table.figure("monthly cost", point -> Figures.value(point.summary().cost(), "USD"));
-        }
-        // With faults, the means of several runs have no room beside their worst values.
-        TableOf<Point> means = hasFaults && repeated ? byPoint(sweep.points()) : table;
-        brief.stream()
-                .filter(metric -> repeated || !hasFaults || !metric.equals("rto"))
-                .forEach(metric -> means.figure((repeated ? "mean " : "") + metric, point -> cell(point, metric)));
-        int most = sweep.design() == null ? POINTS_SHOWN : DRAWN_SHOWN;
-        List<ReportBlock> blocks =
-                new ArrayList<>(List.of(table.table("Results").asRecords().atMost(most)));
-        grouped(point -> Stream.ofNullable(point.summary().reason()).map(each -> status(point) + ", because " + each))
+        List<ReportBlock> blocks = new ArrayList<>(rows.results(
+                "Results", this::verdictTable, each -> each.summary().worst(), rowsShown()));
+        grouped(point -> Stream.ofNullable(point.summary().reason())
+                        .map(each -> status(point) + ", because " + each + otherRun(point)))
                 .forEach(each -> blocks.add(new ReportText(each + ".")));
-        if (hasFaults && repeated) {
-            blocks.add(means.table("Means").asRecords().atMost(most));
+        if (sweep.points().stream().anyMatch(SweepReport::isClose)) {
+            blocks.add(RunRows.closeNote());
         }
-        if (asked.isEmpty()) {
-            TableOf<Point> all = byPoint(sweep.points());
-            metrics.forEach(metric -> all.figure(metric, point -> cell(point, metric)));
-            blocks.add(all.table("Metrics of the whole run").only(Importance.FULL));
-        }
-        if (brief.stream().anyMatch(this::isCutShort)) {
+        if (isCutShort("rto") || brief.stream().anyMatch(this::isCutShort)) {
             blocks.add(new ReportText(
                     Tone.SOFT, "Some runs ended before the recovery, so their figures are lower bounds."));
         }
@@ -366,13 +409,90 @@ public final class SweepReport {
         return new Section("figures", "Results", blocks);
     }
 
+    /** Names the run behind a verdict, if the run with the longest outage has a better one. */
+    private static String otherRun(Point point) {
+        StudySummary all = point.summary();
+        return all.worst() == null || all.worst().effect().status() == all.status()
+                ? ""
+                : " (with --seed " + all.seed() + ")";
+    }
+
+    private TableOf<Point> verdictTable() {
+        TableOf<Point> table = byPoint(sweep.points());
+        if (sweep.points().stream().anyMatch(each -> !status(each).equals(PassStatus.NO_OBJECTIVES.text()))) {
+            table.name(
+                    "Result",
+                    SweepReport::verdict,
+                    point -> isClose(point)
+                            ? Tone.UNSURE
+                            : point.summary().badge().tone());
+            if (sweep.repeat() > 1) {
+                table.figure("Runs met", point -> point.met() + " of " + point.runs());
+            }
+        }
+        if (hasFaults) {
+            table.figure("RTO", point -> PeriodTable.text(point.summary().downtime()))
+                    .figure("Data loss", SweepReport::loss);
+        }
+        Function<Point, String> cost = point -> Figures.value(point.summary().cost(), "USD");
+        boolean priced = sweep.points().stream().anyMatch(each -> each.summary().cost() != null);
+        if (priced
+                && (rows.isEmpty()
+                        || sweep.points().stream().map(cost).distinct().count() > 1)) {
+            table.figure("Monthly cost", cost);
+        }
+        return table;
+    }
+
+    /** Each figure is the worst of all runs. */
+    private static String loss(Point point) {
+        Extent risk = point.summary().dataAtRisk();
+        if (risk == null) {
+            return Figures.NONE;
+        }
+        List<String> parts = new ArrayList<>();
+        for (String name : List.of("lost", "unavailable", "overwritten")) {
+            Scalar count = point.scalar(name);
+            if (count != null && StateReport.orZero(count.max()) > 0) {
+                parts.add(Figures.count(Math.round(count.max())) + " " + name);
+            }
+        }
+        if (risk.is(Extent.ExtentKind.UNTIL_REPAIR)) {
+            parts.add("at risk " + risk.text());
+        } else if (!risk.equals(Extent.of(0, true))) {
+            parts.add(risk.text() + (risk.seconds() > 0 ? " at risk" : ""));
+        }
+        return parts.isEmpty() ? "none" : String.join("; ", parts);
+    }
+
+    private Section metrics() {
+        List<ReportBlock> blocks = new ArrayList<>();
+        if (!brief.isEmpty()) {
+            TableOf<Point> means = byPoint(sweep.points());
+            brief.forEach(
+                    metric -> means.figure((sweep.repeat() > 1 ? "mean " : "") + metric, point -> cell(point, metric)));
+            blocks.add(means.table("Means").asRecords().atMost(rowsShown()));
+            grouped(point -> Stream.ofNullable(point.summary().worst())
+                            .filter(run -> run.workloads().stream().anyMatch(each -> each.unfinished() != null))
+                            .map(run ->
+                                    "Latencies and waits omit the requests that were unfinished when the run ended"))
+                    .forEach(each -> blocks.add(new ReportText(Tone.SOFT, each + ".")));
+        }
+        if (asked.isEmpty()) {
+            TableOf<Point> all = byPoint(sweep.points());
+            metrics.forEach(metric -> all.figure(metric, point -> cell(point, metric)));
+            blocks.add(all.table("Metrics of the whole run").only(Importance.FULL));
+        }
+        return new Section("means", "Means", blocks);
+    }
+
     private static List<Point> first(List<Point> points) {
         return points.subList(0, Math.min(points.size(), POINTS_SHOWN));
     }
 
     private Section differences() {
         List<Point> others = sweep.points().stream().skip(1).toList();
-        if (others.isEmpty() || sweep.repeat() == 1 || sweep.design() != null) {
+        if (others.isEmpty() || asked.isEmpty() || sweep.repeat() == 1 || sweep.design() != null) {
             return new Section("differences", "", List.of());
         }
         TableOf<Point> table = byPoint(others);
@@ -420,17 +540,20 @@ public final class SweepReport {
     }
 
     private static String verdict(Point point) {
-        return point.failed() > 0
-                ? "ERROR (" + point.failed() + " of " + point.runs() + ")"
-                : point.summary().verdict();
+        return point.failed() > 0 ? "ERROR (" + point.failed() + " of " + point.runs() + ")" : status(point);
     }
 
-    private Section states() {
-        Map<String, StudySummary> rows = new LinkedHashMap<>();
-        if (sweep.design() == null && (hasFaults || sweep.repeat() == 1)) {
-            first(sweep.points()).forEach(each -> rows.put(label(each), each.summary()));
-        }
-        return PeriodTable.of(sweep.vary().keySet().stream().map(this::title).collect(Collectors.joining(", ")), rows);
+    /** One run has few aborts, so files also show the rates of all runs together. A folder of an earlier release has only these. */
+    private Section pooledStates() {
+        Map<String, StudySummary> summaries = new LinkedHashMap<>();
+        first(sweep.points()).forEach(each -> summaries.put(label(each), each.summary()));
+        boolean shown = sweep.repeat() > 1 ? hasFaults : rows.isEmpty();
+        return ofGrid(PeriodTable.of(
+                titles(), shown ? summaries : Map.of(), rows.isEmpty() ? Importance.FIRST : Importance.DETAIL));
+    }
+
+    private String titles() {
+        return sweep.vary().keySet().stream().map(this::title).collect(Collectors.joining(", "));
     }
 
     /** Returns each statement of the points once, with the points that make it. Of those that differ only in figures, a few suffice. */
@@ -479,7 +602,8 @@ public final class SweepReport {
         }
         all.addAll(imprecise());
         sweep.warnings().forEach(each -> all.add(each.replaceFirst("\\.$", "")));
-        all.addAll(grouped(point -> point.summary().details().warnings().stream()));
+        all.addAll(
+                grouped(point -> point.summary().details().warnings().stream().filter(each -> !rows.assumes(each))));
         return new Section(
                 "warnings",
                 "Warnings",
@@ -489,12 +613,10 @@ public final class SweepReport {
     }
 
     private Section again() {
-        return new Section(
-                "again",
-                "Reproduce",
-                List.of(
-                        new ReportText("seed " + sweep.seed() + ", " + Story.program(sweep.version(), sweep.model())),
-                        new CommandToRepeat(sweep.reproduce())));
+        List<ReportBlock> blocks = new ArrayList<>(rows.commands());
+        blocks.add(new ReportText("seed " + sweep.seed() + ", " + Story.program(sweep.version(), sweep.model())));
+        blocks.add(new CommandToRepeat(sweep.reproduce()));
+        return new Section("again", "Reproduce", blocks);
     }
 
     // ---- CSV

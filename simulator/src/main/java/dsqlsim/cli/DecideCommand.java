@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  dsqlsim decide --regions us-east-1,us-east-2 --load 500/s --rto 60s --rpo 0s",
-            "  dsqlsim decide --load 2000/s --set compare.decision-time=15m    operators react after 15 min",
+            "  dsqlsim decide --load 2000/s --set operator.decision-time=15m   operators react after 15 min",
             "  dsqlsim decide --workload tpc-c --load 10/s --rto 60s           the transactions of a scenario",
             "  dsqlsim decide --load 500/s --share answer                      a picture and a short summary",
             "  dsqlsim decide --load 500/s --save mine.yaml                    then: dsqlsim risk mine.yaml",

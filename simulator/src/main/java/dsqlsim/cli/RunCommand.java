@@ -103,6 +103,9 @@ public final class RunCommand implements Callable<Integer> {
     @Mixin
     private EstimateOption estimate;
 
+    @Mixin
+    private ComparedOption compared;
+
     @Option(
             names = "--without",
             paramLabel = "FAULT",
@@ -182,6 +185,11 @@ public final class RunCommand implements Callable<Integer> {
         estimate.applyTo(governing);
         List<Scenario> scenarios = load();
         requireExact(scenarios);
+        // A link, a study and a control run record only the file and its overrides.
+        governing.require(
+                !compared.isGiven()
+                        || (!link && without.isEmpty() && scenarios.stream().noneMatch(this::isStudy)),
+                "--as cannot be combined with --link, --without or 'precision', nor with repetitions that are stored or distributed");
         files.require(scenarios);
         traces.require(scenarios);
         history.require(scenarios, verify);
@@ -241,7 +249,7 @@ public final class RunCommand implements Callable<Integer> {
         List<Problem> problems = new ArrayList<>();
         for (String argument : arguments) {
             try {
-                Scenario scenario = governing.load(argument);
+                Scenario scenario = compared.applyTo(governing.load(argument), governing);
                 GoverningOptions.requireFaults(scenario, without);
                 scenarios.add(scenario);
             } catch (InvalidScenario e) {
@@ -362,11 +370,13 @@ public final class RunCommand implements Callable<Integer> {
         if (result == null) {
             return 0;
         }
+        result = Reproduction.withCommand(result, result.run().reproduce() + compared.text());
         if (ranges) {
             result = RecoveryRanges.add(result, scenario, seed, threads);
             result = Reproduction.withCommand(result, result.run().reproduce() + " --ranges");
         }
         String command = Reproduction.line(Terminal.command(), scenario, seed, !noChecks)
+                + compared.text()
                 + (ranges ? " --ranges" : "")
                 + (without.isEmpty() ? "" : " --without " + String.join(",", without));
         List<Requirement> requirements = requirements(runner, result);
@@ -411,8 +421,9 @@ public final class RunCommand implements Callable<Integer> {
     private void write(
             Scenario scenario, boolean several, RunResult result, List<Requirement> requirements, Verdicts said)
             throws UnwritableOutputException {
-        String address =
-                without.isEmpty() ? LabAddress.link(scenario, result.run().seed()) : null;
+        String address = without.isEmpty() && !compared.isGiven()
+                ? LabAddress.link(scenario, result.run().seed())
+                : null;
         // The result files come last, so that a failed recording leaves a rolling baseline unchanged.
         List<Path> recordings = new ArrayList<>(traces.write());
         recordings.addAll(history.write(scenario.name()));
@@ -474,7 +485,7 @@ public final class RunCommand implements Callable<Integer> {
         Output.error(err, "  seed " + its);
         Output.error(
                 err,
-                "  again: " + Reproduction.line(Terminal.command(), scenario, its, !noChecks)
+                "  again: " + Reproduction.line(Terminal.command(), scenario, its, !noChecks) + compared.text()
                         + (its == seed ? "" : " --set repeat=1"));
         return CommandErrors.bugReport(failure, "scenario file", err);
     }

@@ -5,6 +5,7 @@ import dsqlsim.failure.internal.FailureRun;
 import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.internal.RunAccount;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.run.Repetition;
@@ -21,6 +22,7 @@ import java.util.Map;
  * @param shortened true if the run ended early, or ran at a reduced load or on a scale model
  * @param loadBeforeFault the workload fingerprint at the first fault
  * @param sample the part that a verdict over several runs counts
+ * @param account null for a passing run with spare capacity, which no report shows
  * @param failure null unless the simulation failed
  */
 record DesignRun(
@@ -31,6 +33,7 @@ record DesignRun(
         boolean shortened,
         String loadBeforeFault,
         RunSample sample,
+        RunAccount account,
         Throwable failure) {
 
     static final String AVAILABILITY_TIME = "availability-time";
@@ -57,7 +60,7 @@ record DesignRun(
         } catch (OutOfMemoryError e) {
             throw e;
         } catch (RuntimeException | Error e) {
-            return new DesignRun(task, null, null, null, false, null, null, e);
+            return new DesignRun(task, null, null, null, false, null, null, null, e);
         }
     }
 
@@ -80,6 +83,7 @@ record DesignRun(
                 run.shortened() || !request.isFullSize(),
                 run.loadBeforeFault(),
                 outcome.sample(),
+                request.hasSpareCapacity() && outcome.sample().passes() ? null : ComparedRun.account(task, outcome),
                 null);
     }
 
@@ -97,7 +101,7 @@ record DesignRun(
 
     /** Returns the run without its full result, which only the scenario's own replications need. */
     DesignRun figuresOnly() {
-        return new DesignRun(task, null, scalars, figures, shortened, loadBeforeFault, sample, failure);
+        return new DesignRun(task, null, scalars, figures, shortened, loadBeforeFault, sample, account, failure);
     }
 
     boolean failed() {

@@ -6,6 +6,8 @@ import dsqlsim.failure.internal.ArchitectureChange;
 import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A scenario as a design can run it, or the reason why it can't. Clients, arrivals, keys, places and faults stay as they are; only
@@ -41,6 +43,24 @@ public record Fit(Architecture architecture, Scenario scenario, List<String> cha
     /** The same with another value of a constant. */
     public Fit assuming(String constant, String value) {
         return new Fit(architecture, scenario.assuming(constant, value), changes, reason);
+    }
+
+    /**
+     * Returns the scenario as a comparison runs it, with the operator's steps. Its caveats name the adaptations.
+     *
+     * @param region the region to which the faults move; null to keep them as written
+     * @return empty if a comparison does not fail that region
+     */
+    public Optional<Scenario> failing(String region) {
+        return StruckScenario.of(this, region == null).stream()
+                .filter(each -> region == null || region.equals(each.region()))
+                .findFirst()
+                .map(strike -> {
+                    List<String> caveats = new ArrayList<>(scenario.caveats());
+                    Stream.concat(changes.stream(), strike.notes().stream())
+                            .forEach(each -> caveats.add(architecture.name() + " " + each + "."));
+                    return strike.scenario().toBuilder().caveats(caveats).build();
+                });
     }
 
     /** True if the design can be asked. */

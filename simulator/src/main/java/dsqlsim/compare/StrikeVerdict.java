@@ -123,19 +123,18 @@ record StrikeVerdict(Task first, ShareVerdict<DesignRun> tested, DesignRun faile
         worst = worst.toBuilder()
                 .findings(worst.findingsOrNone().withWorstState(pooledStates(shown, all)))
                 .build();
-        if (deciding == null) {
-            return worst;
-        }
+
         CaseFindings findings = worst.findingsOrNone();
         return worst.toBuilder()
-                .verdict(verdict)
+                .verdict(deciding == null ? worst.verdict() : verdict)
                 .findings(new CaseFindings(
                         findings.exposure(),
                         findings.service(),
-                        deciding.tested.share(),
+                        deciding == null ? null : deciding.tested.share(),
                         findings.downtime(),
                         findings.dataLoss(),
-                        findings.settled()))
+                        findings.settled(),
+                        ComparedRun.worst(worst, shown, runs)))
                 .build();
     }
 }

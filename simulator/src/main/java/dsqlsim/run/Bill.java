@@ -250,7 +250,8 @@ public final class Bill {
                 1 + (int) settings.number("aurora.readers"),
                 primary,
                 each,
-                ", simulated with " + settings.text("engine.capacity") + " vCPUs");
+                " as Serverless, whose scaling is simulated only with aurora.acu-range; simulated with "
+                        + settings.text("engine.capacity") + " vCPUs");
     }
 
     /** Bills some instances at one capacity and the others at a second one. Returns the total capacity. */

@@ -27,6 +27,12 @@ public final class Reproduction {
         return line(PROGRAM + "run", argument(scenario, path(scenario)), scenario, seed, checks);
     }
 
+    /** Returns the command that makes one run of a scenario, even if the scenario asks for several. */
+    public static String once(Scenario scenario, long seed) {
+        return line(scenario, seed, true)
+                + (scenario.repeat() > 1 || scenario.precision() != null ? " --repeat 1" : "");
+    }
+
     /** Returns the command that runs the scenario of an estimate exactly. */
     public static String exact(Scenario scenario, long seed, boolean checks) {
         String line = line(scenario, seed, checks).replace(" --set " + Scenario.ESTIMATE + "=on", "");
@@ -61,6 +67,7 @@ public final class Reproduction {
         String rest = text.substring(program + PROGRAM.length() - 1);
         int path = rest.indexOf(named);
         return text.substring(0, program)
+                        .replace(": " + PROGRAM + "run" + named, ": " + quoted(command) + " run" + reached)
                 + quoted(command)
                 + (path < 0 ? rest : rest.substring(0, path) + reached + rest.substring(path + named.length()));
     }

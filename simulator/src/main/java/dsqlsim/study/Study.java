@@ -2,6 +2,7 @@ package dsqlsim.study;
 
 import dsqlsim.report.StudyPlan;
 import dsqlsim.report.SweepResult.StudyDesign;
+import dsqlsim.report.internal.StudySummary;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.ModelId;
 import dsqlsim.run.Options;
@@ -289,10 +290,20 @@ public final class Study {
 
     /** One run. A mistake of the program in it is its finding, and ends no study. */
     public StudyRun run(int point, int replication) {
+        return run(point, replication, null);
+    }
+
+    /** Does the same, and offers the run of a sweep to {@code worst}, unless that is null. */
+    StudyRun run(int point, int replication, WorstOfBatch worst) {
         requireCurrent(plan);
         long seed = Experiment.seedOf(plan.seed(), replication);
         try {
-            return StudyRun.of(point, replication, trial(point, replication, options()), plan);
+            Trial trial = trial(point, replication, options());
+            StudyRun run = StudyRun.of(point, replication, trial, plan);
+            if (worst != null && !vary.isEmpty() && point < StudySummary.POINTS_SHOWN) {
+                worst.offer(point, replication, trial, Reproduction.once(scenario(point), seed));
+            }
+            return run;
         } catch (RuntimeException | AssertionError | StackOverflowError e) {
             return StudyRun.failed(point, replication, seed, e);
         }
@@ -312,10 +323,11 @@ public final class Study {
     /** All runs of a batch, as the Parquet file that a folder keeps of them. */
     public byte[] batch(int number) {
         List<StudyRun> runs = new ArrayList<>();
+        WorstOfBatch worst = new WorstOfBatch();
         for (int run = firstOf(number); run < firstOf(number + 1); run++) {
-            runs.add(run(run / plan.repeat(), run % plan.repeat()));
+            runs.add(run(run / plan.repeat(), run % plan.repeat(), worst));
         }
-        return file(runs);
+        return file(runs.stream().map(worst::addTo).toList());
     }
 
     /** The file of a batch whose runs were done one by one, in order. */

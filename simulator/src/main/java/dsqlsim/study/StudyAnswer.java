@@ -16,6 +16,7 @@ import dsqlsim.report.internal.Significance;
 import dsqlsim.report.internal.StudySummary;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Reproduction;
+import dsqlsim.run.internal.Variation;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.study.StudyRuns.VerdictColumn;
 import java.io.IOException;
@@ -89,6 +90,7 @@ public final class StudyAnswer {
     private SweepResult read() throws IOException {
         StudyPlan plan = study.plan();
         warnings.addAll(base.caveats());
+        warnings.addAll(fixedPartners());
         StudyFolder.origin(plan).warning().ifPresent(warnings::add);
         boolean all = (long) study.points() * runs.metrics(0).size() <= DISTRIBUTIONS_MAX;
         boolean any = (long) study.points() * shown.size() <= DISTRIBUTIONS_MAX;
@@ -133,6 +135,23 @@ public final class StudyAnswer {
                 points,
                 warnings,
                 reproduce());
+    }
+
+    /** Warns of each varied timer whose coupled timer stays fixed, and can therefore hide its effect. */
+    private List<String> fixedPartners() {
+        List<String> varied = study.plan().vary().keySet().stream()
+                .map(each -> each.replaceFirst("^settings[.]", ""))
+                .toList();
+        List<String> found = new ArrayList<>();
+        for (String id : varied) {
+            for (String partner : Variation.coupled(id)) {
+                if (!varied.contains(partner) && !base.settings().text(partner).equals("never")) {
+                    found.add(id + " is coupled with " + partner + ", which stays at "
+                            + base.settings().text(partner) + " and can hide its effect on the RTO. Vary both");
+                }
+            }
+        }
+        return found;
     }
 
     private SweepResult.Point point(int point, boolean all, boolean any) throws IOException {

@@ -85,8 +85,12 @@ public record StudyRun(int point, int replication, long seed, List<RunFinding> f
         if (replication < Replications.SAMPLES_MAX) {
             trial.settledStates().forEach((fault, state) -> all.add(text(SETTLED + fault, SettledText.of(state))));
         }
-        all.add(text(SUMMARY, ResultJson.line(replication == 0 ? StudySummary.of(trial.result()) : trial.summary())));
+        all.add(text(SUMMARY, ResultJson.line(summary(replication, trial))));
         return new StudyRun(point, replication, trial.seed(), all);
+    }
+
+    static StudySummary summary(int replication, Trial trial) {
+        return replication == 0 ? StudySummary.of(trial.result()) : trial.summary();
     }
 
     /** A run that ended with a mistake of the program, which costs the others nothing. */
@@ -95,7 +99,7 @@ public record StudyRun(int point, int replication, long seed, List<RunFinding> f
                 point, replication, seed, List.of(new RunFinding(VERDICT, null, FAILED, String.valueOf(mistake))));
     }
 
-    private static RunFinding text(String name, String content) {
+    static RunFinding text(String name, String content) {
         return new RunFinding(name, null, "ok", content);
     }
 

@@ -116,7 +116,7 @@ public final class StudyWork {
         return careful(() -> {
             int run = study.firstOf(batch.number) + index;
             int repeat = study.plan().repeat();
-            keep(batch, index, study.run(run / repeat, run % repeat));
+            keep(batch, index, study.run(run / repeat, run % repeat, batch.worst));
         });
     }
 
@@ -178,7 +178,9 @@ public final class StudyWork {
             done++;
         }
         if (whole) {
-            keep(batch.number, study.file(Arrays.asList(batch.runs)));
+            keep(
+                    batch.number,
+                    study.file(Arrays.stream(batch.runs).map(batch.worst::addTo).toList()));
         }
     }
 
@@ -201,6 +203,7 @@ public final class StudyWork {
     private final class OpenBatch {
         private final int number;
         private final StudyRun[] runs;
+        private final WorstOfBatch worst = new WorstOfBatch();
         private int begun;
         private int left;
 

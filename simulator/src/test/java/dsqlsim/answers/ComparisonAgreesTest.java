@@ -100,8 +100,8 @@ class ComparisonAgreesTest {
         String markdown = MarkdownReport.render(ComparisonReport.of(comparison));
         String page = ReportPage.render(ComparisonReport.of(comparison), comparison.version());
 
-        assertThat(terminal.lines()).hasSizeLessThanOrEqualTo(50).allMatch(each -> each.length() <= 100);
-        assertThat(terminal).containsOnlyOnce("  Architecture ").containsOnlyOnce("--html");
+        assertThat(terminal.lines()).allMatch(each -> each.length() <= 100 || each.contains("dsqlsim run "));
+        assertThat(terminal).containsOnlyOnce("  Result ").contains("--html");
         List<String> costs = comparison.worst().stream()
                 .map(each -> Figures.value(each.costMonth(), "USD"))
                 .toList();

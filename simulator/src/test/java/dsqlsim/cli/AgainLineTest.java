@@ -1,21 +1,17 @@
 package dsqlsim.cli;
 
+import static dsqlsim.cli.ShellCommand.run;
+import static dsqlsim.cli.ShellCommand.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.google.common.base.Splitter;
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -115,30 +111,5 @@ class AgainLineTest {
                 .substring("again: ".length());
         assertThat(again).contains(List.of(arguments).contains("--metric") ? "--metric throughput" : "--seed 1");
         assertThat(shell(again + " --json -")).isEqualTo(Files.readString(first));
-    }
-
-    /** Lets {@code sh} expand a command, then runs it in this process with the arguments and input that the shell produced. */
-    private static String shell(String command) throws IOException {
-        Process process =
-                new ProcessBuilder("sh", "-c", "dsqlsim() { printf '%s\\0' \"$@\"; cat; }; " + command).start();
-        process.getOutputStream().close();
-        List<String> words = Splitter.on('\0')
-                .splitToList(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
-        InputStream before = System.in;
-        System.setIn(new ByteArrayInputStream(words.get(words.size() - 1).getBytes(StandardCharsets.UTF_8)));
-        try {
-            return run(words.subList(0, words.size() - 1));
-        } finally {
-            System.setIn(before);
-        }
-    }
-
-    private static String run(List<String> arguments) {
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int status =
-                Main.commandLine(new PrintWriter(out), new PrintWriter(err)).execute(arguments.toArray(String[]::new));
-        assertThat(status).as("%s: %s", arguments, err).isIn(0, 1);
-        return out.toString();
     }
 }

@@ -9,7 +9,6 @@ import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Judge;
-import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.Replications.Interval;
 import dsqlsim.report.Replications.Scalar;
@@ -68,6 +67,9 @@ public record StudySummary(
     public static final String DOWNTIME = "downtime";
 
     public static final String DATA_AT_RISK = "data-at-risk";
+
+    /** A report shows at most this many points, and only these store their worst run. */
+    public static final int POINTS_SHOWN = 500;
 
     /**
      * The facts that only the first run gives. The abort rates of its states pool all runs.
@@ -197,11 +199,7 @@ public record StudySummary(
             return "no objective covers the effect of " + fault.id();
         }
         if (Judge.rtoVerdict(objective) == Verdict.MISSED) {
-            return "the downtime exceeds " + Figures.duration(objective.rto())
-                    + Outages.longest(fault)
-                            .map(OutageCause::waitOf)
-                            .map(StudySummary::cause)
-                            .orElse("");
+            return "the downtime exceeds " + Figures.duration(objective.rto());
         }
         if (Judge.rpoVerdict(objective) == Verdict.MISSED) {
             return "the data at risk exceeds " + Figures.duration(objective.rpo());
@@ -214,10 +212,6 @@ public record StudySummary(
                                         && fault.dataLoss().is(ExtentKind.MEASURED)
                                 ? "the result is too close to call"
                                 : "the run ended before the recovery; raise 'duration'");
-    }
-
-    private static String cause(DecidingWait wait) {
-        return " (" + RecoveryPhase.labelOf(wait.phase()) + (wait.setting() == null ? "" : ": " + wait.setting()) + ")";
     }
 
     private static Double limit(List<FaultResult> faults, Function<ObjectiveResult, Double> half) {

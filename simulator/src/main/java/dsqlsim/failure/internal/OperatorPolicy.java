@@ -105,6 +105,7 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
     /** Returns a scenario in which the steps that this class adds are as slow as the file's own responses. */
     static Scenario withStatedTime(Scenario scenario) {
         return statedNanos(scenario, false)
+                .filter(each -> !scenario.settings().overridden(DECISION_TIME))
                 .map(each -> scenario.assuming(DECISION_TIME, Durations.format((double) each)))
                 .orElse(scenario);
     }

@@ -144,7 +144,8 @@ class ServerlessTest {
     void theBillNamesTheSimulatedSize() {
         assertThat(instances("aurora.readers=1").quantity()).isCloseTo(2 * 48 * 720, withinPercentage(10));
         assertThat(instances("aurora.acu-range=0..32").from()).isEqualTo("2 instances at 32 ACU");
-        assertThat(instances("aurora.acu-range=none").from()).endsWith("0.5 ACU, simulated with 16 vCPUs");
+        assertThat(instances("aurora.acu-range=none").from())
+                .contains("0.5 ACU as Serverless", "aurora.acu-range", "simulated with 16 vCPUs");
         assertThat(instances("workload.app.routing={reads: reader}").from()).endsWith("the writer served all reads");
         Item rds = instances("rds.deployment=instance");
         assertThat(rds.from()).startsWith("2 provisioned instances of 16 vCPUs");

@@ -1,0 +1,51 @@
+package dsqlsim.cli;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architectures;
+import dsqlsim.compare.Fit;
+import dsqlsim.run.Reproduction;
+import dsqlsim.scenario.Scenario;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The option with which {@code run} repeats one row of a comparison. */
+final class ComparedOption {
+
+    @Option(
+            names = "--as",
+            paramLabel = "ARCH[:REGION]",
+            description =
+                    "Run the scenario as 'compare' does: on this architecture, with an operator if it needs one, and with the faults moved to this region.")
+    private String row;
+
+    boolean isGiven() {
+        return row != null;
+    }
+
+    /** Returns the option for a command line, with a leading space; empty if it is not given. */
+    String text() {
+        return row == null ? "" : " --as " + Reproduction.quoted(row);
+    }
+
+    Scenario applyTo(Scenario written, GoverningOptions options) {
+        if (row == null) {
+            return written;
+        }
+        String[] parts = row.split(":", 2);
+        Optional<Architecture> found =
+                Architectures.find(parts[0], written.topology().places().fullRegions());
+        options.require(
+                found.isPresent(),
+                "--as: unknown architecture '" + parts[0] + "' (known: " + String.join(", ", Architectures.names())
+                        + ")");
+        Fit fit = Fit.of(written, found.orElseThrow());
+        options.require(
+                fit.fits(),
+                "--as: " + fit.architecture().name() + " does not fit " + written.name() + ": " + fit.reason());
+        String region = parts.length == 1 ? null : parts[1];
+        Optional<Scenario> moved = fit.failing(region);
+        options.require(
+                moved.isPresent(), "--as: the faults of " + written.name() + " cannot move to '" + region + "'");
+        return moved.orElseThrow();
+    }
+}

@@ -1,0 +1,140 @@
+package dsqlsim.compare;
+
+import dsqlsim.compare.DesignRun.Task;
+import dsqlsim.failure.internal.FailureOutcome;
+import dsqlsim.kernel.Durations;
+import dsqlsim.kernel.internal.LoadScale;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.RunResult.ScenarioSource;
+import dsqlsim.report.WorstCase;
+import dsqlsim.report.internal.RunAccount;
+import dsqlsim.report.internal.RunAccount.WorkloadEffect;
+import dsqlsim.run.Reproduction;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.internal.ScenarioInputs;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+
+/** Makes the accounts of a comparison's runs. These runs can be shortened or scaled, which each account must state. */
+final class ComparedRun {
+
+    private ComparedRun() {}
+
+    static RunAccount account(Task task, FailureOutcome outcome) {
+        Scenario real = task.strike().scenario();
+        RunResult result = outcome.result();
+        ScenarioSource source = result.scenario();
+        RunAccount own = RunAccount.of(result.toBuilder()
+                .scenario(new ScenarioSource(
+                        source.name(),
+                        source.question(),
+                        source.sha256(),
+                        source.path(),
+                        ScenarioInputs.of(real, source.inputs().assumptions())))
+                .build());
+        LoadScale scale = task.request()
+                .model()
+                .apply(real, task.request().fidelity())
+                .settings()
+                .scale();
+        boolean reduced = Double.isFinite(outcome.last().reducedFromSeconds());
+        List<WorkloadEffect> workloads = new ArrayList<>();
+        for (WorkloadEffect each : own.workloads()) {
+            int weight = reduced ? 0 : weight(scale, workloads.size());
+            workloads.add(new WorkloadEffect(
+                    each.name(),
+                    each.downtime(),
+                    times(each.failed(), weight),
+                    times(each.late(), weight),
+                    times(each.unfinished(), weight)));
+        }
+        List<String> notes = new ArrayList<>();
+        if (workloads.stream().anyMatch(each -> each.failed() == null)) {
+            workloads.replaceAll(each -> new WorkloadEffect(each.name(), each.downtime(), null, null, null));
+            notes.add("Requests are not counted, because the run used a reduced load. The row's command counts them.");
+        } else if (!task.request().isFullSize()) {
+            notes.add(
+                    "The worst run used a scale model, so its figures are approximate. The row's command gives exact ones.");
+        }
+        long nanos = outcome.extended() ? (long) Math.ceil(outcome.seconds()) * 1_000_000_000L : real.durationNanos();
+        return new RunAccount(
+                own.seed(),
+                command(task, own.seed(), nanos),
+                own.inputs(),
+                own.assumed(),
+                own.effect(),
+                workloads,
+                own.states(),
+                notes);
+    }
+
+    /** Returns the real requests that a simulated one stands for; 0 if that differs between the types of the workload. */
+    private static int weight(LoadScale scale, int workload) {
+        int first = scale.weight(workload, 0);
+        return scale.isReal()
+                        || scale.workloads().get(workload).types().stream().allMatch(each -> each.weight() == first)
+                ? first
+                : 0;
+    }
+
+    private static Long times(Long count, int weight) {
+        return count == null || weight == 0 ? null : (Long) (count * weight);
+    }
+
+    private static String command(Task task, long seed, long nanos) {
+        Scenario fitted = task.fit().scenario();
+        String run = fitted.source().path().equals(DecisionFile.PATH)
+                ? Reproduction.piped(fitted, seed) + " --repeat 1"
+                : Reproduction.once(fitted, seed);
+        return run + (nanos == fitted.durationNanos() ? "" : " --set duration=" + Durations.format((double) nanos))
+                + " --as " + task.fit().architecture().name()
+                + (task.strike().region() == null ? "" : ":" + task.strike().region());
+    }
+
+    /** Returns the account of the run that gave an architecture's RTO. Only an exact run has exact steady periods. */
+    static RunAccount worst(WorstCase summary, List<DesignRun> shown, List<DesignRun> replications) {
+        DesignRun worst = shown.stream()
+                .filter(each -> each.account() != null)
+                .reduce((one, later) -> isWorse(later, one, summary) ? later : one)
+                .orElseThrow();
+        RunAccount own = worst.account().costing(summary.costMonth());
+        DesignRun first = replications.stream()
+                .filter(each ->
+                        each.task().strike().failsSameRegion(worst.task().strike()))
+                .findFirst()
+                .orElseThrow();
+        if (worst.task().request().isFullSize() || !first.task().request().isFullSize()) {
+            return own;
+        }
+        List<String> notes = new ArrayList<>(own.notes());
+        notes.add("The steady periods are those of run 1.");
+        return new RunAccount(
+                own.seed(),
+                own.command(),
+                own.inputs(),
+                own.assumed(),
+                own.effect(),
+                own.workloads(),
+                first.account().states(),
+                notes);
+    }
+
+    /** Of two runs that both give the summary's RTO, an exact one is preferred. */
+    private static boolean isWorse(DesignRun run, DesignRun other, WorstCase summary) {
+        int order = Comparator.comparing((DesignRun each) -> givesRto(each, summary))
+                .thenComparing(each -> Objects.equals(each.task().strike().region(), summary.struck()))
+                .thenComparing(each -> !each.sample().passes())
+                .thenComparing(each -> each.task().request().isFullSize())
+                .compare(run, other);
+        return order > 0
+                || (order == 0
+                        && run.account().rank().isWorseThan(other.account().rank()));
+    }
+
+    private static boolean givesRto(DesignRun run, WorstCase summary) {
+        WorstCase own = run.figures().headline(true);
+        return own.recovered() == summary.recovered() && Objects.equals(own.rto(), summary.rto());
+    }
+}

@@ -1,0 +1,66 @@
+package dsqlsim.study;
+
+import dsqlsim.report.ResultJson;
+import dsqlsim.report.internal.RunAccount;
+import dsqlsim.report.internal.RunRank;
+import dsqlsim.report.internal.StudySummary;
+import dsqlsim.run.Trial;
+import dsqlsim.study.StudyRun.RunFinding;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Keeps the account of each point's worst run in one batch. An account needs a whole result, so it is made only for a run that is the
+ * worst so far. The order in which the runs finish does not affect which account remains.
+ */
+final class WorstOfBatch {
+
+    private record WorstRun(int replication, RunRank rank, StudySummary summary) {}
+
+    /** By point. Looked up, never iterated. */
+    private final Map<Integer, WorstRun> worst = new HashMap<>();
+
+    void offer(int point, int replication, Trial trial, String command) {
+        long failed =
+                Objects.requireNonNullElse(trial.scalars().get("gave-up"), 0.0).longValue();
+        RunRank rank = new RunRank(trial.summary().downtime(), trial.summary().status(), failed);
+        if (isWorst(point, replication, rank)) {
+            RunAccount account = RunAccount.of(trial.result()).withCommand(command);
+            keep(
+                    point,
+                    new WorstRun(
+                            replication,
+                            rank,
+                            StudyRun.summary(replication, trial).withWorst(account)));
+        }
+    }
+
+    private synchronized boolean isWorst(int point, int replication, RunRank rank) {
+        WorstRun known = worst.get(point);
+        return known == null
+                || rank.isWorseThan(known.rank)
+                || (!known.rank.isWorseThan(rank) && replication < known.replication);
+    }
+
+    private synchronized void keep(int point, WorstRun run) {
+        if (isWorst(point, run.replication, run.rank)) {
+            worst.put(point, run);
+        }
+    }
+
+    /** Returns a run with its account, if it is the worst of its point. */
+    synchronized StudyRun addTo(StudyRun run) {
+        WorstRun known = worst.get(run.point());
+        if (known == null || known.replication != run.replication()) {
+            return run;
+        }
+        List<RunFinding> findings = new ArrayList<>(run.findings());
+        findings.replaceAll(each -> each.metric().equals(StudyRun.SUMMARY)
+                ? StudyRun.text(StudyRun.SUMMARY, ResultJson.line(known.summary))
+                : each);
+        return new StudyRun(run.point(), run.replication(), run.seed(), findings);
+    }
+}

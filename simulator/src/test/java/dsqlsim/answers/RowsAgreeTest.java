@@ -1,0 +1,200 @@
+package dsqlsim.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dsqlsim.cli.CommandAnswer;
+import dsqlsim.cli.ShellCommand;
+import dsqlsim.report.Extent;
+import dsqlsim.report.ResultJson;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.internal.Summary;
+import dsqlsim.report.internal.Summary.SummaryLine;
+import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullOnly;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each row of a sweep or a comparison says what the plain run of its command says. */
+@Tag("slow")
+class RowsAgreeTest {
+
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final Pattern SETTING = Pattern.compile("[a-z][\\w-]*([.][\\w-]+)+(?= = )");
+    private static final String FEW_RUNS = " --set measure.pass-share=75%";
+
+    private static final String REGION_LOSS = """
+            dsqlsim: 1
+            duration: 30s
+            topology: {architecture: active-active-lww, regions: [us-east-1, us-east-2]}
+            workload: [{name: app, arrivals: 5/s, timeout: 2s, transactions: {writes: 1}, routing: {failover: [us-east-2]}}]
+            settings: {operator.decision-time: 5s}
+            faults: [{at: 10s, region-outage: us-east-2}]
+            objectives: {region: {rto: 1s}}
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    @Tag("campaign")
+    void inSweeps() throws Exception {
+        AnswerProperty property = system -> {
+            String vary = system.choices.any(
+                    "workload.0.timeout=1s,4s", "network.connection-timeout=3s,20s", "faults.0.at=15s,20s");
+            JsonNode sweep = check(judged(system), "sweep FILE --repeat 2 --vary " + vary);
+            for (JsonNode point : sweep.get("points")) {
+                assertThat(point.at("/summary/worst-run/effect/rto/seconds"))
+                        .isEqualTo(point.at("/summary/downtime/seconds"));
+            }
+        };
+        property.checkAll(UserSystem.sequence(Campaign.size(1, 30, 300)));
+    }
+
+    @Test
+    @FullOnly
+    void inComparisons() throws Exception {
+        AnswerProperty property = system -> {
+            String other = system.twoRegions
+                    ? system.choices.any("aurora-global", "dsql-multi-region", "aurora-multi-az")
+                    : system.choices.any("dsql-single-region", "aurora-multi-az", "self-managed");
+            compare(
+                    judged(system),
+                    "compare FILE --architectures " + system.architecture
+                            + (other.equals(system.architecture) ? "" : "," + other) + FEW_RUNS);
+        };
+        property.checkAll(UserSystem.sequence(Campaign.size(1, 20, 200)));
+    }
+
+    @Test
+    void aCommandMovesTheFaultAndAddsTheOperator() throws Exception {
+        compare(REGION_LOSS, "compare FILE --architectures aurora-global");
+    }
+
+    @Test
+    void theCommandOfADecisionNeedsNoFile() throws Exception {
+        compare(REGION_LOSS, "decide --workload FILE --architectures active-active-lww --repeat 1");
+    }
+
+    @Test
+    void aSweepMarksAClosePassUntilItHasTwentyRuns() throws Exception {
+        String text = REGION_LOSS.replace("outage: us-east-2", "outage: us-east-1");
+        String vary = "--vary=objectives.region.rto=3500ms,60s";
+        assertThat(CommandAnswer.of(text, "sweep", vary).text())
+                .containsPattern("3500ms +PASS \\(close\\)")
+                .containsPattern("60s +PASS  ")
+                .contains("--repeat 20");
+        assertThat(CommandAnswer.of(text, "sweep", "--vary=objectives.region.rto=4s", "--repeat=20")
+                        .text())
+                .contains("20 of 20")
+                .doesNotContain("close");
+    }
+
+    @Test
+    void aSweepWarnsOfAFixedCoupledTimerAndShowsEachRequestedMetric() throws Exception {
+        String text =
+                "dsqlsim: 1\nduration: 3s\nworkload: [{arrivals: 5/s, transactions: {writes: 1}}]\nfaults: [{at: 2s, zone-outage: us-east-1c}]";
+        String vary = "--vary=membership.detect=3s";
+        assertThat(CommandAnswer.of(text, "sweep", vary).text())
+                .contains("is coupled with adjudicator.takeover-timeout")
+                .doesNotContain("availability", "latency.");
+        assertThat(CommandAnswer.of(
+                                text, "sweep", vary, "--vary=adjudicator.takeover-timeout=5s", "--metric=availability")
+                        .text())
+                .containsOnlyOnce("  availability")
+                .doesNotContain("is coupled");
+    }
+
+    private static String judged(UserSystem system) {
+        return system.withFault() + UserSystem.objectives("rto: " + system.choices.any("3s", "45s"));
+    }
+
+    private void compare(String scenario, String command) throws Exception {
+        for (JsonNode row : check(scenario, command).get("worst")) {
+            if (row.get("rto").isNumber()) {
+                assertThat(row.at("/findings/worst-run/effect/rto/seconds").asDouble())
+                        .as("the RTO of the row's run")
+                        .isCloseTo(row.get("rto").asDouble(), within(1e-6));
+            }
+        }
+    }
+
+    private JsonNode check(String scenario, String command) throws Exception {
+        Path file = Files.writeString(folder.resolve("system.yaml"), scenario);
+        Path json = folder.resolve("many.json");
+        Path markdown = folder.resolve("many.md");
+        String terminal = ShellCommand.shell("dsqlsim " + command.replace("FILE", file.toString())
+                + " --threads 1 --json " + json + " --markdown " + markdown);
+        JsonNode report = JSON.readTree(json.toFile());
+        List<JsonNode> rows = report.findValues("worst-run");
+        assertThat(rows)
+                .hasSize(report.path("points").size() + report.path("worst").size());
+        List<String> waits = new ArrayList<>();
+        for (JsonNode row : rows) {
+            String line = row.get("command").asText().replace(" system.yaml ", " " + file + " ");
+            RunResult run = ResultJson.read(ShellCommand.shell(line + " --json -"));
+            checkFigures(row, run, line);
+            waits.add(row.at("/effect/waited-for").asText());
+            for (String document : List.of(terminal, Files.readString(markdown).replace("\\", ""))) {
+                checkLines(document, Summary.of(run), isExact(row));
+            }
+        }
+        Pattern.compile("(?m)^\\[\\d+] .*")
+                .matcher(terminal)
+                .results()
+                .forEach(each -> assertThat(waits).containsAll(settings(each.group())));
+        assertThat(terminal).doesNotContainPattern("decides? the verdict");
+        return report;
+    }
+
+    private static boolean isExact(JsonNode row) {
+        return row.get("notes").isEmpty();
+    }
+
+    private static void checkFigures(JsonNode row, RunResult run, String command) throws Exception {
+        JsonNode rto = row.at("/effect/rto");
+        Extent plain = Summary.of(run).downtime();
+        if (rto.path("kind").asText().equals("measured")) {
+            double seconds = rto.get("seconds").asDouble();
+            assertThat(plain.seconds())
+                    .as("RTO of %s", command)
+                    .isCloseTo(seconds, within(isExact(row) ? 1e-6 : 0.05 * seconds));
+        } else if (!rto.isMissingNode()) {
+            assertThat(plain.kind()).as("RTO of %s", command).isNotEqualTo(Extent.ExtentKind.MEASURED);
+        }
+        if (row.at("/effect/waited-for").isTextual()) {
+            assertThat(JSON.readTree(ResultJson.line(run.faults())).findValues("waited-for"))
+                    .as("timer of %s", command)
+                    .extracting(each -> each.path("setting").asText())
+                    .contains(row.at("/effect/waited-for").asText());
+        }
+    }
+
+    /** The price is the highest of a row's runs. */
+    private static void checkLines(String document, Summary summary, boolean exact) {
+        for (SummaryLine each : summary.inputs()) {
+            assertThat(document)
+                    .containsIgnoringWhitespaces(Stream.of(each.text().split("about \\S+ a month|; RTO .*", -1))
+                            .toArray(String[]::new));
+        }
+        summary.assumed()
+                .forEach(line -> settings(line)
+                        .forEach(each -> assertThat(document)
+                                .as("assumed, exact: %s", exact)
+                                .contains(each)));
+    }
+
+    private static List<String> settings(String text) {
+        return SETTING.matcher(text).results().map(MatchResult::group).toList();
+    }
+}
