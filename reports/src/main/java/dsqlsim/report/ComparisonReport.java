@@ -195,6 +195,11 @@ public final class ComparisonReport {
         TableOf<WorstCase> table =
                 new TableOf<>(ranked()).drawn("Architecture", WorstCase::architecture, this::described);
         for (ComparisonColumns.SummaryColumn column : columns.main()) {
+            if (!rows.isEmpty()
+                    && (column.title().startsWith("Failed")
+                            || (columns.hasFaults() && column.title().startsWith("Availability")))) {
+                continue; // The row has the failed and late requests of its own run.
+            }
             if (column.title().equals("Result")) {
                 table.name(column.title(), column::text, column::tone);
             } else {
@@ -204,7 +209,7 @@ public final class ComparisonReport {
                 table.only(DETAIL); // The terminal has the causes and the steady periods.
             }
         }
-        if (!comparison.failedRegions().isEmpty()) {
+        if (rows.isEmpty() && !comparison.failedRegions().isEmpty()) {
             table.figure("Failed region", each -> each.struck() == null ? Figures.NONE : each.struck())
                     .only(DETAIL);
         }
@@ -325,7 +330,7 @@ public final class ComparisonReport {
 
     private Section figures() {
         Map<String, List<ComparisonRow>> byBasis = new LinkedHashMap<>();
-        for (ComparisonRow row : comparison.table()) {
+        for (ComparisonRow row : metrics(false)) {
             String basis = row.basis() == null
                     ? "From the runs of the summary"
                             + (comparison.failedRegions().size() > 1
@@ -335,9 +340,17 @@ public final class ComparisonReport {
             byBasis.computeIfAbsent(basis, absent -> new ArrayList<>()).add(row);
         }
         List<ReportBlock> blocks = new ArrayList<>();
-        byBasis.forEach((basis, rows) -> blocks.addAll(List.of(new ReportText(basis + ":"), figures(basis, rows))));
+        byBasis.forEach((basis, some) -> blocks.addAll(List.of(new ReportText(basis + ":"), figures(basis, some))));
+        blocks.add(figures("Latency and availability of whole runs, which depend on their length", metrics(true))
+                .only(FULL));
         blocks.add(new ReportText(Tone.SOFT, "The best value of each row is marked."));
         return new Section("figures", "All metrics", "", blocks);
+    }
+
+    private List<ComparisonRow> metrics(boolean dependOnLength) {
+        return comparison.table().stream()
+                .filter(each -> dependOnLength == (columns.hasFaults() && RunRows.dependsOnLength(each.name())))
+                .toList();
     }
 
     private ReportTable figures(String title, List<ComparisonRow> rows) {
@@ -433,8 +446,7 @@ public final class ComparisonReport {
 
     private Section reasons() {
         Map<String, String> titles = new LinkedHashMap<>();
-        comparison
-                .table()
+        metrics(false)
                 .forEach(row -> titles.merge(
                         row.why() + (row.basis() == null ? "" : first()), row.title(), (a, b) -> a + ", " + b));
         List<ReportText> reasons = new ArrayList<>();
@@ -444,7 +456,7 @@ public final class ComparisonReport {
 
     private Section differences() {
         Map<String, String> titles =
-                comparison.table().stream().collect(Collectors.toMap(ComparisonRow::name, ComparisonRow::title));
+                metrics(false).stream().collect(Collectors.toMap(ComparisonRow::name, ComparisonRow::title));
         List<MetricDifference> real =
                 comparison.differences().stream().filter(MetricDifference::real).toList();
         List<ReportBlock> blocks = new ArrayList<>();

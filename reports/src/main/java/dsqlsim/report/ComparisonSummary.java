@@ -1,10 +1,10 @@
 package dsqlsim.report;
 
-import dsqlsim.report.internal.RunAccount.RunEffect;
-import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Replications.Scalar;
+import dsqlsim.report.internal.RunAccount;
+import dsqlsim.report.internal.RunAccount.RunEffect;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -225,10 +225,31 @@ public final class ComparisonSummary {
                 .max(Comparator.comparingDouble(columns::abortRate))
                 .ifPresent(each ->
                         sentences.add("Highest abort rate: " + name(each) + " (" + columns.abortRates(each) + ")."));
-        fastest()
-                .ifPresent(each ->
-                        sentences.add("Lowest commit p50: " + name(each) + " (" + columns.latency(each) + ")."));
+        List<String> latencies = worst.stream()
+                .filter(each -> writeP99(each) > 0)
+                .sorted(Comparator.comparingDouble(ComparisonSummary::writeP99))
+                .map(each -> Figures.duration(writeP99(each)) + " on " + name(each))
+                .toList();
+        if (latencies.size() > 1) {
+            sentences.add("The p99 of a write transaction goes from " + latencies.get(0) + " to "
+                    + latencies.get(latencies.size() - 1) + ".");
+        } else {
+            fastest()
+                    .ifPresent(each ->
+                            sentences.add("Lowest commit p50: " + name(each) + " (" + columns.latency(each) + ")."));
+        }
         return String.join(" ", sentences);
+    }
+
+    /** Returns the highest value of the steady periods; 0 without one. */
+    private static double writeP99(WorstCase design) {
+        RunAccount run = design.findingsOrNone().run();
+        return run == null
+                ? 0
+                : run.states().stream()
+                        .mapToDouble(each -> StateReport.orZero(each.writeP99()))
+                        .max()
+                        .orElse(0);
     }
 
     private Optional<WorstCase> fastest() {
@@ -251,13 +272,16 @@ public final class ComparisonSummary {
     // ---- uncertainty
 
     /** Returns a sentence if the worst run of the recommended architecture, or else of the first one, waited for an assumed timer. */
-Optional<String> assumption() {
-WorstCase design = comparison.passing().stream().findFirst().orElse(worst.get(0));
-return Optional.ofNullable(design.findingsOrNone().run()).map(RunAccount::effect).filter(RunEffect::assumed)
- .map(each -> name(design) + " waited for " + each.setting() + " = " + each.value() + ", which is assumed, not published.");
-}
+    Optional<String> assumption() {
+        WorstCase design = comparison.passing().stream().findFirst().orElse(worst.get(0));
+        return Optional.ofNullable(design.findingsOrNone().run())
+                .map(RunAccount::effect)
+                .filter(RunEffect::assumed)
+                .map(each -> name(design) + " waited for " + each.setting() + " = " + each.value()
+                        + ", which is assumed, not published.");
+    }
 
-private static boolean hasOutage(WorstCase design) {
+    private static boolean hasOutage(WorstCase design) {
         return design.ran() && design.recovered() && design.rto() != null && design.rto() > 0;
     }
 

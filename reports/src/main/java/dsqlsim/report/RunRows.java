@@ -48,6 +48,11 @@ final class RunRows {
         rows.values().removeIf(Objects::isNull);
     }
 
+    /** Returns true for a latency or an availability of the whole run. With a fault, its value depends on the length of the run. */
+    static boolean dependsOnLength(String metric) {
+        return metric.matches("(latency|availability).*") && !metric.matches(".* during (?!whole$).*");
+    }
+
     boolean isEmpty() {
         return rows.isEmpty();
     }

@@ -145,9 +145,8 @@ public final class SweepReport {
                 .toList();
     }
 
-    /** Returns true for a latency or an availability of the whole run, if there is a fault. Its value then depends on the run's length. */
     private boolean mixesPeriods(String metric) {
-        return hasFaults && metric.matches("(latency|availability).*") && !metric.matches(".* during (?!whole$).*");
+        return hasFaults && RunRows.dependsOnLength(metric);
     }
 
     private static RunAccount account(Point point) {

@@ -93,24 +93,20 @@ class ChoiceScreenTest {
     }
 
     @Test
-    void theAnswerNamesAnAssumptionThatDecidesIt() {
+    void aRangeAroundTheObjectiveNamesNoDecidingParameter() {
         WorstCase sure = design("sure", 2, 0, 500);
         List<String> timer = List.of("rds.promotion-time");
         RecoveryRange wide = new RecoveryRange(10.0, 160.0, timer, timer, 6);
-        for (WorstCase open : List.of(design("open", 80, 0, 100), design("open", 40, 0, 100))) {
-            assertThat(answer(sure, open.ranging(wide)))
-                    .contains("The assumed rds.promotion-time decides the verdict on open.", "dsqlsim drill");
-            assertThat(screen(ComparisonReport.certainty(comparison(sure, open.ranging(wide)))))
-                    .contains("decides the verdict on open.");
-        }
-        for (WorstCase settled : List.of(
-                design("lossy", 80, 5, 100).ranging(wide),
-                design("costly", 80, 0, 900).ranging(wide),
-                design("slow", 80, 0, 100).ranging(new RecoveryRange(70.0, 160.0, timer, timer, 6)),
-                design("fast", 40, 0, 100).ranging(new RecoveryRange(10.0, 50.0, timer, timer, 6)),
-                design("measured", 80, 0, 100).ranging(new RecoveryRange(50.0, 90.0, List.of(), timer, 6)))) {
-            assertThat(answer(sure, settled)).doesNotContain("assumed");
-        }
+        WorstCase failing = design("open", 80, 0, 100);
+        assertThat(screen(ComparisonReport.brief(comparison(sure, failing.ranging(wide)))))
+                .containsIgnoringWhitespaces("includes the objective")
+                .doesNotContain("decides");
+        assertThat(screen(ComparisonReport.certainty(
+                        comparison(sure, design("open", 40, 0, 100).ranging(wide)))))
+                .containsIgnoringWhitespaces("the upper end misses the objective");
+        assertThat(screen(ComparisonReport.brief(
+                        comparison(sure, failing.ranging(new RecoveryRange(70.0, 160.0, timer, timer, 6))))))
+                .doesNotContain("includes");
     }
 
     @Test

@@ -53,7 +53,8 @@ final class ComparedRun {
         List<String> notes = new ArrayList<>();
         if (workloads.stream().anyMatch(each -> each.failed() == null)) {
             workloads.replaceAll(each -> new WorkloadEffect(each.name(), each.downtime(), null, null, null));
-            notes.add("Requests are not counted, because the run used a reduced load. The row's command counts them.");
+            notes.add(
+                    "The worst run used a reduced load, so its row has no counts of requests. The row's command gives them.");
         } else if (!task.request().isFullSize()) {
             notes.add(
                     "The worst run used a scale model, so its figures are approximate. The row's command gives exact ones.");

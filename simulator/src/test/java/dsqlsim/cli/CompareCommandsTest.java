@@ -225,7 +225,7 @@ class CompareCommandsTest {
         JsonNode written = valid("sweep");
         assertThat(written.path("points").size()).isEqualTo(4);
         assertThat(written.at("/points/0/scalars/0/count").asInt()).isBetween(0, 2);
-        assertThat(out.toString()).contains("4 points, 2 replications each", "60/s");
+        assertThat(out.toString()).contains("4 points, 2 runs each", "60/s");
         assertThat(Files.readString(csv)).contains("latency.commit.p99");
     }
 

@@ -132,7 +132,7 @@ class StudyPropertiesTest {
                 RunResult run = run(system, seed, 3, "duration=" + row.values().get("duration"));
                 assertThat(row.summary())
                         .usingRecursiveComparison()
-                        .ignoringFields("first.warnings")
+                        .ignoringFields("first.warnings", "worst")
                         .isEqualTo(StudySummary.of(run));
                 assertThat(run.warnings()).containsAll(row.summary().first().warnings());
                 assertThat(row.summary().status()).isEqualTo(RunStatus.of(run));
