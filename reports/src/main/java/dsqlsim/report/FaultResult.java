@@ -617,8 +617,10 @@ public record FaultResult(
      * @param varied the ids of all parameters that were varied; empty if the range covers only the seeds, and null in older files
      * @param seeds the number of seeds that the range covers; null in older files
      * @param margin the limit of the main assumed wait; only on the longest outage of a fault that meets its RTO objective
+     * @param orLess true if {@code low} is the latency margin, and stands for any shorter stall; left out if false
+     * @param slowEnd the parameter values whose run gave {@code high}; left out if none did, and up to 0.9.0
      */
-    @JsonPropertyOrder({"low", "high", "rests-on", "varied", "seeds", "margin"})
+    @JsonPropertyOrder({"low", "or-less", "high", "slow-end", "rests-on", "varied", "seeds", "margin"})
     public record RecoveryRange(
             @JsonProperty(required = true) Double low,
             @JsonProperty(required = true) Double high,
@@ -628,11 +630,19 @@ public record FaultResult(
 
             @JsonInclude(JsonInclude.Include.NON_NULL) List<String> varied,
             @JsonInclude(JsonInclude.Include.NON_NULL) Integer seeds,
-            @JsonInclude(JsonInclude.Include.NON_NULL) WaitMargin margin) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) WaitMargin margin,
+            @JsonProperty("or-less") @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean orLess,
+            @JsonProperty("slow-end") @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> slowEnd) {
 
         public RecoveryRange {
+            slowEnd = Frozen.map(slowEnd);
             restsOn = Frozen.list(restsOn);
             varied = varied == null ? null : Frozen.list(varied);
+        }
+
+        /** Creates a range that does not explain its ends. */
+        public RecoveryRange(Double low, Double high, List<String> restsOn, List<String> varied, Integer seeds, WaitMargin margin) {
+            this(low, high, restsOn, varied, seeds, margin, false, Map.of());
         }
 
         /** A range without a margin. */
@@ -645,15 +655,27 @@ public record FaultResult(
             this(low, high, restsOn, null, null);
         }
 
-        /** {@code 0 s to 5.3 s}. */
+        /** Returns both ends: {@code 1 s or less to 5.3 s}. */
         public String text() {
-            return Figures.duration(low) + " to " + (high == null ? "no recovery" : Figures.duration(high));
+            return Figures.duration(low) + (orLess ? " or less to " : " to ") + (high == null ? "no recovery" : Figures.duration(high));
+        }
+
+        /** Returns both ends with the parameters of the slow one, and says if they include an objective. The objective may be null. */
+        String describe(Double objectiveSeconds) {
+            List<String> values = slowEnd.entrySet().stream().map(each -> each.getKey() + " = " + each.getValue()).toList();
+            return text() + (values.isEmpty() ? "" : " (slow end: " + Story.listed(values) + ")") + against(objectiveSeconds);
+        }
+
+        /** Returns a clause if the fast end meets an objective and the slow end misses it. The objective may be null. */
+        String against(Double objectiveSeconds) {
+            boolean includes = objectiveSeconds != null && low <= objectiveSeconds && (high == null || high > objectiveSeconds);
+            return includes ? ", which includes the objective" : "";
         }
 
         /** Returns the range with what it covers, as the end of a sentence: {@code 2 s to 61 s over 3 seeds and plausible values}. */
         public String coverage() {
             String over =
-                    text() + " over " + (seeds == null ? "" : seeds + " seeds" + (restsOn.isEmpty() ? "" : " and "));
+                    describe(null) + " over " + (seeds == null ? "" : seeds + " seeds" + (restsOn.isEmpty() ? "" : " and "));
             if (seeds == null || !restsOn.isEmpty()) {
                 return over + "plausible parameter values";
             }

@@ -365,11 +365,12 @@ public final class Story {
     static Optional<String> range(RunResult result, FaultResult fault) {
         List<RecoveryTime> ranging =
                 fault.rto().stream().filter(time -> time.range() != null).toList();
+        Double objective = fault.objective() == null ? null : fault.objective().rto();
         return ranging.stream()
                 .max(Comparator.comparingDouble(RecoveryTime::seconds).thenComparingDouble(Story::most))
                 .map(longest -> widest(longest, ranging))
                 .map(time -> ("The " + outage(time) + " ranges from "
-                                + time.range().coverage() + further(time, ranging) + ". "
+                                + time.range().coverage() + further(time, ranging) + time.range().against(objective) + ". "
                                 + assumed(result, time.range().restsOn()))
                         .strip());
     }

@@ -3,7 +3,6 @@ package dsqlsim.report;
 import dsqlsim.report.internal.AssumedWaits;
 import dsqlsim.report.internal.Outages;
 import java.util.List;
-import java.util.Objects;
 
 /** Says whether another seed, or another value of an assumed parameter, can change the verdict on an RTO. */
 final class VerdictDoubt {
@@ -71,34 +70,16 @@ final class VerdictDoubt {
         return exceeded ? RUNS - 1 - above : above;
     }
 
-    /** Returns a sentence if the range of an RTO lies on both sides of its objective, and an assumed parameter moves it. */
+    /** Returns a sentence if an RTO without a range misses its objective by less than its assumed waits. */
     private static String assumed(RunResult result) {
         for (FaultResult fault : result.faults()) {
             Double limit = fault.objective() == null ? null : fault.objective().rto();
-            List<FaultResult.RecoveryRange> ranges = fault.rto().stream()
-                    .map(FaultResult.RecoveryTime::range)
-                    .filter(Objects::nonNull)
-                    .toList();
-            if (limit != null && ranges.isEmpty() && missesOnlyByAssumedPhases(result, fault, limit)) {
+            boolean ranged = fault.rto().stream().anyMatch(each -> each.range() != null);
+            if (limit != null && limit > 0 && !ranged && missesOnlyByAssumedPhases(result, fault, limit)) {
                 // Users cannot make a part of DSQL fail.
                 boolean drillable = !result.run().architecture().startsWith("dsql");
-                return " An assumed parameter may decide the verdict on the RTO: check it with --ranges"
+                return " The RTO misses by less than its assumed waits: vary them with --ranges"
                         + (drillable ? ", or measure '" + fault.id() + "' with 'dsqlsim drill'." : ".");
-            }
-            if (limit == null
-                    || fault.objective().rpoVerdict() == Verdict.MISSED
-                    || ranges.size() < fault.rto().size()
-                    || ranges.stream().anyMatch(each -> each.low() > limit)) {
-                continue;
-            }
-            for (FaultResult.RecoveryRange range : ranges) {
-                if (!range.restsOn().isEmpty() && (range.high() == null || range.high() > limit)) {
-                    return " The assumed " + range.restsOn().get(0) + " decides the verdict on the RTO. "
-                            + AssumedParameters.ifMeasurable(
-                                    range.restsOn().get(0),
-                                    "To settle it, cause '" + fault.id()
-                                            + "' on the real system while 'dsqlsim drill' measures.");
-                }
             }
         }
         return "";

@@ -174,7 +174,7 @@ final class RecordedFacts {
                         .isPresent()) {
             count("open");
             assertThat(lines()).anyMatch(each -> each.matches(".* (is still d|has no confirmed recovery).*"));
-            assertThat(summary.headline()).doesNotContain("may decide the verdict");
+            assertThat(summary.headline()).doesNotContain("its assumed waits");
             assertThat(summary.explanation())
                     .allMatch(each -> !each.text().contains("Longest phase")
                             || each.text().contains(" so far"));

@@ -138,13 +138,69 @@ public final class RangeStudy {
         if (noOutage || backlog || (seedsDiffer() && bySeeds)) {
             addSeeds(2 * BRIEF_SEEDS);
         }
-        coverSeeds();
+        double stated = statedSeconds();
+        double byParameters = high;
+        coverSeeds(stated);
+        low = Math.max(low, stated);
+        double margin = marginSeconds();
+        boolean orLess = low < margin && margin < high && Collections.min(seeds) > 0;
         return new RecoveryRange(
-                low,
+                orLess ? margin : low,
                 Double.isFinite(high) ? (Double) high : null,
                 List.copyOf(named),
                 List.copyOf(varied),
-                seeds.size());
+                seeds.size(),
+                null,
+                orLess,
+                differ(byParameters, high) ? Map.of() : slowEnd(stated));
+    }
+
+    /** Returns the time of the stated waits that every run of this study had. */
+    private double statedSeconds() {
+        List<MeasuredOutage> ended = new ArrayList<>(runs.values());
+        ended.removeIf(each -> Double.isInfinite(each.seconds()));
+        ended.add(typical);
+        return new StatedWaits(scenario, ended)
+                .seconds(ended.stream().map(MeasuredOutage::seconds).reduce(Collections.min(seeds), Math::min));
+    }
+
+    /** Returns the latency margin. A run with a shorter stall reports no outage, although service did stop. */
+    private double marginSeconds() {
+        return scenario.faults().stream()
+                        .flatMap(each -> scenario.objectiveOf(each).stream())
+                        .mapToLong(each -> LatencyMargin.nanos(each, scenario.settings()))
+                        .min()
+                        .orElse(LatencyMargin.strictestNanos(scenario))
+                / 1e9;
+    }
+
+    /** Returns the values of the run that reached the slow end with the fewest changes; empty if a seed alone came as far. */
+    private Map<String, String> slowEnd(double stated) {
+        double slowest = runs.values().stream()
+                .map(MeasuredOutage::seconds)
+                .filter(each -> each <= high)
+                .reduce(0.0, Math::max);
+        double bySeeds = Math.max(typical.seconds(), Collections.max(seeds));
+        return runs.entrySet().stream()
+                .filter(each -> each.getValue().seconds() > bySeeds + LEAST_ALLOWANCE * (bySeeds - stated)
+                        && !differ(each.getValue().seconds() - stated, slowest - stated))
+                .min(Comparator.comparingInt((Map.Entry<RangeRun, MeasuredOutage> each) ->
+                                each.getKey().variation.values().size())
+                        .thenComparingDouble(each -> -each.getValue().seconds()))
+                .map(each -> effectiveValues(each.getKey().variation, each.getValue()))
+                .orElse(Map.of());
+    }
+
+    /** Returns the values that a run changed. Of several independent parameters, it keeps those whose phases moved much. */
+    private Map<String, String> effectiveValues(Variation variation, MeasuredOutage outage) {
+        Map<String, String> values = new LinkedHashMap<>(variation.values());
+        values.entrySet().removeIf(each -> each.getValue().equals(scenario.settings().text(each.getKey())));
+        if (values.keySet().stream().map(Variation::coupled).distinct().count() > 1) {
+            double most = values.keySet().stream().map(id -> weight(id, outage)).reduce(0.0, Math::max);
+            values.keySet().removeIf(id -> Double.isInfinite(outage.seconds())
+                    || Variation.coupled(id).stream().allMatch(each -> weight(each, outage) <= MINOR_SHARE * most));
+        }
+        return values;
     }
 
     private void addSeeds(int count) {
@@ -158,13 +214,13 @@ public final class RangeStudy {
         high = Math.max(high, seconds);
     }
 
-    /** Covers the seeds that were not run too. The low end is widened by a factor, so that a long tail does not push it to zero. */
-    private void coverSeeds() {
+    /** Covers the seeds that were not run too. The low end is widened by a factor, so that it stays above the stated waits. */
+    private void coverSeeds(double stated) {
         seeds.forEach(this::cover);
         double least = Math.min(typical.seconds(), Collections.min(seeds));
         double most = seeds.stream().filter(Double::isFinite).reduce(typical.seconds(), Math::max);
         double widening = SEED_GAPS / seeds.size();
-        double rest = variable(least);
+        double rest = Math.min(variable(least), least - stated);
         cover(
                 rest == 0
                         ? least
