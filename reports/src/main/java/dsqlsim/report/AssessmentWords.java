@@ -307,7 +307,7 @@ final class AssessmentWords {
         RecoveryRange range = cell.range();
         String spread = range == null || range.high() != null && range.high() == 0
                 ? ""
-                : "RTO range " + units(range.text())
+                : "RTO range " + units(range.describe(null))
                         + (range.varied() != null && range.varied().isEmpty() ? ", with no parameter varied" : "");
         return Stream.of(
                         withTarget ? cell.target() : "",

@@ -129,8 +129,8 @@ class AssumedValuesTest {
 
     @Test
     void aRunWithoutRangesSaysThatAnAssumptionMayDecideItsMiss() {
-        assertThat(headlineOfCrash("seed=1")).contains("An assumed parameter may decide", "dsqlsim drill");
-        assertThat(headlineOfCrash("rds.promotion-time=80s")).doesNotContain("assumed parameter");
+        assertThat(headlineOfCrash("seed=1")).contains("misses by less than its assumed waits", "dsqlsim drill");
+        assertThat(headlineOfCrash("rds.promotion-time=80s")).doesNotContain("assumed waits");
     }
 
     private static String headlineOfCrash(String override) {
