@@ -48,6 +48,7 @@ public final class RunReport {
     private static final int EXPECTATIONS_SHOWN = 12;
     private static final int REPLICATED_SHOWN = 8;
     private static final int EVENTS_MAX = 300;
+    private static final String BY_TIME = "availability-time";
 
     private final RunResult result;
     private final Summary summary;
@@ -348,7 +349,12 @@ public final class RunReport {
         SampledRuns runs = new SampledRuns(all.scalars(), all.summary());
         List<Scalar> rows = new ArrayList<>(all.varied());
         rows.removeIf(each -> each.name().equals(StudySummary.DOWNTIME));
-        List<String> lastFirst = List.of("availability", "abort-rate", "rpo", StudySummary.DATA_AT_RISK, "rto");
+        if (!result.faults().isEmpty() && runs.scalar(BY_TIME) != null) {
+            // A request that succeeds late counts as available, so only the share of time shows an outage.
+            rows.removeIf(each -> each.name().equals(BY_TIME) || (each.name().equals("availability") && !isAsked(each)));
+            rows.add(runs.scalar(BY_TIME));
+        }
+        List<String> lastFirst = List.of("availability", BY_TIME, "abort-rate", "rpo", StudySummary.DATA_AT_RISK, "rto");
         rows.sort(Comparator.comparing(each -> -lastFirst.indexOf(each.name())));
         ReportTable table = new TableOf<>(rows.stream().map(Scalar::name).toList())
                 .name(all.count() + " replications", each -> each)
@@ -374,9 +380,13 @@ public final class RunReport {
                 .atMost(REPLICATED_SHOWN);
         String hint = "The summary shows the worst value of each figure. Charts, workload tables and traces show run 1."
                 + " In the distributions, a dot is one run, the line is the mean and the bar is its 95 % confidence interval. "
-                + (all.scalars().size() - all.varied().size())
-                + " other metrics are identical in all runs or have no samples; see the result file.";
+                + (all.scalars().size() - rows.size())
+                + " other metrics, most of them identical in all runs, are in the result file.";
         return new Section("replications", "Replications", List.of(new ReportText(Tone.SOFT, hint).only(FULL), table));
+    }
+
+    private boolean isAsked(Scalar metric) {
+        return result.expectations().stream().anyMatch(each -> each.text().startsWith(metric.name() + " "));
     }
 
     private Section assumptions() {
