@@ -96,13 +96,13 @@ public record Diff(
 
     /**
      * The same transactions in two runs, matched one by one. A transaction counts once, under the first that fits of: gave up, aborted,
-     * failed, delayed, hastened, same.
+     * failed, delayed, hastened, same. One that is open counts as a success at the end of its run or later.
      *
      * @param matched how many both runs offered
      * @param onlyA offered in the first run alone
      * @param onlyB offered in the second run alone
-     * @param gaveUp succeeded in the second run and not in the first
-     * @param rescued succeeded in the first run and not in the second
+     * @param gaveUp given up only in the first run
+     * @param rescued given up only in the second run
      * @param aborted succeeded in both, with more aborted attempts in the first
      * @param failed succeeded in both, with more attempts in the first that failed or ended unknown
      * @param delayed succeeded in both alike, over a millisecond later in the first

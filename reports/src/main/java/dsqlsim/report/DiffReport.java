@@ -230,8 +230,8 @@ public final class DiffReport {
         add(parts, changes.rescued(), "failed only in b");
         add(parts, changes.aborted(), "had more aborts in a");
         add(parts, changes.failed(), "had more failed attempts in a");
-        add(parts, changes.delayed(), "finished later in a");
-        add(parts, changes.hastened(), "finished earlier in a");
+        add(parts, changes.delayed(), "took longer in a");
+        add(parts, changes.hastened(), "took longer in b");
         add(parts, changes.same(), "were unaffected");
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(new ReportText("Of " + Figures.count(changes.matched()) + " transactions offered in both runs, "

@@ -201,7 +201,7 @@ public final class RunDiff {
     private static TransactionChanges transactions(ComparedSide a, ComparedSide b) {
         boolean asked =
                 a.fates() != null && b.fates() != null && names(a.result()).equals(names(b.result()));
-        return asked ? Matching.of(a.fates(), b.fates(), names(a.result())) : null;
+        return asked ? Matching.of(a, b) : null;
     }
 
     static List<String> names(RunResult result) {
@@ -255,6 +255,8 @@ public final class RunDiff {
         private static final String GAVE_UP = "gave-up";
 
         private final List<String> workloads;
+        private final long endOfANanos;
+        private final long endOfBNanos;
         private final List<ChangedTransaction> worse = new ArrayList<>();
         private long matched;
         private long onlyA;
@@ -271,13 +273,17 @@ public final class RunDiff {
         private record ChangedTransaction(
                 long id, String change, long delay, TransactionOutcome a, TransactionOutcome b) {}
 
-        private Matching(List<String> workloads) {
-            this.workloads = workloads;
+        private Matching(RunResult a, RunResult b) {
+            workloads = names(a);
+            endOfANanos = Math.round(a.run().simulated() * 1e9);
+            endOfBNanos = Math.round(b.run().simulated() * 1e9);
         }
 
-        /** {@code workloads} by their index. */
-        static TransactionChanges of(TransactionOutcomes first, TransactionOutcomes second, List<String> workloads) {
-            Matching matching = new Matching(workloads);
+        /** Both sides must have the outcomes of the same workloads. */
+        static TransactionChanges of(ComparedSide a, ComparedSide b) {
+            TransactionOutcomes first = a.fates();
+            TransactionOutcomes second = b.fates();
+            Matching matching = new Matching(a.result(), b.result());
             for (Map.Entry<Long, TransactionOutcome> each : first.all().entrySet()) {
                 TransactionOutcome other = second.all().get(each.getKey());
                 if (other == null) {
@@ -294,10 +300,16 @@ public final class RunDiff {
             matched++;
             long delay = a.succeeded && b.succeeded ? a.nanos() - b.nanos() : 0;
             delayNanos += delay;
-            if (!a.succeeded && b.succeeded) {
+            // A transaction that is open has not failed. It takes at least until the end of its run.
+            if (a.isOpen() && b.succeeded) {
+                delay = Math.max(0, endOfANanos - a.offeredAt - b.nanos());
+            } else if (b.isOpen() && a.succeeded) {
+                delay = -Math.max(0, endOfBNanos - b.offeredAt - a.nanos());
+            }
+            if (a.gaveUp() && !b.gaveUp()) {
                 gaveUp++;
                 worse.add(new ChangedTransaction(id, GAVE_UP, Long.MAX_VALUE, a, b));
-            } else if (a.succeeded && !b.succeeded) {
+            } else if (b.gaveUp() && !a.gaveUp()) {
                 rescued++;
             } else if (a.aborted > b.aborted) {
                 aborted++;

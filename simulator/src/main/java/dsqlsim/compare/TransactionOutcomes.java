@@ -38,6 +38,14 @@ final class TransactionOutcomes implements Observer {
             this.offeredAt = offeredAt;
         }
 
+        boolean isOpen() {
+            return endedAt < 0;
+        }
+
+        boolean gaveUp() {
+            return !isOpen() && !succeeded;
+        }
+
         long nanos() {
             return endedAt - offeredAt;
         }

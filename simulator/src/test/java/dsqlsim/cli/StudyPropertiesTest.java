@@ -192,12 +192,10 @@ class StudyPropertiesTest {
         assertThat(alarms).hasSizeLessThanOrEqualTo(pairs / 20);
     }
 
-    /** A backlog excuses only RTO and latency. Pairs that differ in nothing but the share of served time are counted separately. */
     @Test
     void atMostOneInTwentyHarmlessEditsOfAFullPoolWithAFaultDiffers() throws Exception {
         List<String> alarms = new ArrayList<>();
         int pairs = 0;
-        int inServedTime = 0;
         for (String system : FULL_POOLS.subList(0, Campaign.size(2, FULL_POOLS.size()))) {
             List<RunResult> runs = new ArrayList<>();
             for (int i = 0; i < Campaign.size(4, 10); i++) {
@@ -208,18 +206,14 @@ class StudyPropertiesTest {
                     BaselineOutcome outcome =
                             Regressions.between(before, now, 0.1).recorded();
                     pairs++;
-                    if (Stream.concat(outcome.regressions().stream(), outcome.improvements().stream())
-                            .anyMatch(each -> !each.startsWith("availability-time"))) {
+                    if (outcome.change() != DiffOutcome.ChangeKind.NOT_MEASURABLE) {
                         alarms.add("system " + FULL_POOLS.indexOf(system) + ": " + outcome);
-                    } else if (outcome.change() != DiffOutcome.ChangeKind.NOT_MEASURABLE) {
-                        inServedTime++;
                     }
                 }
                 runs.add(now);
             }
         }
-        System.out.println(alarms.size() + " of " + pairs + " pairs with a backlog differ, and " + inServedTime
-                + " more only in availability-time:\n" + String.join("\n", alarms));
+        System.out.println(alarms.size() + " of " + pairs + " pairs with a backlog differ:\n" + String.join("\n", alarms));
         assertThat(alarms).hasSizeLessThanOrEqualTo(pairs / 20);
     }
 

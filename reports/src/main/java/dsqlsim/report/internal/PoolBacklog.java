@@ -67,7 +67,7 @@ public record PoolBacklog(List<String> subjects) {
         if (metric.matches("(endpoint-)?rto([( ].*)?")) {
             return !subjects.isEmpty();
         }
-        return metric.startsWith("latency.transaction.")
+        return (metric.startsWith("latency.transaction.") || metric.startsWith("availability-time"))
                 && subjects.stream()
                         .anyMatch(each -> !metric.contains("(") || each.equals(BatchMeans.subjectOf(metric)));
     }
