@@ -1,5 +1,7 @@
 package dsqlsim.report;
 
+import dsqlsim.report.internal.RunAccount;
+import java.util.regex.Pattern;
 import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportHead;
@@ -27,12 +29,23 @@ public final class DiffReport {
     private static final int METRICS_NAMED = 3;
     private static final int TRANSACTIONS_SHOWN = 8;
 
+    /** The metrics that mix the periods around a fault: availability, and the statistics of a latency. */
+    private static final Pattern MIXED = Pattern.compile("(availability|[^( ]*\\.(p\\d|mean|max)).*");
+
     private final Diff diff;
     private final DiffOutcome outcome;
+    private final Map<String, StudySummary> summaries = new TreeMap<>();
+    private final RunRows runs;
 
     private DiffReport(Diff diff) {
         this.diff = diff;
         this.outcome = diff.outcome();
+        if (outcome != null) {
+            summaries.putAll(Map.of("a", outcome.a(), "b", outcome.b()));
+        }
+        Map<String, RunAccount> accounts = new TreeMap<>();
+        summaries.forEach((letter, side) -> accounts.put(letter, side.worst()));
+        this.runs = new RunRows("Run", accounts);
     }
 
     /** The report of a difference. */
@@ -40,7 +53,7 @@ public final class DiffReport {
         DiffReport report = new DiffReport(diff);
         List<Section> sections = new ArrayList<>(diff.outcome() == null ? List.of() : report.summaries());
         sections.addAll(List.of(
-                report.metrics(), report.transactions(), report.firstEvent(), report.sides(), report.warnings()));
+                report.metrics(), report.runs.causes(each -> true), report.runs.assumed(), report.transactions(), report.firstEvent(), report.warnings(), report.sides()));
         return new ComposedReport(report.head(), sections);
     }
 
@@ -49,33 +62,57 @@ public final class DiffReport {
         if (outcome == null) {
             return new ReportHead("", Tone.PLAIN, "", subject, "", "");
         }
+        List<JudgedChange> judged = new ArrayList<>(changes());
+        judged.removeIf(this::isMixed);
+        judged.addAll(steady());
+        ChangeKind overall = DiffOutcome.overall(judged);
         List<String> clauses = new ArrayList<>();
         for (ChangeKind kind : List.of(ChangeKind.WORSE, ChangeKind.BETTER)) {
-            List<String> names = distinct(outcome.decisive(kind)).stream()
+            List<String> names = distinct(judged.stream().filter(each -> each.decisive() && each.change() == kind).toList()).stream()
                     .map(JudgedChange::name)
                     .toList();
             String more = names.size() > METRICS_NAMED ? " and " + (names.size() - METRICS_NAMED) + " more" : "";
             if (!names.isEmpty()) {
                 String named = String.join(", ", names.subList(0, Math.min(METRICS_NAMED, names.size())));
-                clauses.add(kind == outcome.change() ? 0 : clauses.size(), kind.label() + " in " + named + more);
+                clauses.add(kind == overall ? 0 : clauses.size(), kind.label() + " in " + named + more);
             }
         }
         String answer = clauses.isEmpty()
-                ? "No measurable change exceeds " + Figures.share(outcome.tolerance()) + "."
+                ? "No measurable change exceeds " + Figures.share(outcome.tolerance()) + (changes().stream().anyMatch(JudgedChange::decisive) ? ", except in figures that depend on the length of the run." : ".")
                 : "Run b is " + String.join(". It is ", clauses) + ".";
         return new ReportHead(
-                answer, outcome.change().tone(), verdict(outcome.a()) + " -> " + verdict(outcome.b()), subject, "", "");
+                answer, overall.tone(), verdict(outcome.a()) + " -> " + verdict(outcome.b()), subject, "", "");
     }
 
     private static String verdict(StudySummary side) {
-        return side.badge().text() + (side.details().estimate() == null ? "" : " (estimate)");
+        return side.badge().text() + closeMark(side) + (side.details().estimate() == null ? "" : " (estimate)");
+    }
+
+    private static String closeMark(StudySummary side) {
+        return side.status() == RunStatus.PASS && side.close() && side.runs() < RunRows.CONFIRMING_RUNS ? RunRows.CLOSE : "";
+    }
+
+    /** Returns true for a change that the length of a run with a fault can reverse. The steady periods are judged instead. */
+    private boolean isMixed(JudgedChange change) {
+        return outcome != null && outcome.steady() != null && MIXED.matcher(change.name()).matches();
+    }
+
+    /** Returns true if an expectation of either run names the metric. */
+    private boolean isAsked(JudgedChange change) {
+        return summaries.values().stream()
+                .flatMap(each -> each.worst().inputs().stream())
+                .anyMatch(each -> each.label().equals("Objective") && each.text().matches("(.*; )?" + Pattern.quote(change.name()) + " ?[<>=!].*"));
+    }
+
+    private List<JudgedChange> steady() {
+        return outcome == null || outcome.steady() == null ? List.of() : outcome.steady().stream().filter(JudgedChange::decisive).toList();
     }
 
     /** Leaves out a change that only repeats an earlier one for a region, a workload, a fault or a percentile. */
     private static List<JudgedChange> distinct(List<JudgedChange> changes) {
         Map<String, JudgedChange> first = new LinkedHashMap<>();
         for (JudgedChange each : changes) {
-            String metric = each.name().replaceAll("^endpoint-|(\\(| during |\\.p\\d|\\.mean).*", "");
+            String metric = each.name().replaceAll("^endpoint-|^(commit|read|write) |(\\(| during |\\.p\\d|\\.mean).*", "");
             first.putIfAbsent(metric.replaceFirst("^objective of .*", "verdict") + each.change(), each);
         }
         return List.copyOf(first.values());
@@ -83,7 +120,7 @@ public final class DiffReport {
 
     private List<Section> summaries() {
         Map<String, Function<StudySummary, String>> rows = new LinkedHashMap<>();
-        rows.put("verdict", StudySummary::verdict);
+        rows.put("verdict", each -> each.verdict() + closeMark(each));
         rows.put("rto", each -> PeriodTable.text(each.downtime()));
         rows.put(StudySummary.DATA_AT_RISK, each -> PeriodTable.text(each.dataAtRisk()));
         rows.put("cost", each -> Figures.value(each.cost(), "USD"));
@@ -91,25 +128,48 @@ public final class DiffReport {
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(new TableOf<>(List.copyOf(rows.keySet()))
                 .name(
-                        outcome.a().runs() + outcome.b().runs() > 2 ? "Worst run" : "Result",
+                        outcome.a().runs() != outcome.b().runs() ? "Worst run" : isRepeated() ? "Worst of " + outcome.a().runs() + " runs" : "Result",
                         each -> titles.getOrDefault(each, "RPO (data at risk)"))
                 .figure("a", each -> rows.get(each).apply(outcome.a()))
                 .figure("b", each -> rows.get(each).apply(outcome.b()))
                 .column(CellKind.NAME, "", this::judgement)
                 .table("Summary")
                 .asRecords());
-        Map<String, StudySummary> sides = new TreeMap<>(Map.of("a", outcome.a(), "b", outcome.b()));
-        sides.forEach((letter, side) -> {
+        summaries.forEach((letter, side) -> {
             if (side.reason() != null) {
                 blocks.add(new ReportText(side.badge().text() + " in " + letter + ": " + side.reason() + "."));
             }
         });
-        return List.of(new Section("answer", "Summary", blocks), PeriodTable.of("run", sides));
+        if (summaries.values().stream().anyMatch(each -> !closeMark(each).isEmpty())) {
+            blocks.add(RunRows.closeNote());
+        }
+        List<String> letters = runs.isEmpty() ? List.of() : List.copyOf(summaries.keySet());
+        List<ReportBlock> requests = runs.results("Requests and longest phase",
+                () -> new TableOf<>(letters).name("Run", each -> each), each -> summaries.get(each).worst(), letters.size());
+        boolean older = runs.isEmpty() || summaries.values().stream().anyMatch(each -> each.worst().states().isEmpty());
+        return List.of(runs.inputs(), new Section("answer", "Summary", blocks), new Section("requests", "Requests", requests), runs.workloads(),
+                older ? PeriodTable.of("run", summaries) : runs.states(), latencies());
+    }
+
+    private boolean isRepeated() {
+        return diff.a().replications() + diff.b().replications() > 2;
+    }
+
+    private Section latencies() {
+        ReportTable table = new TableOf<>(steady())
+                .name("mean of a steady period" + (isRepeated() ? " in run 1" : ""), JudgedChange::name)
+                .figure("a", JudgedChange::a)
+                .figure("b", JudgedChange::b)
+                .name("", each -> each.change().label(), each -> each.change().tone())
+                .table("Changes of latency")
+                .asRecords()
+                .atMost(METRICS_SHOWN);
+        return new Section("latency", "Latency", List.of(table));
     }
 
     private ReportText judgement(String name) {
         return changes().stream()
-                .filter(each -> each.name().equals(name) && each.change() != null)
+                .filter(each -> each.name().equals(name) && each.change() != null && !isMixed(each))
                 .findFirst()
                 .map(each -> each.decisive() || each.change() == ChangeKind.NOT_MEASURABLE
                         ? new ReportText(each.change().tone(), each.change().label())
@@ -128,7 +188,9 @@ public final class DiffReport {
                 .name("fingerprint", each -> side(each).fingerprint())
                 .table("Runs compared")
                 .asRecords();
-        return new Section("runs", "Runs compared", List.of(table));
+        List<ReportBlock> blocks = new ArrayList<>(List.of(table));
+        blocks.addAll(runs.commands());
+        return new Section("runs", "Runs compared", blocks);
     }
 
     private Diff.Side side(String letter) {
@@ -177,25 +239,35 @@ public final class DiffReport {
     private Section metrics() {
         List<JudgedChange> measurable = new ArrayList<>(changes());
         measurable.removeIf(
-                each -> !each.decisive() && (each.change() == null || each.change() == ChangeKind.NOT_MEASURABLE));
+                each -> isMixed(each) || (!each.decisive() && (each.change() == null || each.change() == ChangeKind.NOT_MEASURABLE)));
         measurable.sort(Comparator.comparing(each -> !each.decisive()));
         long chance = changes().stream()
-                .filter(each -> each.change() == ChangeKind.NOT_MEASURABLE)
+                .filter(each -> each.change() == ChangeKind.NOT_MEASURABLE && !isMixed(each))
                 .count();
         String rest = "The change of " + Figures.counted(chance, "metric")
                 + " is not measurable. More runs (--repeat) can show smaller changes.";
-        ReportTable brief =
-                table(distinct(measurable), "Measurable changes").asRecords().atMost(METRICS_SHOWN);
-        ReportTable all = table(changes(), "Metrics that differ").only(Importance.FULL);
-        ReportText note = new ReportText(changes().isEmpty() ? "No metric differs." : rest);
-        return new Section(
-                "metrics",
-                "Metrics",
-                chance > 0 || changes().isEmpty() ? List.of(brief, note, all) : List.of(brief, all));
+        List<JudgedChange> shown = new ArrayList<>(distinct(measurable));
+        changes().stream().filter(each -> isMixed(each) && isAsked(each)).forEach(shown::add);
+        List<ReportBlock> blocks = new ArrayList<>();
+        blocks.add(table(shown, "Measurable changes").asRecords().atMost(METRICS_SHOWN));
+        if (chance > 0 || changes().isEmpty()) {
+            blocks.add(new ReportText(changes().isEmpty() ? "No metric differs." : rest));
+        }
+        List<String> rejected = distinct(changes().stream()
+                        .filter(each -> isMixed(each) && each.decisive() && each.change() == ChangeKind.WORSE)
+                        .toList())
+                .stream()
+                .map(each -> each.name() + " (" + each.a() + " to " + each.b() + ")")
+                .toList();
+        if (!rejected.isEmpty()) {
+            blocks.add(new ReportText("'run --baseline' also judges figures that depend on the length of the run. It would fail b for " + Story.listed(rejected) + "."));
+        }
+        blocks.add(table(changes(), "Metrics that differ").only(Importance.FULL));
+        return new Section("metrics", "Metrics", blocks);
     }
 
     private ReportTable table(List<JudgedChange> rows, String title) {
-        boolean repeated = diff.a().replications() + diff.b().replications() > 2;
+        boolean repeated = isRepeated();
         return new TableOf<>(rows.stream()
                         .filter(each -> !each.name().equals("verdict"))
                         .toList())
@@ -270,11 +342,15 @@ public final class DiffReport {
         return outcome + time + tries + causes;
     }
 
+    private List<String> warnings(StudySummary side) {
+        return side.details().warnings().stream().filter(each -> !runs.assumes(each)).toList();
+    }
+
     private Section warnings() {
         List<String> all = new ArrayList<>(diff.warnings());
         if (outcome != null) {
-            List<String> a = outcome.a().details().warnings();
-            List<String> b = outcome.b().details().warnings();
+            List<String> a = warnings(outcome.a());
+            List<String> b = warnings(outcome.b());
             a.forEach(each -> all.add(b.contains(each) ? each : "in a: " + each));
             b.stream().filter(each -> !a.contains(each)).forEach(each -> all.add("in b: " + each));
         }

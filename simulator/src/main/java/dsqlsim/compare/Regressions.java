@@ -1,5 +1,6 @@
 package dsqlsim.compare;
 
+import dsqlsim.report.internal.SteadyChanges;
 import dsqlsim.measure.Metric;
 import dsqlsim.measure.Metric.Better;
 import dsqlsim.measure.Metric.Topic;
@@ -22,7 +23,6 @@ import dsqlsim.report.internal.SampledRuns;
 import dsqlsim.report.internal.Significance;
 import dsqlsim.report.internal.StudySummary;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,12 +101,7 @@ public final class Regressions {
     }
 
     DiffOutcome outcome() {
-        ChangeKind all = changes.stream()
-                .filter(JudgedChange::decisive)
-                .min(Comparator.comparing(JudgedChange::rank).thenComparing(JudgedChange::change))
-                .map(JudgedChange::change)
-                .orElse(ChangeKind.NOT_MEASURABLE);
-        return new DiffOutcome(all, tolerance, test.a().summary(), test.b().summary(), List.copyOf(changes));
+        return new DiffOutcome(DiffOutcome.overall(changes), tolerance, test.a().summary(), test.b().summary(), List.copyOf(changes), null);
     }
 
     /** Reads the runs of a result. Figures that an older file lacks are derived from its first run, or left out. */
@@ -145,13 +140,10 @@ public final class Regressions {
 
     /** Returns the later name of a metric. Workloads whose names only one result has are matched in order. */
     private String renamed(RunResult result, String metric) {
-        List<String> gone = new ArrayList<>(RunDiff.names(result));
-        List<String> added = new ArrayList<>(RunDiff.names(now));
-        added.removeAll(gone);
-        gone.removeAll(RunDiff.names(now));
+        List<String> names = RunDiff.names(result);
         String name = metric;
-        for (int i = 0; i < gone.size() && gone.size() == added.size(); i++) {
-            name = name.replace("(" + gone.get(i) + ")", "(" + added.get(i) + ")");
+        for (String each : names) {
+            name = name.replace("(" + each + ")", "(" + SteadyChanges.counterpart(each, names, RunDiff.names(now)) + ")");
         }
         return name;
     }

@@ -1,5 +1,11 @@
 package dsqlsim.compare;
 
+import dsqlsim.run.Reproduction;
+import dsqlsim.report.internal.StudySummary;
+import dsqlsim.report.internal.RunRank;
+import dsqlsim.report.internal.RunAccount.RunEffect;
+import dsqlsim.report.internal.RunAccount;
+import dsqlsim.report.internal.SteadyChanges;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.compare.TransactionOutcomes.TransactionOutcome;
 import dsqlsim.report.Diff;
@@ -53,7 +59,9 @@ public final class RunDiff {
         List<MetricDifference> metrics = new PairedDifferences(a.scalars(), b.scalars()).differences(null, null);
         Regressions judged = Regressions.between(first, second, Regressions.USUAL_TOLERANCE);
         judged.noiseWarning().ifPresent(warnings::add);
-        DiffOutcome outcome = judged.outcome();
+        boolean faultless = first.faults().isEmpty() && second.faults().isEmpty();
+        DiffOutcome outcome = judged.outcome().with(a.worst(), b.worst(),
+            faultless ? null : new SteadyChanges(first, second, Regressions.USUAL_TOLERANCE).changes());
         diff = new Diff(
                 Diff.FORMAT, a.told(), b.told(), parting(difference), metrics, transactions(a, b), warnings, outcome);
     }
@@ -123,14 +131,15 @@ public final class RunDiff {
     public static RunDiff of(
             SeededScenario a, SeededScenario b, int repeat, Options options, int threads, DoubleConsumer progress)
             throws InterruptedException {
-        return of(a, b, replication -> b, repeat, options, threads, progress);
+        return of(a, b, replication -> b, "", repeat, options, threads, progress);
     }
 
+    /** {@code second} gives b for each replication, and {@code flags} completes its {@code run} command. */
     private static RunDiff of(
             SeededScenario a,
             SeededScenario b,
             IntFunction<SeededScenario> second,
-            int repeat,
+ String flags,           int repeat,
             Options options,
             int threads,
             DoubleConsumer progress)
@@ -147,8 +156,8 @@ public final class RunDiff {
                         1 + i / 2, (i % 2 == 0 ? a : second.apply(1 + i / 2)).trial(1 + i / 2, options)),
                 progress);
         return new RunDiff(
-                a.side(zero[0], others, 0, fates[0]),
-                b.side(zero[1], others, 1, fates[1]),
+                a.side(zero[0], others, 0, fates[0], r -> a.trial(r, options), ""),
+                b.side(zero[1], others, 1, fates[1], r -> second.apply(r).trial(r, options), flags),
                 both.difference().orElse(null));
     }
 
@@ -161,7 +170,8 @@ public final class RunDiff {
             int threads,
             DoubleConsumer progress)
             throws InterruptedException {
-        return of(whole, whole.control(without, 0), r -> whole.control(without, r), repeat, options, threads, progress);
+        String flags = Reproduction.repeated("--without", without);
+        return of(whole, whole.control(without, 0), r -> whole.control(without, r), flags, repeat, options, threads, progress);
     }
 
     /** A scenario and the seed that governs it. */
@@ -184,7 +194,8 @@ public final class RunDiff {
             return new TransactionOutcomes(scenario.warmupNanos());
         }
 
-        private ComparedSide side(Trial zero, List<Repetition.Kept> others, int parity, TransactionOutcomes fates) {
+        /** Only the first replication keeps its result, so {@code again} repeats a worse one. */
+        private ComparedSide side(Trial zero, List<Repetition.Kept> others, int parity, TransactionOutcomes fates, IntFunction<Trial> again, String flags) {
             List<Repetition.Kept> all = new ArrayList<>();
             all.add(Repetition.Kept.of(0, zero));
             for (int i = parity; i < others.size(); i += 2) {
@@ -192,7 +203,28 @@ public final class RunDiff {
             }
             List<Map<String, Double>> scalars =
                     all.stream().map(Repetition.Kept::scalars).toList();
-            return new ComparedSide(label, Repetition.merged(all), scalars, scenario.isEstimate() ? null : fates);
+            int worst = 0;
+            for (int r = 1; r < all.size(); r++) {
+                if (rank(all.get(r)).isWorseThan(rank(all.get(worst)))) {
+                    worst = r;
+                }
+            }
+            RunAccount account = RunAccount.of((worst == 0 ? zero : again.apply(worst)).result())
+                    .withCommand(command(all.get(worst).seed()) + flags);
+            return new ComparedSide(label, Repetition.merged(all), scalars, scenario.isEstimate() ? null : fates, account);
+        }
+
+        private static RunRank rank(Repetition.Kept run) {
+            long failed = Objects.requireNonNullElse(run.scalars().get("gave-up"), 0.0).longValue();
+            return new RunRank(run.summary().downtime(), run.summary().status(), failed);
+        }
+
+        /** Returns the command of one run. It has an absolute path only if the label already shows that path. */
+        private String command(long itsSeed) {
+            String line = label.startsWith(scenario.source().path())
+                    ? Reproduction.line("dsqlsim", scenario, itsSeed, true)
+                    : Reproduction.line(scenario, itsSeed, true);
+            return line + (scenario.repeat() > 1 || scenario.precision() != null ? " --repeat 1" : "");
         }
     }
 
@@ -365,10 +397,27 @@ public final class RunDiff {
      * @param scalars of each replication
      * @param fates of the transactions of replication 0; null of a file
      */
-    record ComparedSide(String label, RunResult result, List<Map<String, Double>> scalars, TransactionOutcomes fates) {
+    record ComparedSide(String label, RunResult result, List<Map<String, Double>> scalars, TransactionOutcomes fates, RunAccount worst) {
         /** A result that was read from a file. */
         static ComparedSide ofFile(String label, RunResult result) {
-            return new ComparedSide(label, result, result.metricsByReplication(), null);
+            return new ComparedSide(label, result, result.metricsByReplication(), null, account(result));
+        }
+
+        /** A result of several runs stores the outage of its worst run, but the requests of its first. */
+        private static RunAccount account(RunResult result) {
+            RunAccount run = RunAccount.of(result);
+            int count = result.replications().count();
+            if (count == 1) {
+                return run;
+            }
+            StudySummary all = StudySummary.of(result);
+            RunEffect own = run.effect();
+            return new RunAccount(run.seed(),
+                    run.command() + (run.command().contains(" repeat=" + count) ? "" : " --repeat " + count),
+                    run.inputs(), run.assumed(),
+                    new RunEffect(all.status(), all.downtime(), all.close(), own.cause(), own.phase(), own.setting(), own.value(), own.assumed()),
+                    run.workloads(), run.states(),
+                    List.of("The requests and the steady periods are those of run 1 of " + count + "."));
         }
 
         Diff.Side told() {

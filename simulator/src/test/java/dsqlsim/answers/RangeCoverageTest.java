@@ -62,7 +62,7 @@ class RangeCoverageTest implements AnswerProperty {
 
         List<Double> missed = IntStream.range(100, 100 + RUNS)
                 .mapToObj(replication -> outage(scenario, replication).seconds())
-                .filter(each -> each < range.low() || (range.high() != null && each > range.high()))
+                .filter(each -> (each < range.low() && !range.orLess()) || (range.high() != null && each > range.high()))
                 .toList();
         runs += RUNS;
         outside += missed.size();
@@ -95,7 +95,7 @@ class RangeCoverageTest implements AnswerProperty {
         return false;
     }
 
-    private static MeasuredOutage outage(Scenario scenario, int replication) {
+    static MeasuredOutage outage(Scenario scenario, int replication) {
         return new FailureRun(
                         scenario,
                         Experiment.seedOf(scenario.seed(), replication),

@@ -2,6 +2,7 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.report.internal.SteadyChanges;
 import dsqlsim.compare.ImpactStudy;
 import dsqlsim.compare.Metrics;
 import dsqlsim.compare.RecoveryRanges;
@@ -118,6 +119,10 @@ class StudyPropertiesTest {
         return Regressions.between(before, now, 0.1).found();
     }
 
+    private static boolean differInAPeriod(RunResult before, RunResult now) {
+        return new SteadyChanges(before, now, 0.1).changes().stream().anyMatch(DiffOutcome.JudgedChange::decisive);
+    }
+
     @Test
     void aRowOfASweepIsTheSummaryOfTheRepeatedRun() throws Exception {
         for (int seed = 0; seed < Campaign.size(2, 12); seed++) {
@@ -180,7 +185,7 @@ class StudyPropertiesTest {
                         BaselineOutcome outcome =
                                 Regressions.between(before, now, 0.1).recorded();
                         pairs++;
-                        if (outcome.change() != DiffOutcome.ChangeKind.NOT_MEASURABLE) {
+                        if (outcome.change() != DiffOutcome.ChangeKind.NOT_MEASURABLE || differInAPeriod(before, now)) {
                             alarms.add("system " + systems.indexOf(system) + ", repeat " + repeat + ": " + outcome);
                         }
                     }
@@ -206,7 +211,7 @@ class StudyPropertiesTest {
                     BaselineOutcome outcome =
                             Regressions.between(before, now, 0.1).recorded();
                     pairs++;
-                    if (outcome.change() != DiffOutcome.ChangeKind.NOT_MEASURABLE) {
+                    if (outcome.change() != DiffOutcome.ChangeKind.NOT_MEASURABLE || differInAPeriod(before, now)) {
                         alarms.add("system " + FULL_POOLS.indexOf(system) + ": " + outcome);
                     }
                 }

@@ -180,7 +180,7 @@ class RecoveryRangesTest {
     }
 
     private static boolean holds(RecoveryRange range, double seconds) {
-        return seconds >= range.low() && (range.high() == null || seconds <= range.high());
+        return (seconds >= range.low() || range.orLess()) && (range.high() == null || seconds <= range.high());
     }
 
     /** Uses other seeds than the range. */

@@ -196,7 +196,7 @@ record BatchMeans(RunResult run, String series, String metric) {
         return !isClosedLoop(run, workload) && roots.length > 0 && roots[roots.length - 1] - roots[0] > LOAD_CHANGE;
     }
 
-    private double scale() {
+    double scale() {
         return run.run().estimate() == null ? 1 : run.run().estimate().scale();
     }
 

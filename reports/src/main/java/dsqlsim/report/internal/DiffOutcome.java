@@ -1,5 +1,6 @@
 package dsqlsim.report.internal;
 
+import java.util.Comparator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dsqlsim.report.ComposedReport.Tone;
@@ -11,9 +12,10 @@ import java.util.Locale;
  *
  * @param change the worst of the decisive changes with the lowest rank
  * @param changes the verdicts and metrics that differ
+ * @param steady the measurable changes of latency in the steady periods of the first runs; null without a fault, and up to 0.9.0
  */
 public record DiffOutcome(
-        ChangeKind change, double tolerance, StudySummary a, StudySummary b, List<JudgedChange> changes) {
+        ChangeKind change, double tolerance, StudySummary a, StudySummary b, List<JudgedChange> changes, @JsonInclude(JsonInclude.Include.NON_NULL) List<JudgedChange> steady) {
     /** The three answers of a comparison. */
     public enum ChangeKind {
         @JsonProperty("worse")
@@ -51,6 +53,20 @@ public record DiffOutcome(
             boolean riskier = name.equals(StudySummary.DATA_AT_RISK) && change == ChangeKind.WORSE;
             return name.equals("verdict") ? 0 : riskier || (open && name.equals("rto")) ? 1 : 2;
         }
+    }
+
+    /** Returns the worst of the decisive changes with the lowest rank. */
+    public static ChangeKind overall(List<JudgedChange> changes) {
+        return changes.stream()
+                .filter(JudgedChange::decisive)
+                .min(Comparator.comparing(JudgedChange::rank).thenComparing(JudgedChange::change))
+                .map(JudgedChange::change)
+                .orElse(ChangeKind.NOT_MEASURABLE);
+    }
+
+    /** Returns this judgement with the worst run of each side, and the changes of the steady periods. */
+    public DiffOutcome with(RunAccount worstOfA, RunAccount worstOfB, List<JudgedChange> ofPeriods) {
+        return new DiffOutcome(change, tolerance, a.withWorst(worstOfA.costing(a.cost())), b.withWorst(worstOfB.costing(b.cost())), changes, ofPeriods);
     }
 
     /** Returns the decisive changes of one kind. */

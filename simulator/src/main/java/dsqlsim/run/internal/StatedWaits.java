@@ -28,7 +28,9 @@ record StatedWaits(Scenario scenario, List<MeasuredOutage> outages) {
                 Stream.of(RecoveryPhase.values()).mapToDouble(this::secondsIn).sum();
         return acrossPhasesNanos().stream()
                 .map(each -> each / 1e9)
-                .filter(each -> each <= shortestSeconds)
+                .filter(each -> shortestSeconds >= AWAITED_SHARE * each)
+                // An outage starts with its first request. Another seed can have that request later still.
+                .map(each -> each - 2 * Math.max(0, each - shortestSeconds))
                 .reduce(Math.min(inSequence, shortestSeconds), Math::max);
     }
 

@@ -1,0 +1,167 @@
+package dsqlsim.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.testing.Campaign;
+import dsqlsim.cli.CommandAnswer;
+import dsqlsim.compare.RunDiff;
+import dsqlsim.compare.RunDiff.SeededScenario;
+import dsqlsim.report.Diff;
+import dsqlsim.report.DiffReport;
+import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.report.ResultJson;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.TerminalReport;
+import dsqlsim.report.internal.OutageCause;
+import dsqlsim.report.internal.RunAccount;
+import dsqlsim.report.internal.StudySummary;
+import dsqlsim.report.internal.Summary;
+import dsqlsim.run.Options;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Each side of a diff says what the plain run of its command says, and a longer run changes no judgement of latency or availability. */
+@Tag("slow")
+class DiffAgreesTest {
+    private static final String SETTING = "[a-z][\\w-]*([.][\\w-]+)+(?= = )";
+
+    private static final String PEERS = """
+            dsqlsim: 1
+            duration: 25s
+            topology: {architecture: dsql-multi-region, regions: [us-east-1, %s], witness: %s}
+            workload: [{name: app, region: us-east-1, arrivals: 20/s, transactions: {writes: 1}}]
+            faults: [{at: 5s, region-outage: %1$s}]
+            objectives: {rto: 5s}
+            """;
+
+    private int settled;
+    private int judgements;
+
+    @Test
+    @Tag("campaign")
+    void eachSideIsItsWorstRun() throws Exception {
+        AnswerProperty property = system -> {
+            String text = system.withFault() + UserSystem.objectives("rto: " + system.choices.any("3s", "45s"));
+            Diff diff = diff(side(text), side(text, edit(system)), 2).diff();
+            String screen = screen(diff);
+            List<String> waits = new ArrayList<>();
+            for (StudySummary side : List.of(diff.outcome().a(), diff.outcome().b())) {
+                waits.addAll(checkSide(text, side, screen));
+            }
+            matches("(?m)^(\\[\\d+]|Cause) .*", screen).forEach(each -> assertThat(waits).as(each).containsAll(matches(SETTING, each)));
+        };
+        property.checkAll(UserSystem.sequence(Campaign.size(1, 30, 300)));
+    }
+
+    /** Returns the settings that the outages of the side's plain run waited for. */
+    private static List<String> checkSide(String text, StudySummary side, String screen) throws Exception {
+        RunAccount row = side.worst();
+        String flags = row.command().replace("dsqlsim run system.yaml ", "") + " --json -";
+        RunResult run = ResultJson.read(CommandAnswer.of(text, "run", flags.split(" ", -1)).text());
+        Summary plain = Summary.of(run);
+        assertThat(screen).contains(row.command());
+        // The price is the highest of the side's runs.
+        plain.inputs().forEach(each -> assertThat(screen).containsIgnoringWhitespaces(each.text().split("about \\S+ a month", -1)));
+        assertThat(matches(SETTING, screen)).containsAll(matches(SETTING, String.join(" ", plain.assumed())));
+        if (side.downtime() != null) {
+            assertThat(StudySummary.of(run).downtime().seconds()).as("RTO of %s", row.command()).isEqualTo(side.downtime().seconds());
+        }
+        List<String> waits = run.faults().stream()
+                .flatMap(each -> each.rto().stream())
+                .map(OutageCause::waitOf)
+                .filter(Objects::nonNull)
+                .map(each -> each.setting())
+                .toList();
+        if (row.effect().setting() != null) {
+            assertThat(waits).contains(row.effect().setting());
+        }
+        return waits;
+    }
+
+    @Test
+    @Tag("campaign")
+    void aLongerRunChangesNoJudgement() throws Exception {
+        AnswerProperty property = system -> {
+            String text = system.withFault();
+            String edit = edit(system);
+            RunDiff brief = diff(side(text), side(text, edit), 1);
+            if (isSettled(brief.first()) && isSettled(brief.second())) {
+                String longer = "duration=" + 2 * UserSystem.DURATION + "s";
+                List<String> judged = judgements(brief.diff());
+                settled++;
+                judgements += judged.size();
+                assertThat(judgements(diff(side(text, longer), side(text, edit, longer), 1).diff())).as(edit).containsExactlyInAnyOrderElementsOf(judged);
+            }
+        };
+        try {
+            property.checkAll(UserSystem.sequence(Campaign.size(2, 40, 400)));
+        } finally {
+            System.out.println(judgements + " judgements of " + settled + " settled pairs");
+        }
+        assertThat(judgements).isPositive();
+    }
+
+    private static boolean isSettled(RunResult run) {
+        return run.faults().stream().allMatch(each -> each.downtime().is(ExtentKind.MEASURED))
+                && run.workloads().stream().allMatch(each -> each.periods().get(each.periods().size() - 1).status().isSteady());
+    }
+
+    /** Returns the printed rows of latency and availability that are better or worse, without their figures. */
+    private static List<String> judgements(Diff diff) {
+        return matches("(?m)^ .*(latency|availability|-wait).*  (better|worse).*", screen(diff)).stream()
+                .map(each -> each.strip().replaceFirst("  .*  ", ": "))
+                .toList();
+    }
+
+    @Test
+    void slowerNormalCommitsAreWorseAlthoughTheMedianOfTheRunFalls() throws Exception {
+        Diff diff = diff(side(PEERS.formatted("us-east-2", "us-west-2")), side(PEERS.formatted("us-west-2", "us-east-2")), 1).diff();
+        assertThat(judgements(diff)).contains("commit latency before the fault: worse", "commit latency with the fault: better");
+        assertThat(DiffReport.of(diff).head().answer()).contains("worse in commit latency before the fault").doesNotContain("latency.");
+        assertThat(screen(diff)).contains("PASS (close)", "--repeat 20");
+    }
+
+    @Test
+    void anOpenRequestHasNotFailed() throws Exception {
+        String text = PEERS.formatted("us-east-2", "us-west-2").replace("25s", "7s");
+        SeededScenario stalled = side(text);
+        SeededScenario healthy = side(text, "faults=[]");
+        Diff.TransactionChanges changes = diff(stalled, healthy, 1).diff().transactions();
+        assertThat(changes.gaveUp()).isZero();
+        assertThat(changes.worst().get(0).a().outcome()).isEqualTo("open");
+        Diff.TransactionChanges reversed = diff(healthy, stalled, 1).diff().transactions();
+        assertThat(reversed.rescued()).isZero();
+        assertThat(reversed.hastened()).isEqualTo(changes.delayed()).isGreaterThan(20);
+    }
+
+    private static String edit(UserSystem system) {
+        String slower = system.architecture.startsWith("dsql")
+                ? system.choices.any("journal.persist=40ms", "query-processor.statement-time=20ms")
+                : "engine.statement-time=" + system.choices.any("5ms", "20ms");
+        return system.choices.any(slower, slower, slower, "workload.0.timeout=4s", "network.connection-timeout=3s");
+    }
+
+    private static SeededScenario side(String text, String... edits) throws Exception {
+        Scenario scenario = ScenarioReader.read("system.yaml", text, List.of(edits));
+        return new SeededScenario("system.yaml", scenario, scenario.seed());
+    }
+
+    private static RunDiff diff(SeededScenario a, SeededScenario b, int repeat) throws Exception {
+        return RunDiff.of(a, b, repeat, Options.STANDARD.withoutChecks(), 1, null);
+    }
+
+    private static String screen(Diff diff) {
+        return TerminalReport.render(DiffReport.of(diff), false, 2000);
+    }
+
+    private static List<String> matches(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(MatchResult::group).toList();
+    }
+}
