@@ -376,6 +376,7 @@ public final class RunCommand implements Callable<Integer> {
         if (difference != null && !quiet) {
             if (!requirements.stream().allMatch(Requirement::isMet)) {
                 out.line("FAIL  The control run is worse than its baseline.");
+                requirements.forEach(each -> each.unmet().forEach(out::paragraph));
             }
             out.report(DiffReport.of(difference.diff()));
             out.line("");
