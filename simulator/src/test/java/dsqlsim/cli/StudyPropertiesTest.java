@@ -2,6 +2,7 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.report.internal.SteadyChanges;
 import dsqlsim.compare.ImpactStudy;
 import dsqlsim.compare.Metrics;
 import dsqlsim.compare.RecoveryRanges;
@@ -118,6 +119,10 @@ class StudyPropertiesTest {
         return Regressions.between(before, now, 0.1).found();
     }
 
+    private static boolean differInAPeriod(RunResult before, RunResult now) {
+        return new SteadyChanges(before, now, 0.1).changes().stream().anyMatch(DiffOutcome.JudgedChange::decisive);
+    }
+
     @Test
     void aRowOfASweepIsTheSummaryOfTheRepeatedRun() throws Exception {
         for (int seed = 0; seed < Campaign.size(2, 12); seed++) {
@@ -180,7 +185,7 @@ class StudyPropertiesTest {
                         BaselineOutcome outcome =
                                 Regressions.between(before, now, 0.1).recorded();
                         pairs++;
-                        if (outcome.change() != DiffOutcome.ChangeKind.NOT_MEASURABLE) {
+                        if (outcome.change() != DiffOutcome.ChangeKind.NOT_MEASURABLE || differInAPeriod(before, now)) {
                             alarms.add("system " + systems.indexOf(system) + ", repeat " + repeat + ": " + outcome);
                         }
                     }
@@ -192,12 +197,10 @@ class StudyPropertiesTest {
         assertThat(alarms).hasSizeLessThanOrEqualTo(pairs / 20);
     }
 
-    /** A backlog excuses only RTO and latency. Pairs that differ in nothing but the share of served time are counted separately. */
     @Test
     void atMostOneInTwentyHarmlessEditsOfAFullPoolWithAFaultDiffers() throws Exception {
         List<String> alarms = new ArrayList<>();
         int pairs = 0;
-        int inServedTime = 0;
         for (String system : FULL_POOLS.subList(0, Campaign.size(2, FULL_POOLS.size()))) {
             List<RunResult> runs = new ArrayList<>();
             for (int i = 0; i < Campaign.size(4, 10); i++) {
@@ -208,18 +211,14 @@ class StudyPropertiesTest {
                     BaselineOutcome outcome =
                             Regressions.between(before, now, 0.1).recorded();
                     pairs++;
-                    if (Stream.concat(outcome.regressions().stream(), outcome.improvements().stream())
-                            .anyMatch(each -> !each.startsWith("availability-time"))) {
+                    if (outcome.change() != DiffOutcome.ChangeKind.NOT_MEASURABLE || differInAPeriod(before, now)) {
                         alarms.add("system " + FULL_POOLS.indexOf(system) + ": " + outcome);
-                    } else if (outcome.change() != DiffOutcome.ChangeKind.NOT_MEASURABLE) {
-                        inServedTime++;
                     }
                 }
                 runs.add(now);
             }
         }
-        System.out.println(alarms.size() + " of " + pairs + " pairs with a backlog differ, and " + inServedTime
-                + " more only in availability-time:\n" + String.join("\n", alarms));
+        System.out.println(alarms.size() + " of " + pairs + " pairs with a backlog differ:\n" + String.join("\n", alarms));
         assertThat(alarms).hasSizeLessThanOrEqualTo(pairs / 20);
     }
 
