@@ -114,6 +114,12 @@ public record RunRequest(
         return new RunRequest(number, model, form, RunProof.WHOLE_MISS, shortening, databaseFigure, awaitsAlarms);
     }
 
+    /** Returns this run in the cheapest form, for an outage that waits for a timer far longer than any election. */
+    public RunRequest forLongWait() {
+        return new RunRequest(
+                number, model.withSlowLeaders(), RunFidelity.LIGHT, proof, shortening, databaseFigure, awaitsAlarms);
+    }
+
     /** Returns this run without an early end, in a form no heavier than the scaled one. It measures the state after a recovery. */
     public RunRequest settling() {
         return followed().unwatched().awaitingAlarms(false).ending(Shortening.WHILE_DOWN);

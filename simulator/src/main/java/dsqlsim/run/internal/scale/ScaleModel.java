@@ -277,7 +277,12 @@ public record ScaleModel(
                 && scenario.faults().stream()
                         .map(each -> JudgedFaults.rtoNanos(scenario, each))
                         .noneMatch(nanos -> nanos >= 0 && nanos < LONG_RTO_NANOS);
-        return movesUsers && heartbeatNanos == HEARTBEAT_NANOS
+        return movesUsers ? withSlowLeaders() : this;
+    }
+
+    /** Returns this model with slow leaders in its light form, if its heartbeats allow them. */
+    public ScaleModel withSlowLeaders() {
+        return heartbeatNanos == HEARTBEAT_NANOS
                 ? new ScaleModel(scaled, light, watch, heartbeatNanos, true, obstacle)
                 : this;
     }
