@@ -13,6 +13,8 @@ final class RiskHeadline {
     /** If the upper bound is this many times the estimate, the headline states both. */
     private static final double UNCERTAIN_RATIO = 10;
 
+    private static final int MAX_SUGGESTED_RUNS = 2_000;
+
     private final List<RiskOfDesign> ranked;
     private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
     /** The architecture whose verdict is the badge; null without one. */
@@ -118,6 +120,20 @@ final class RiskHeadline {
                 && ranked.get(1).minutesAway().low() < best.minutesAway().high();
         return open
                 ? "Its interval overlaps that of " + ranked.get(1).architecture() + ", so their order is not certain. "
+                        + missingEvidence(best, ranked.get(1))
                 : "";
+    }
+
+    /** The allowance for unseen outcomes falls with the number of runs. The suggestion doubles the runs that would just close the overlap. */
+    private static String missingEvidence(RiskOfDesign best, RiskOfDesign next) {
+        BoundedFigure own = best.minutesAway();
+        BoundedFigure other = next.minutesAway();
+        double gap = other.mean() - own.mean();
+        double runs = 2 * best.runs() * (gap + own.high() - other.low()) / gap;
+        return Figures.counted(best.runs(), "run") + " cannot exclude rare, long outages that none of them had. "
+                + (runs <= MAX_SUGGESTED_RUNS
+                        ? "To order the two, try --runs " + 50 * (long) Math.ceil(runs / 50) + ". "
+                        : "To order such close figures may take over " + Figures.counted(MAX_SUGGESTED_RUNS, "run")
+                                + ". ");
     }
 }

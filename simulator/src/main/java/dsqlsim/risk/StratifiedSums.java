@@ -11,7 +11,7 @@ import org.apache.commons.math3.util.FastMath;
  * <p>Two things make such a sum uncertain. What was seen varies: within each stratum its samples are weighted anew at random (the
  * Bayesian bootstrap). And something rare may not have been seen: one more sample is added for all strata together, as bad as can be
  * and where it weighs most. For a single stratum of yes and no that is the exact binomial interval of Clopper and Pearson, and for
- * nothing seen the rule of three.
+ * nothing seen the rule of three. The lower bound counts only what each stratum can lose; see {@link #overestimate}.
  */
 final class StratifiedSums {
     private static final int DRAWS = 2_000;
@@ -104,9 +104,9 @@ final class StratifiedSums {
 
     private void draw(long key, int draw, double[][] low, double[][] high) {
         double unseenBad = unseen(Randomness.key(key, 1));
-        double unseenGood = unseen(Randomness.key(key, 2));
+        double logChance = FastMath.log1p(-Randomness.uniform(Randomness.key(key, 2)));
         double[] worse = new double[figures];
-        double[] better = new double[figures];
+        double[][] perSample = new double[figures][means.length];
         for (int s = 0; s < means.length; s++) {
             Stratum stratum = strata.get(s);
             int count = stratum.samples.size();
@@ -119,12 +119,39 @@ final class StratifiedSums {
                 high[f][draw] += down + (count == 0 ? up : count == 1 ? alone * up : 0);
                 low[f][draw] += count == 0 ? 0 : count == 1 ? alone * down : down;
                 worse[f] = count == 0 ? worse[f] : Math.max(worse[f], up / count);
-                better[f] = count == 0 ? better[f] : Math.max(better[f], down / count);
+                perSample[f][s] = count == 0 ? 0 : down / count;
             }
         }
         for (int f = 0; f < figures; f++) {
             high[f][draw] += seen * unseenBad * worse[f];
-            low[f][draw] -= seen * unseenGood * better[f];
+            low[f][draw] -= overestimate(perSample[f], logChance);
+        }
+    }
+
+    /**
+     * Returns the most by which harmless outcomes can lower a sum, if all samples missed them with a given probability. It maximizes the sum of
+     * p x n x {@code perSample} over the strata, where the product of (1 - p)^n is that probability. The solution lowers the largest values of
+     * {@code perSample} to a common level.
+     */
+    private double overestimate(double[] perSample, double logChance) {
+        double level = 0;
+        while (true) {
+            double logs = logChance;
+            double sum = 0;
+            int samples = 0;
+            for (int s = 0; s < perSample.length; s++) {
+                if (perSample[s] > level) {
+                    int count = strata.get(s).samples.size();
+                    logs += count * FastMath.log(perSample[s]);
+                    sum += count * perSample[s];
+                    samples += count;
+                }
+            }
+            double next = samples == 0 ? 0 : FastMath.exp(logs / samples);
+            if (next <= level) {
+                return sum - samples * level;
+            }
+            level = next;
         }
     }
 

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.kernel.DistributionParser;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.report.RiskReport;
+import dsqlsim.report.RiskResult;
+import dsqlsim.report.RiskResult.BoundedFigure;
+import dsqlsim.report.RiskResult.RiskOfDesign;
+import dsqlsim.report.RunResult.ScenarioSource;
 import dsqlsim.risk.DesignRisk.Effort;
 import dsqlsim.risk.DesignRisk.FailingSystem;
 import dsqlsim.risk.DesignRisk.Year;
@@ -89,6 +94,62 @@ class DesignRiskTest {
                     .isBetween(0.4, 1.6);
         }
         assertThat(claimed).isLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void theSuggestedRunsOrderSecondsAndMinutes() throws InterruptedException {
+        String doubt = conditions(40);
+
+        assertThat(doubt).contains("order is not certain", "40 runs cannot exclude");
+        assertThat(conditions(Integer.parseInt(doubt.replaceFirst(".*--runs (\\d+).*", "$1"))))
+                .doesNotContain("not certain");
+    }
+
+    /** Compares a system that survives every failure with one that is down while its region is. */
+    private static String conditions(int runs) throws InterruptedException {
+        List<Hazard> hazards = new ArrayList<>(parts(3, 0.1, "4h"));
+        hazards.addAll(parts(6, 0.5, "1h"));
+        FailingSystem survivor = awayFor(key -> 0.3, key -> 0L);
+        FailingSystem regional =
+                (episode, watched, key) -> (episode.failures().get(0).hazard() == 0
+                                ? awayWhile(down -> down > 0)
+                                : survivor)
+                        .suffer(episode, watched, key);
+        List<RiskOfDesign> designs = new ArrayList<>();
+        for (FailingSystem each : List.of(survivor, regional)) {
+            Estimate minutes = new DesignRisk(hazards, each, 1, new DesignRisk.Effort(runs, 120, 120))
+                    .run(1, null)
+                    .year(1, new double[0])
+                    .minutesAway();
+            BoundedFigure none = new BoundedFigure(0, 0, 0);
+            designs.add(new RiskOfDesign(
+                    "system " + designs.size(),
+                    new BoundedFigure(minutes.mean(), minutes.low(), minutes.high()),
+                    none,
+                    none,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    runs,
+                    null,
+                    null,
+                    List.of(),
+                    List.of(),
+                    false));
+        }
+        RiskResult result = new RiskResult(
+                RiskResult.FORMAT,
+                new ScenarioSource("two", null, "", ""),
+                1,
+                "",
+                List.of(),
+                designs,
+                List.of(),
+                List.of(),
+                "");
+        return RiskReport.of(result, List.of()).head().summary();
     }
 
     private static double uniform(long key, String purpose) {
