@@ -4,9 +4,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.FaultResult.RecoveryRange;
+import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.RiskResult.BoundedFigure;
 import dsqlsim.report.RiskResult.RiskOfDesign;
 import dsqlsim.report.RunResult.ScenarioSource;
+import dsqlsim.report.internal.Summary.SummaryLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -349,6 +351,7 @@ public record AssessmentResult(
      * @param commitP50 null if no transaction writes
      * @param annualDowntime in minutes; left out without {@code --risk}
      * @param facts the facts that only the user knows, and that entered an outage or a data loss
+     * @param inputs the System, Load and Clients lines of a run's summary; left out up to 0.9.0. Their type is internal.
      * @param design the means of recovery; left out of older results
      */
     @JsonPropertyOrder({
@@ -363,7 +366,8 @@ public record AssessmentResult(
         "commit-p50",
         "annual-downtime",
         "facts",
-        "design"
+        "design",
+        "inputs"
     })
     public record AssessedArchitecture(
             @JsonProperty(required = true) String name,
@@ -380,7 +384,38 @@ public record AssessmentResult(
             BoundedFigure annualDowntime,
 
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DecidingFact> facts,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DesignPart> design) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DesignPart> design,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SummaryLine> inputs) {
+        /** Creates a column without input lines. */
+        public AssessedArchitecture(
+                String name,
+                Verdict verdict,
+                List<String> regions,
+                String witness,
+                List<String> changes,
+                List<ClientGroup> clients,
+                List<TransactionType> transactions,
+                Double cost,
+                Double commitP50,
+                BoundedFigure annualDowntime,
+                List<DecidingFact> facts,
+                List<DesignPart> design) {
+            this(
+                    name,
+                    verdict,
+                    regions,
+                    witness,
+                    changes,
+                    clients,
+                    transactions,
+                    cost,
+                    commitP50,
+                    annualDowntime,
+                    facts,
+                    design,
+                    List.of());
+        }
+
         /** Creates a column without a recovery design. */
         public AssessedArchitecture(
                 String name,
@@ -442,6 +477,7 @@ public record AssessmentResult(
             transactions = Frozen.list(transactions);
             facts = Frozen.list(facts);
             design = Frozen.list(design);
+            inputs = Frozen.list(inputs);
         }
 
         private AssessedArchitecture with(Verdict other, BoundedFigure minutes) {
@@ -457,7 +493,8 @@ public record AssessmentResult(
                     commitP50,
                     minutes,
                     facts,
-                    design);
+                    design,
+                    inputs);
         }
     }
 
@@ -491,6 +528,7 @@ public record AssessmentResult(
      * @param failures the rows of the matrix that it entered
      * @param imported true if an importer read the value from the user's files; left out otherwise
      * @param parameter the id of a timer of the database; left out for other facts
+     * @param published true if the value is a default that has a published source; left out otherwise
      */
     public record DecidingFact(
             @JsonProperty(required = true) String name,
@@ -498,7 +536,14 @@ public record AssessmentResult(
             @JsonProperty(required = true) String value,
             @JsonProperty(required = true) List<String> failures,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean imported,
-            @JsonInclude(JsonInclude.Include.NON_NULL) String parameter) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) String parameter,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean published) {
+        /** Creates a fact without a published source. */
+        public DecidingFact(
+                String name, boolean stated, String value, List<String> failures, boolean imported, String parameter) {
+            this(name, stated, value, failures, imported, parameter, false);
+        }
+
         /** Creates a fact that is neither imported nor a timer of the database. */
         public DecidingFact(String name, boolean stated, String value, List<String> failures) {
             this(name, stated, value, failures, false, null);
@@ -748,6 +793,7 @@ public record AssessmentResult(
      * @param remedies every change that was simulated, the best first
      * @param mechanism the difference between runs with and without a change, in sentences; left out if no experiment confirmed the cause
      * @param evidence the measurements with which the mechanism begins; left out without one, and in results of 0.6.0 and earlier
+     * @param waitedFor the run's record of its longest outage, whose setting all rows share; left out for data loss, and in results of 0.9.0 and earlier
      */
     public record AssessmentFinding(
             int number,
@@ -761,7 +807,40 @@ public record AssessmentResult(
             @JsonProperty(required = true) FailureEffect effect,
             @JsonProperty(required = true) List<TestedRemedy> remedies,
             @JsonInclude(JsonInclude.Include.NON_NULL) String mechanism,
-            @JsonInclude(JsonInclude.Include.NON_NULL) String evidence) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) String evidence,
+
+            @JsonProperty("waited-for") @JsonInclude(JsonInclude.Include.NON_NULL)
+            DecidingWait waitedFor) {
+
+        /** Creates a finding without a recorded wait. */
+        public AssessmentFinding(
+                int number,
+                String architecture,
+                List<String> failures,
+                String objective,
+                String kind,
+                String title,
+                String cause,
+                String target,
+                FailureEffect effect,
+                List<TestedRemedy> remedies,
+                String mechanism,
+                String evidence) {
+            this(
+                    number,
+                    architecture,
+                    failures,
+                    objective,
+                    kind,
+                    title,
+                    cause,
+                    target,
+                    effect,
+                    remedies,
+                    mechanism,
+                    evidence,
+                    null);
+        }
 
         /** Creates a finding whose evidence is only part of its mechanism. */
         public AssessmentFinding(

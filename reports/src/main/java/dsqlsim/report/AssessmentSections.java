@@ -48,6 +48,7 @@ final class AssessmentSections {
         OptionSections options = new OptionSections(result);
         List<Section> sections = new ArrayList<>(List.of(
                 first.titleBlock(warnings),
+                first.inputs(),
                 first.changes(),
                 DrillSections.measured(result),
                 first.problems(),
@@ -73,7 +74,7 @@ final class AssessmentSections {
         return new ComposedReport(head(DatabaseName.inFull(result)), sections);
     }
 
-    /** Returns the summary for a terminal. Its lists are shortened until it fits. */
+    /** Returns the summary for a terminal. Its lists are shortened until it fits, apart from the input lines. */
     ComposedReport summary(int room) {
         FirstPage first = new FirstPage(result);
         OptionSections options = new OptionSections(result);
@@ -88,6 +89,7 @@ final class AssessmentSections {
         ComposedReport report = new ComposedReport(
                 head(DatabaseName.of(result.own())),
                 List.of(
+                        first.inputs(),
                         first.changes(),
                         DrillSections.measured(result),
                         first.problems(),
@@ -95,12 +97,15 @@ final class AssessmentSections {
                         options.fix(room),
                         MatrixSections.withFix(result, options.cells()),
                         new Section("again", "", end)));
-        boolean fits = TerminalReport.render(report, false, 100)
-                        .chars()
-                        .filter(each -> each == '\n')
-                        .count()
-                <= SUMMARY_LINES;
+        boolean fits = lines(report) - lines(new ComposedReport(null, List.of(first.inputs()))) <= SUMMARY_LINES;
         return fits || room == 1 || result.findingsOf(result.own().name()).size() > 2 ? report : summary(room - 1);
+    }
+
+    private static long lines(ComposedReport report) {
+        return TerminalReport.render(report, false, 100)
+                .chars()
+                .filter(each -> each == '\n')
+                .count();
     }
 
     private ReportHead head(String architecture) {
@@ -131,7 +136,9 @@ final class AssessmentSections {
         table.name("Fact", each -> each.fact.name())
                 .name(
                         "Source",
-                        each -> each.fact.imported() ? "imported" : each.fact.stated() ? "stated" : "assumed",
+                        each -> each.fact.imported()
+                                ? "imported"
+                                : each.fact.stated() ? "stated" : each.fact.published() ? "default" : "assumed",
                         each -> each.fact.stated() ? Tone.PLAIN : Tone.UNSURE)
                 .prose("Value", each -> AssessmentWords.units(each.fact.value()))
                 .prose("Failures", each -> FailureTitles.listed(result, each.fact.failures()));

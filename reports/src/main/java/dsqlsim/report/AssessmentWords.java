@@ -85,7 +85,7 @@ final class AssessmentWords {
         }
         int assumed = assumedMisses(result).size();
         if (assumed > 0) {
-            problem += ", but an assumed value decides "
+            problem += ", but another plausible value reverses "
                     + (assumed < missed.size() ? assumed + " of the misses" : assumed == 1 ? "that miss" : "each miss");
         }
         RecommendedChanges remedy = recommendation(result);
@@ -321,7 +321,7 @@ final class AssessmentWords {
 
     /** Returns a sentence with the assumed facts that a verdict needs. */
     static String assumed(MatrixCell cell) {
-        return "Assumed: " + units(String.join("; ", cell.assumed())) + ".";
+        return "Rests on: " + units(String.join("; ", cell.assumed())) + ".";
     }
 
     /** Returns how often a repeated cell met its objective; empty for a single run. */

@@ -61,8 +61,18 @@ final class FindingSections {
         boolean unexplained = finding.kind().equals("unconfirmed") && result.stage() != AssessmentStage.MATRIX;
         return AssessmentWords.units(
                 finding.cause().substring(finding.title().length() + 1).strip()
+                        + longestWait(finding)
                         + (unexplained ? " No experiment confirmed a cause." : "")
                         + (finding.mechanism() == null ? "" : " " + finding.mechanism()));
+    }
+
+    /** Returns a sentence on the setting that the finding's runs waited for, after a space; empty without one. */
+    static String longestWait(AssessmentFinding finding) {
+        OutageEvidence.DecidingWait wait = finding.waitedFor();
+        return wait == null || wait.setting() == null
+                ? ""
+                : " Longest wait: " + OutageParts.label(wait.phase()) + " (" + wait.setting() + " = " + wait.value()
+                        + ").";
     }
 
     /** Returns the changes that fix or reduce a finding. */

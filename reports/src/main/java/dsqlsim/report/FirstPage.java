@@ -15,6 +15,7 @@ import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.internal.FailureNames;
+import dsqlsim.report.internal.Summary.SummaryLine;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -63,6 +64,12 @@ final class FirstPage {
         warnings.forEach(each -> blocks.add(new ReportText(Tone.STRONG, "Warning: " + each + ".")));
         blocks.add(new ReportText(Tone.SOFT, String.join(". ", entries) + "."));
         return new Section("title-block", "", blocks);
+    }
+
+    Section inputs() {
+        Map<String, List<SummaryLine>> lines = new LinkedHashMap<>();
+        result.architectures().forEach(each -> lines.put(each.name(), each.inputs()));
+        return SharedLines.section("inputs", "System and load", lines);
     }
 
     Section changes() {
@@ -115,7 +122,8 @@ final class FirstPage {
         String measured = finding.evidence() != null
                 ? finding.evidence()
                 : finding.mechanism().split("(In '[^']*', i|I)f you ", 2)[0];
-        return (rows + part + some + ". " + AssessmentWords.units(measured)).strip();
+        return (rows + part + some + "." + FindingSections.longestWait(finding) + " " + AssessmentWords.units(measured))
+                .strip();
     }
 
     /** Returns a sentence on a remedy that lacks only the key {@code application}, after a space; empty if the fix says the same. */
@@ -217,18 +225,20 @@ final class FirstPage {
                                 + (rows.size() > 2
                                         ? rows.iterator().next() + " and " + (rows.size() - 1) + " more"
                                         : String.join(" and ", rows))
-                                + " rests on the assumed " + plain(need) + ".")));
+                                + " rests on the " + (isPublished(need) ? "default " : "assumed ") + plain(need)
+                                + ".")));
         blocks.addAll(AssessmentSections.firstOf(checks, room, "assumptions that can change a verdict"));
         Stream<DecidingFact> ofFix = fix == null || fix.verdict() == Verdict.MET
                 ? Stream.empty()
                 : fix.system().facts().stream().filter(each -> each.parameter() == null);
-        List<String> others = Stream.concat(result.own().facts().stream(), ofFix)
+        Set<String> others = new LinkedHashSet<>();
+        Set<String> defaults = new LinkedHashSet<>();
+        Stream.concat(result.own().facts().stream(), ofFix)
                 .filter(fact -> !fact.stated()
                         && needs.keySet().stream().noneMatch(each -> each.startsWith(fact.name()))
                         && isUntested(fact))
-                .map(fact -> plain(fact.name() + " (" + fact.value() + ")"))
-                .distinct()
-                .toList();
+                .forEach(fact ->
+                        (fact.published() ? defaults : others).add(plain(fact.name() + " (" + fact.value() + ")")));
         blocks.add(
                 new ReportText(
                         (checks.isEmpty() ? "Assumed: " : "Also assumed: ")
@@ -236,10 +246,20 @@ final class FirstPage {
                                         Stream.concat(others.stream(), Stream.of("the database's unpublished timers"))
                                                 .toList())
                                 + "."
+                                + (defaults.isEmpty()
+                                        ? ""
+                                        : " Published defaults: " + Story.listed(List.copyOf(defaults)) + ".")
                                 + (countsApplication(result)
                                         ? ""
                                         : " The application is assumed to keep running, so the present figures cover only the database.")));
         return new Section("assumed", "What was assumed", blocks);
+    }
+
+    private boolean isPublished(String need) {
+        RecommendedChanges fix = AssessmentWords.recommendation(result);
+        return Stream.concat(
+                        result.own().facts().stream(), fix == null ? Stream.empty() : fix.system().facts().stream())
+                .anyMatch(each -> each.published() && need.startsWith(each.name() + " (" + each.value()));
     }
 
     /** Returns true for a fact of a miss, and for a timer of a close pass that has no margin yet. The other facts of a pass have been varied. */

@@ -5,7 +5,6 @@ import dsqlsim.report.AssessmentAdvice.RemedyOption;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
 import dsqlsim.report.ComposedReport.FileLines;
-import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
@@ -71,8 +70,7 @@ final class OptionSections {
                             ? edits(option)
                             : new ReportText(Tone.SOFT, "The document lists the lines to change."));
             if (!option.settings().isEmpty()) {
-                blocks.add(labelled("Where:", String.join(". ", option.settings()) + ".")
-                        .only(Importance.DETAIL));
+                blocks.add(labelled("Where:", String.join(". ", option.settings()) + "."));
             }
             List<String> worse = worse(option).stream()
                     .filter(each -> !each.startsWith("The database costs "))

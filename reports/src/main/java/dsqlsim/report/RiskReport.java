@@ -61,6 +61,7 @@ public final class RiskReport {
                         headline.conditions()),
                 List.of(
                         report.summary(),
+                        SharedLines.section("inputs", "System and load", result.inputs()),
                         report.objectives(),
                         report.unrecovered(),
                         report.year(),

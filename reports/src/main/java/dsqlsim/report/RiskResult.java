@@ -5,7 +5,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.Comparison.LeftOut;
 import dsqlsim.report.RunResult.ScenarioSource;
+import dsqlsim.report.internal.Summary.SummaryLine;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The risk of several designs: the content of the file that {@code risk} writes, format 1. All figures are of a year.
@@ -13,6 +15,7 @@ import java.util.List;
  * @param failures what fails, how often and for how long
  * @param designs in the order of the comparison, also one that failed
  * @param primary the scenario's own architecture, whose verdict is the badge if it was studied; null in older files
+ * @param inputs by architecture, the System, Load and Clients lines of a run's summary; left out up to 0.9.0. Their type is internal.
  */
 @JsonPropertyOrder({
     "dsqlsim-risk",
@@ -24,7 +27,8 @@ import java.util.List;
     "left-out",
     "warnings",
     "reproduce",
-    "primary"
+    "primary",
+    "inputs"
 })
 public record RiskResult(
         @JsonProperty(value = "dsqlsim-risk", required = true)
@@ -40,7 +44,8 @@ public record RiskResult(
 
         @JsonProperty(required = true) List<String> warnings,
         @JsonProperty(required = true) String reproduce,
-        @JsonInclude(JsonInclude.Include.NON_NULL) String primary) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) String primary,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<SummaryLine>> inputs) {
     /** The version of the file that this program writes. */
     public static final int FORMAT = 1;
 
@@ -51,6 +56,22 @@ public record RiskResult(
         designs = Frozen.list(designs);
         leftOut = Frozen.list(leftOut);
         warnings = Frozen.list(warnings);
+        inputs = Frozen.map(inputs);
+    }
+
+    /** Creates a result without input lines. */
+    public RiskResult(
+            int format,
+            ScenarioSource scenario,
+            long seed,
+            String version,
+            List<FailureSource> failures,
+            List<RiskOfDesign> designs,
+            List<LeftOut> leftOut,
+            List<String> warnings,
+            String reproduce,
+            String primary) {
+        this(format, scenario, seed, version, failures, designs, leftOut, warnings, reproduce, primary, Map.of());
     }
 
     /** Creates a result without an architecture of its own. */
@@ -69,7 +90,8 @@ public record RiskResult(
 
     /** Returns a copy with other warnings. */
     public RiskResult withWarnings(List<String> others) {
-        return new RiskResult(format, scenario, seed, version, failures, designs, leftOut, others, reproduce, primary);
+        return new RiskResult(
+                format, scenario, seed, version, failures, designs, leftOut, others, reproduce, primary, inputs);
     }
 
     /** The designs that have figures. */

@@ -2,6 +2,7 @@ package dsqlsim.risk;
 
 import dsqlsim.compare.Fit;
 import dsqlsim.compare.Objectives;
+import dsqlsim.failure.internal.InputLines;
 import dsqlsim.failure.internal.ShareTest;
 import dsqlsim.failure.internal.VerdictScope;
 import dsqlsim.failure.internal.WorkEstimate;
@@ -18,6 +19,7 @@ import dsqlsim.report.RiskResult.RiskOfDesign;
 import dsqlsim.report.RiskResult.SavingChange;
 import dsqlsim.report.RiskResult.ShareOfMinutes;
 import dsqlsim.report.RunResult.ScenarioSource;
+import dsqlsim.report.internal.Summary.SummaryLine;
 import dsqlsim.risk.DesignRisk.Effort;
 import dsqlsim.risk.DesignRisk.FailingSystem;
 import dsqlsim.risk.DesignRisk.Year;
@@ -139,10 +141,16 @@ public final class RiskStudy {
             throws InterruptedException {
         List<Fit> fitting = fits.stream().filter(Fit::fits).toList();
         List<RiskOfDesign> designs = new ArrayList<>();
+        Map<String, List<SummaryLine>> inputs = new LinkedHashMap<>();
         for (int i = 0; i < fitting.size(); i++) {
             double before = (double) i / fitting.size();
             DoubleConsumer share = progress == null ? null : part -> progress.accept(before + part / fitting.size());
             designs.add(of(fitting.get(i), threads, share));
+            if (designs.get(i).error() == null) {
+                inputs.put(
+                        designs.get(i).architecture(),
+                        InputLines.of(fitting.get(i).scenario()));
+            }
         }
         List<LeftOut> leftOut = fits.stream()
                 .filter(each -> !each.fits())
@@ -181,7 +189,8 @@ public final class RiskStudy {
                 leftOut,
                 notes,
                 Reproduction.of("risk", scenario, seed) + options,
-                own.architecture().name());
+                own.architecture().name(),
+                inputs);
     }
 
     /** Studies one architecture. An internal error becomes its result, so that it does not affect the others. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dsqlsim.assess.internal.RecordChecks;
+import dsqlsim.assess.internal.advice.Assessments;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
@@ -55,6 +57,11 @@ class RiskCommandTest {
             assertThat(design.path("p-lost").path("high").asDouble()).isBetween(0.1, 0.8);
             assertThat(Files.readString(FOLDER.resolve("risk.html"))).contains("1 h 30 min", "zone-outage us-east-1a");
             assertThat(Files.readString(FOLDER.resolve("risk.md"))).contains("self-managed");
+            RecordChecks.checkInputs(
+                    Assessments.read(MACHINE, "topology.architecture=self-managed"),
+                    java.util.List.of(
+                            Files.readString(FOLDER.resolve("risk.html")),
+                            Files.readString(FOLDER.resolve("risk.md"))));
         }
     }
 

@@ -155,7 +155,8 @@ final class AssessmentDraft {
                     group.mechanism(tried.get(i)),
                     group.experiments().isEmpty()
                             ? null
-                            : group.experiments().get(0).evidence().strip()));
+                            : group.experiments().get(0).evidence().strip(),
+                    group.waitedFor().orElse(null)));
         }
     }
 

@@ -9,6 +9,7 @@ import dsqlsim.assess.internal.matrix.RowTrial;
 import dsqlsim.assess.internal.matrix.SystemFile;
 import dsqlsim.assess.internal.matrix.TargetTrial;
 import dsqlsim.assess.internal.matrix.Trials;
+import dsqlsim.failure.internal.InputLines;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.ClientGroup;
 import dsqlsim.report.AssessmentResult.FailureEffect;
@@ -184,7 +185,8 @@ record ColumnRecords(Trials trials) {
                 normal.commitP50(),
                 null,
                 RowTrial.facts(rows),
-                RecoveryDesign.of(system));
+                RecoveryDesign.of(system),
+                InputLines.of(system.scenario()));
     }
 
     static Verdict worst(List<MatrixCell> column) {

@@ -32,6 +32,7 @@ public final class AdviceChecks {
         AssessmentFiles files = assess(text, rows, stage);
         AssessmentResult result = files.result();
         AnswerChecks.check(result);
+        RecordChecks.check(Assessments.read(text, Assessments.FEW_RUNS), files);
         List<String> unmet = result.cells().stream()
                 .filter(each -> each.verdict() != null && each.verdict() != Verdict.MET)
                 .map(MatrixCell::failure)

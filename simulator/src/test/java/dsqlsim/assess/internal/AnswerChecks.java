@@ -34,9 +34,14 @@ public final class AnswerChecks {
             assertThat(List.of(html.substring(html.indexOf("<body>")), markdown))
                     .allSatisfy(each ->
                             assertThat(open(each).split("[\\s\u00a0]+", -1)).hasSizeLessThanOrEqualTo(1_100));
-            assertThat(terminal.lines()).hasSizeLessThanOrEqualTo(40);
+            assertThat(terminal.replaceFirst("(?s)\\n\\n *System .*?(?=\\n\\n)", "")
+                            .lines())
+                    .as("without the input lines")
+                    .hasSizeLessThanOrEqualTo(40);
         }
-        assertThat(markdown).doesNotContainIgnoringCase("worst case", "option 2", "best recovery");
+        assertThat(markdown)
+                .doesNotContainIgnoringCase(
+                        "worst case", "option 2", "best recovery", "value decides", "parameter decides");
         if (result.stage() != AssessmentStage.END) {
             assertThat(result.advice().options()).hasSizeLessThanOrEqualTo(1);
         }

@@ -14,6 +14,8 @@ import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SettledState;
 import dsqlsim.report.SettledState.SettledStatus;
+import dsqlsim.report.internal.OutageCause;
+import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.run.ShortRun;
@@ -110,7 +112,15 @@ class OneAnswerTest {
                 objectives: {region: {rto: 2m}}
                 """, "region", AssessmentStage.MATRIX);
         SettledState state = result.cells().get(0).effect().detail().settled();
-        assertThat(result.findings().get(0).title()).startsWith("The longest part of the downtime is");
+        assertThat(result.findings().get(0).title())
+                .isEqualTo(OutageCause.of(
+                                RecoveryPhase.of(result.findings()
+                                                .get(0)
+                                                .waitedFor()
+                                                .phase())
+                                        .orElseThrow(),
+                                null)
+                        .title());
         assertThat(state.status()).isEqualTo(SettledStatus.SETTLED);
         assertThat(state.workloads().get(0).after().commitP50())
                 .isGreaterThan(2 * state.workloads().get(0).before().commitP50());
@@ -138,7 +148,7 @@ class OneAnswerTest {
 
     @Test
     @Tag("long")
-    void aRowThatNeedsTwoChangesIsListedUnderBothFindings() {
+    void aRowThatNeedsTwoChangesIsListedUnderItsOwnWait() {
         Scenario scenario = Assessments.read("""
                 dsqlsim: 1
                 topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], shards: 1}
@@ -149,8 +159,8 @@ class OneAnswerTest {
                 """, Assessments.FEW_RUNS);
         AssessmentResult result = assess(scenario, AssessmentStage.ADVICE, "region", "app-outage");
         assertThat(result.findings())
-                .hasSize(2)
-                .allMatch(each -> each.failures().contains("region"));
+                .extracting(AssessmentFinding::failures)
+                .containsExactly(List.of("region"), List.of("app-outage"));
         assertThat(AnswerChecks.open(AssessmentReport.markdown(result))).contains("a commit of 'web' takes");
     }
 }

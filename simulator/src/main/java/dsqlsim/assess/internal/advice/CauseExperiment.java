@@ -8,6 +8,8 @@ import dsqlsim.assess.internal.remedy.FileEdits;
 import dsqlsim.assess.internal.remedy.FindingCause;
 import dsqlsim.assess.internal.remedy.RealSetting;
 import dsqlsim.assess.internal.remedy.SystemChange;
+import dsqlsim.ledger.Kind;
+import dsqlsim.ledger.Ledger;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.Figures;
@@ -60,17 +62,6 @@ public record CauseExperiment(
         });
     }
 
-    /** Returns true if this change is the other one plus the change of another setting. */
-    boolean includes(CauseExperiment other) {
-        Set<String> own = FileEdits.values(before.system(), after.system()).keySet();
-        Set<String> others =
-                FileEdits.values(other.before.system(), other.after.system()).keySet();
-        return other.isDirect()
-                && !other.setting.equals(setting)
-                && own.size() > others.size()
-                && own.containsAll(others);
-    }
-
     boolean removesSymptom() {
         return symptom.isGoneIn(after.measured());
     }
@@ -80,16 +71,62 @@ public record CauseExperiment(
         return setting != null && !setting.workaround();
     }
 
-    /** More retries can hide conflicts, a driver read-only connections, and a migration any cause. The measurement then gives the name. */
+    /** Returns true if the first run waited for the setting that the change alters, or for another one of the same cause. */
+    boolean setsAwaited() {
+        String key = remaining()
+                .awaitedSetting()
+                .replaceFirst("^workload\\.[^.]+\\.", "")
+                .replaceFirst("\\.\\d+\\.", ".");
+        return setting != null
+                && RealSetting.ALL.stream().anyMatch(each -> each.cause().equals(setting.cause()) && each.covers(key));
+    }
+
+    /** Returns the symptom of the first run, which has the other changes. */
+    Symptom remaining() {
+        return new Symptom(before, symptom.part());
+    }
+
+    /**
+     * Returns true if the record of the first run supports the cause of the setting. If that run waited for a setting, the change must alter
+     * it, or shorten that wait by other means than another timer, as a reader does.
+     */
+    boolean agreesWithRecord() {
+        if (setting == null) {
+            return false;
+        }
+        if (FindingCause.observed(symptom)
+                .filter(each -> each.kind().equals(setting.cause().kind())
+                        && RecoveryPhase.of(each.kind()).isEmpty())
+                .isPresent()) {
+            return true; // The run shows the missing part itself, such as a second region.
+        }
+        if (RealSetting.names(before.system(), after.system()).size() > 1) {
+            return false; // A prerequisite of the change may have removed the symptom.
+        }
+        if (remaining().awaitedSetting().isEmpty() || setsAwaited()) {
+            return true;
+        }
+        boolean timer = FileEdits.values(before.system(), after.system()).keySet().stream()
+                .allMatch(key -> Ledger.find(key)
+                        .filter(each -> each.kind() == Kind.DURATION || each.kind() == Kind.DISTRIBUTION)
+                        .isPresent());
+        String phase = remaining().waitedFor().orElseThrow().phase();
+        double was = before.measured().outage().parts().getOrDefault(phase, Double.POSITIVE_INFINITY);
+        return !timer && after.measured().outage().parts().getOrDefault(phase, 0.0) < NEARLY_ALL * was;
+    }
+
+    /** More retries can hide conflicts, a driver read-only connections, and a migration any cause. The run then gives the name. */
     FindingCause cause() {
+        if (!agreesWithRecord()) {
+            return FindingCause.ofRun(symptom);
+        }
         if (isDirect()) {
             return setting.cause();
         }
         return FindingCause.observed(symptom)
-                .filter(each -> setting == null
-                        || RecoveryPhase.CONTENTION.is(each.kind())
-                        || RecoveryPhase.READ_ONLY_CONNECTION.is(each.kind()))
-                .orElse(setting == null ? FindingCause.measured(symptom) : setting.cause());
+                .filter(each ->
+                        RecoveryPhase.CONTENTION.is(each.kind()) || RecoveryPhase.READ_ONLY_CONNECTION.is(each.kind()))
+                .orElse(setting.cause());
     }
 
     /** Returns the clause that names the changes, with its comma. */
@@ -106,6 +143,12 @@ public record CauseExperiment(
     public String evidence() {
         if (symptom.isUnverified()) {
             return "The objective is not verified: " + symptom.effect().unknown() + ". ";
+        }
+        if (changes.size() > 1
+                && setsAwaited()
+                && !symptom.awaitedSetting().isEmpty()
+                && !symptom.awaitedSetting().equals(remaining().awaitedSetting())) {
+            return "This cause shows once the longest wait is shorter. " + load();
         }
         // With several changes, the first run has the others, so its phases are not those of the unchanged system.
         return symptom.losesData() ? "" : load() + (changes.size() > 1 ? "" : share("Nearly all", "About "));

@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Groups symptoms into findings by experiment. Symptoms that one change removes share a finding. A symptom that needs several changes gives
- * a finding for each.
+ * Groups symptoms into findings by experiment. Rows share a finding if one change removes their symptoms, and their runs waited for the
+ * same setting. A symptom that needs several changes gives a finding for each change that a run's record supports.
  */
 public final class CauseSearch {
     private final Trials screening;
@@ -34,6 +34,9 @@ public final class CauseSearch {
 
     /** For each single change that works: its experiments on the symptoms that it removes, the worst first. */
     private final Map<String, List<CauseExperiment>> singles = new LinkedHashMap<>();
+
+    /** By the key of a symptom: the parts of the first bundle that removes it. */
+    private final Map<String, List<SystemChange>> bundles = new LinkedHashMap<>();
 
     /** The keys of the symptoms that have a finding. */
     private final Set<String> explained = new LinkedHashSet<>();
@@ -52,18 +55,24 @@ public final class CauseSearch {
         for (Symptom each : symptoms) {
             if (each.part() == ObjectivePart.PLACEMENT) {
                 add(FindingCause.measured(each), each, List.of());
-            } else if (removals(each).noneMatch(CauseExperiment::isDirect)) {
+            } else if (removals(each).noneMatch(found -> found.isDirect() && found.agreesWithRecord())) {
                 trySingles(each, each);
             }
         }
         for (Symptom each : symptoms) {
-            if (!explained.contains(each.key()) && removals(each).findAny().isEmpty()) {
+            if (!explained.contains(each.key())
+                    && !bundles.containsKey(each.key())
+                    && removals(each).findAny().isEmpty()) {
                 trySingles(each, each.undiagnosed());
             }
         }
         for (List<CauseExperiment> best = bestSingle(); !best.isEmpty(); best = bestSingle()) {
-            FindingCause cause = best.get(0).cause();
-            best.forEach(each -> add(cause, each.symptom(), each.cause().equals(cause) ? List.of(each) : List.of()));
+            Map<String, FindingCause> byRow = new LinkedHashMap<>();
+            for (CauseExperiment each : best) {
+                FindingCause cause =
+                        byRow.computeIfAbsent(each.symptom().trial().row().name(), row -> each.cause());
+                add(cause, each.symptom(), each.cause().equals(cause) ? List.of(each) : List.of());
+            }
         }
         for (Symptom each : symptoms) {
             if (!explained.contains(each.key())) {
@@ -87,11 +96,18 @@ public final class CauseSearch {
                         .filter(change -> removal(symptom, change).isPresent())
                         .findFirst());
         for (SystemChange change : working.stream().flatMap(Optional::stream).toList()) {
-            singles.put(
-                    change.text(),
-                    screening.each(symptoms, each -> removal(each, change)).stream()
-                            .flatMap(Optional::stream)
-                            .toList());
+            if (change.parts().size() > 1) {
+                bundles.putIfAbsent(symptom.key(), change.parts());
+            }
+            for (SystemChange part : change.parts()) {
+                if (removal(symptom, part).isPresent()) {
+                    singles.put(
+                            part.text(),
+                            screening.each(symptoms, each -> removal(each, part)).stream()
+                                    .flatMap(Optional::stream)
+                                    .toList());
+                }
+            }
         }
     }
 
@@ -110,7 +126,8 @@ public final class CauseSearch {
                         .toList())
                 .filter(open -> !open.isEmpty())
                 .min(Comparator.comparing(
-                                (List<CauseExperiment> open) -> !open.get(0).isDirect())
+                                (List<CauseExperiment> open) -> !open.get(0).agreesWithRecord())
+                        .thenComparing(open -> !open.get(0).isDirect())
                         .thenComparingInt(open -> -open.size())
                         .thenComparingInt(open -> open.get(0).setting() == null
                                 ? Integer.MAX_VALUE
@@ -120,8 +137,9 @@ public final class CauseSearch {
 
     /** Tries changes together, then shorter timers, and then other architectures. Changes that only halve the harm confirm a cause too. */
     private void trySeveral(Symptom symptom) {
-        List<SystemChange> needed =
-                RemedyCombination.against(screening, symptom, SymptomGroup.lightChanges(findings.values()));
+        List<SystemChange> known = new ArrayList<>(SymptomGroup.lightChanges(findings.values()));
+        known.addAll(bundles.getOrDefault(symptom.key(), List.of()));
+        List<SystemChange> needed = RemedyCombination.against(screening, symptom, known);
         List<CauseExperiment> confirmed = needed.stream()
                 .flatMap(each -> CauseExperiment.of(screening, symptom, needed, each).stream())
                 .filter(each -> each.setting() != null)
@@ -139,22 +157,23 @@ public final class CauseSearch {
             add(FindingCause.measured(symptom), symptom, List.of());
             return;
         }
+        if (confirmed.stream().anyMatch(CauseExperiment::agreesWithRecord)) {
+            confirmed =
+                    confirmed.stream().filter(CauseExperiment::agreesWithRecord).toList();
+        }
         // A known finding does not get a symptom that its own change cannot remove, if another finding can take it.
         Map<FindingCause, CauseExperiment> owners = new LinkedHashMap<>();
         for (CauseExperiment each : confirmed) {
             SymptomGroup group = findings.get(each.cause());
             if (group == null
+                    || !group.awaitedSetting().equals(each.remaining().awaitedSetting())
                     || group.experiments().stream()
                             .anyMatch(other -> other.changes().size() > 1)) {
                 owners.putIfAbsent(each.cause(), each);
             } else {
                 findings.put(
                         each.cause(),
-                        group.with(new SymptomGroup(
-                                each.cause(),
-                                List.of(),
-                                List.of(),
-                                List.of(symptom.trial().row().name()))));
+                        group.with(new SymptomGroup(each.cause(), List.of(), List.of(), List.of(symptom))));
             }
         }
         (owners.isEmpty() ? confirmed.subList(0, 1) : owners.values())
@@ -203,7 +222,9 @@ public final class CauseSearch {
         CauseExperiment first = single.get(0);
         for (int i = 0; i < all.size(); i++) {
             SymptomGroup owner = all.get(i);
-            if (first.isDirect() && owner.cause().equals(first.cause())) {
+            if (first.isDirect()
+                    && owner.cause().equals(first.cause())
+                    && owner.awaitedSetting().equals(group.awaitedSetting())) {
                 List<CauseExperiment> own = single.stream()
                         .filter(each -> group.symptoms().contains(each.symptom()))
                         .toList();
@@ -214,9 +235,10 @@ public final class CauseSearch {
         all.add(group);
     }
 
-    /** Joins the findings whose symptoms one change removes, such as a driver that replaces both DNS and the pool's checks. */
+    /** Joins the findings that have one awaited setting, and whose symptoms one change removes. */
     private List<SymptomGroup> merged() {
-        List<SymptomGroup> all = new ArrayList<>(findings.values());
+        List<SymptomGroup> all = new ArrayList<>(
+                findings.values().stream().flatMap(SymptomGroup::byWait).toList());
         Comparator<SymptomGroup> worstFirst = Comparator.comparing(SymptomGroup::worst, SymptomGroup.WORST_FIRST);
         all.sort(worstFirst);
         for (List<CauseExperiment> single : singles.values()) {
@@ -225,12 +247,11 @@ public final class CauseSearch {
                     .map(each -> each.symptom().key())
                     .toList();
             Predicate<SymptomGroup> covered =
-                    group -> group.symptoms().stream().allMatch(each -> removed.contains(each.key()))
-                            && group.experiments().stream()
-                                    .noneMatch(each -> single.get(0).includes(each));
-            Optional<SymptomGroup> joined = all.stream().filter(covered).reduce(SymptomGroup::with);
+                    group -> group.symptoms().stream().allMatch(each -> removed.contains(each.key()));
+            Map<String, SymptomGroup> joined = new LinkedHashMap<>();
+            all.stream().filter(covered).forEach(each -> joined.merge(each.awaitedSetting(), each, SymptomGroup::with));
             all.removeIf(covered);
-            joined.ifPresent(group -> join(all, group, single));
+            joined.values().forEach(group -> join(all, group, single));
             all.sort(worstFirst);
         }
         return all;

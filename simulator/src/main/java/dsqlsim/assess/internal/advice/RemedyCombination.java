@@ -103,7 +103,7 @@ public final class RemedyCombination {
     }
 
     /**
-     * Returns changes that together remove one symptom, or else halve its harm; none if the search finds none. Each of them is necessary.
+     * Returns changes that together remove one symptom, or else halve its harm; none if the search finds none. Each is necessary, and sets one thing.
      * The search begins with some known changes, and drops those last.
      */
     public static List<SystemChange> against(Trials trials, Symptom symptom, List<SystemChange> known) {
@@ -120,7 +120,9 @@ public final class RemedyCombination {
             last = Retest.after(trials, symptom, search.chosen).orElse(symptom.trial());
         }
         Predicate<CellMeasurement> goal = symptom.isGoneIn(last.measured()) ? symptom::isGoneIn : symptom::isHalvedIn;
-        List<SystemChange> kept = goal.test(last.measured()) ? search.chosen : List.of();
+        List<SystemChange> kept = goal.test(last.measured())
+                ? search.chosen.stream().flatMap(each -> each.parts().stream()).toList()
+                : List.of();
         for (int i = kept.size() - 1; i >= 0; i--) {
             List<SystemChange> others = new ArrayList<>(kept);
             others.remove(i);

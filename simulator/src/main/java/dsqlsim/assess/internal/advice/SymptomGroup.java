@@ -4,6 +4,7 @@ import dsqlsim.assess.internal.matrix.FailureRow;
 import dsqlsim.assess.internal.matrix.Symptom;
 import dsqlsim.assess.internal.remedy.FindingCause;
 import dsqlsim.assess.internal.remedy.SystemChange;
+import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.Verdict;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,9 +12,11 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -21,10 +24,10 @@ import java.util.stream.Stream;
  *
  * @param symptoms the worst first
  * @param experiments those that confirm the cause; empty if none has
- * @param sharedRows the rows of other findings that also need the change of this one
+ * @param shared the symptoms of other findings that also need the change of this one
  */
 public record SymptomGroup(
-        FindingCause cause, List<Symptom> symptoms, List<CauseExperiment> experiments, List<String> sharedRows) {
+        FindingCause cause, List<Symptom> symptoms, List<CauseExperiment> experiments, List<Symptom> shared) {
     SymptomGroup(FindingCause cause, List<Symptom> symptoms, List<CauseExperiment> experiments) {
         this(cause, symptoms, experiments, List.of());
     }
@@ -44,7 +47,38 @@ public record SymptomGroup(
                     .symptoms
                     .add(each);
         }
-        return List.copyOf(groups.values());
+        return groups.values().stream().flatMap(SymptomGroup::byWait).toList();
+    }
+
+    /** Splits this group, so that rows stay together only if their longest outages waited for the same setting. */
+    Stream<SymptomGroup> byWait() {
+        Map<String, String> byRow = new LinkedHashMap<>();
+        Stream.concat(symptoms.stream(), shared.stream())
+                .filter(each -> !each.losesData())
+                .forEach(each -> byRow.putIfAbsent(each.trial().row().name(), each.awaitedSetting()));
+        Function<Symptom, String> awaited =
+                each -> byRow.getOrDefault(each.trial().row().name(), "");
+        return symptoms.stream()
+                .map(awaited)
+                .distinct()
+                .map(setting -> only(each -> awaited.apply(each).equals(setting)));
+    }
+
+    private SymptomGroup only(Predicate<Symptom> kept) {
+        return new SymptomGroup(
+                cause,
+                symptoms.stream().filter(kept).toList(),
+                experiments.stream().filter(each -> kept.test(each.symptom())).toList(),
+                shared.stream().filter(kept).toList());
+    }
+
+    /** Returns the wait of the longest outage; empty if no downtime is too long. */
+    public Optional<DecidingWait> waitedFor() {
+        return symptoms.stream().filter(each -> !each.losesData()).findFirst().flatMap(Symptom::waitedFor);
+    }
+
+    String awaitedSetting() {
+        return waitedFor().map(DecidingWait::setting).orElse("");
     }
 
     /** Returns the light changes that confirmed some findings, each once. */
@@ -69,7 +103,7 @@ public record SymptomGroup(
                 Stream.concat(experiments.stream(), other.experiments.stream())
                         .sorted(Comparator.comparing(CauseExperiment::symptom, WORST_FIRST))
                         .toList(),
-                Stream.concat(sharedRows.stream(), other.sharedRows.stream()).toList());
+                Stream.concat(shared.stream(), other.shared.stream()).toList());
     }
 
     /** Returns the mechanism of each cause, for downtime and for data loss; null without an experiment. {@code tested} are the remedies. */
@@ -103,9 +137,8 @@ public record SymptomGroup(
     public List<String> failures() {
         return worst().system().failures().stream()
                 .map(FailureRow::name)
-                .filter(name -> sharedRows.contains(name)
-                        || symptoms.stream()
-                                .anyMatch(each -> each.trial().row().name().equals(name)))
+                .filter(name -> Stream.concat(symptoms.stream(), shared.stream())
+                        .anyMatch(each -> each.trial().row().name().equals(name)))
                 .toList();
     }
 

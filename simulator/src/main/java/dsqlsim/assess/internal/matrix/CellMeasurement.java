@@ -9,6 +9,7 @@ import dsqlsim.report.EffectDetail;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.Figures;
+import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.SettledState;
 import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.SettledState.StateFigures;
@@ -75,6 +76,7 @@ public record CellMeasurement(
      * @param switched true if users began to move to a standby application
      * @param usualP99 the highest p99 latency of a workload before the failure
      * @param attempts the most attempts per transaction of any workload
+     * @param waitedFor the run's record of the wait in its longest outage; null without one
      */
     public record RunEvidence(
             String cause,
@@ -93,7 +95,8 @@ public record CellMeasurement(
             boolean switched,
             double usualP99,
             double attempts,
-            FailedWork failed) {
+            FailedWork failed,
+            DecidingWait waitedFor) {
         /** Returns this evidence with the data at risk of all runs in place of that of one run. */
         private RunEvidence withSpan(Double own, Double most) {
             String text = loss.replace(" " + Figures.duration(own) + " of ", " " + Figures.duration(most) + " of ");
@@ -114,7 +117,8 @@ public record CellMeasurement(
                     switched,
                     usualP99,
                     attempts,
-                    failed);
+                    failed,
+                    waitedFor);
         }
     }
 
@@ -242,6 +246,13 @@ public record CellMeasurement(
         return effect.rto() == null
                 ? MeasuredOutage.ENDLESS
                 : new MeasuredOutage(effect.rto(), effect.parts(), evidence.timers());
+    }
+
+    /** Returns true if open connections keep users on a failed application. Only their lifetime ends that, whatever the load is. */
+    boolean awaitsKeepAlive() {
+        return evidence != null
+                && evidence.waitedFor() != null
+                && CellRun.KEEP_ALIVE.equals(evidence.waitedFor().setting());
     }
 
     boolean passes() {

@@ -29,6 +29,11 @@ import org.jspecify.annotations.Nullable;
  * @param request the way in which it runs; the text always has the real load
  */
 public record CellRun(String text, long seed, RunStyle style, RunRequest request) implements Serializable {
+    static final String KEEP_ALIVE = "application.keep-alive";
+
+    /** A longer keep-alive is followed in steps, within the budget of a run. */
+    private static final double MAX_KEEP_ALIVE_SECONDS = 3_600;
+
     private static final int REMEMBERED_TEXTS = 32;
 
     /** A brief run without a failure suffices if it gives the abort rate of each type with aborts to within this width. */
@@ -84,6 +89,13 @@ public record CellRun(String text, long seed, RunStyle style, RunRequest request
     /** Returns this run followed beyond its verdict. Its first try lasts for some seconds, or until its planned end. */
     CellRun followed(double seconds) {
         return lasting(Math.max(seconds, read().durationNanos() / 1e9)).as(request.followed());
+    }
+
+    /** Returns this run followed in the light form, with a first try that outlasts the users' connections. */
+    CellRun pastKeepAlive(double seconds) {
+        return lasting(seconds
+                        + Math.min(MAX_KEEP_ALIVE_SECONDS, read().settings().nanos(KEEP_ALIVE) / 1e9))
+                .as(request.followed().forLongWait());
     }
 
     CellRun lasting(double seconds) {

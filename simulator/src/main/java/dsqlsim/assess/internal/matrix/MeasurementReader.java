@@ -12,6 +12,8 @@ import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.RandomFaults;
+import dsqlsim.ledger.Kind;
+import dsqlsim.ledger.Ledger;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.Contention;
 import dsqlsim.report.Contention.TableAborts;
@@ -25,6 +27,7 @@ import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Judge;
+import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.PhaseResult;
@@ -38,6 +41,7 @@ import dsqlsim.report.WorkloadResult.LatencyStats;
 import dsqlsim.report.internal.AbortSample;
 import dsqlsim.report.internal.ChanceQueueNote;
 import dsqlsim.report.internal.DetectorNotes;
+import dsqlsim.report.internal.OutageCause;
 import dsqlsim.run.internal.scale.LoadEstimate;
 import dsqlsim.run.internal.scale.LongestOutage;
 import dsqlsim.scenario.Scenario;
@@ -397,7 +401,24 @@ public final class MeasurementReader {
                         aborts,
                         result.warnings().stream()
                                 .filter(each -> each.startsWith(Deployment.CAVEAT))
-                                .toList()));
+                                .toList()),
+                downtime == null ? null : atRealSize(OutageCause.waitOf(cause.longest())));
+    }
+
+    /** A scale model has smaller pools and connection limits than the file, so its record gets their real values. */
+    private DecidingWait atRealSize(DecidingWait wait) {
+        if (wait == null || wait.setting() == null || scale == 1) {
+            return wait;
+        }
+        String value = scenario.workloads().stream()
+                .filter(each -> wait.setting().equals("workload." + each.name() + ".connections.pool"))
+                .map(each -> String.valueOf(each.connections().pool()))
+                .findFirst()
+                .or(() -> Ledger.find(wait.setting())
+                        .filter(each -> each.kind() != Kind.DURATION && each.kind() != Kind.DISTRIBUTION)
+                        .map(each -> scenario.settings().text(each.id())))
+                .orElse(wait.value());
+        return new DecidingWait(wait.phase(), wait.condition(), wait.setting(), value);
     }
 
     /** Returns the data at risk in sentences. A run can have a reduced load, so only the cell counts the commits. */

@@ -177,6 +177,11 @@ public record RowTrial(
         RunRequest made = shown.request();
         RunRequest cheap =
                 made.isFullSize() && made.model().scalesLoad() ? made.loaded().unwatched() : made;
+        if (made.isFollowed() && worst.measured().awaitsKeepAlive()) {
+            // The database does not wait for the users' connections, so the run of the verdict is long enough.
+            cheap = worst.place().request(made.number()).loaded().unwatched();
+            shown = worst.place().run(cheap);
+        }
         ServiceRecovery both = trials.measure(shown.as(cheap.withDatabaseFigure()))
                 .effect()
                 .detail()
@@ -306,7 +311,8 @@ public record RowTrial(
                                 fact.value(),
                                 failures,
                                 fact.origin() == ValueOrigin.IMPORTED,
-                                fact.isTimer() ? fact.input().id() : null));
+                                fact.isTimer() ? fact.input().id() : null,
+                                fact.isPublished(row.worst().system().settings())));
             }
         }
         return List.copyOf(all.values());

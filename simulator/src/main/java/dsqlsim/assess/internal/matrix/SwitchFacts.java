@@ -63,7 +63,8 @@ final class SwitchFacts {
                 words(settings, id),
                 null,
                 null,
-                high.equals(settings.text(id)) ? null : slowest);
+                high.equals(settings.text(id)) ? null : slowest,
+                id);
     }
 
     private static String words(Settings settings, String id) {

@@ -6,12 +6,14 @@ import dsqlsim.assess.internal.matrix.CellMeasurement.RunEvidence;
 import dsqlsim.assess.internal.matrix.FailureTarget.RunStyle;
 import dsqlsim.fault.Disruption;
 import dsqlsim.report.AssessmentResult.FailureEffect;
+import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.FailureNames;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -73,6 +75,18 @@ public record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) 
 
     public RunEvidence evidence() {
         return trial.measured().evidence();
+    }
+
+    /** Returns the wait that the run recorded; empty unless the downtime is too long. */
+    public Optional<DecidingWait> waitedFor() {
+        return part != ObjectivePart.RTO || evidence() == null || isUnverified()
+                ? Optional.empty()
+                : Optional.ofNullable(evidence().waitedFor());
+    }
+
+    /** Returns the setting of that wait; empty without one. */
+    public String awaitedSetting() {
+        return waitedFor().map(DecidingWait::setting).orElse("");
     }
 
     public double harm() {

@@ -136,14 +136,16 @@ public final class Trials {
                         || ScenarioTimers.reactionNanos(trial.system().scenario()) > 0);
         boolean open = measured.isCutShort() && (measured.verdict() == null || measured.verdict() == Verdict.MISSED);
         return (early || open) && !trial.shown().run().request().isFollowed()
-                ? trial.showing(followed(trial.shown()))
+                ? trial.showing(followed(trial.system(), trial.shown()))
                 : trial;
     }
 
     /** Returns the same run if the longer one, which can have a lighter form, contradicts it. */
-    private TargetRun followed(TargetRun cut) {
+    private TargetRun followed(SystemFile system, TargetRun cut) {
         CellMeasurement before = cut.measured();
-        CellRun run = cut.run().followed(before.duration());
+        CellRun run = before.awaitsKeepAlive() && before.isCutShort() && !system.hasTightPool()
+                ? cut.run().pastKeepAlive(before.duration())
+                : cut.run().followed(before.duration());
         CellMeasurement after = measure(run);
         boolean agrees = after.effect() != null
                 && after.verdict() == before.verdict()
@@ -153,8 +155,10 @@ public final class Trials {
         return agrees ? new TargetRun(cut.number(), run, after) : cut;
     }
 
-    private MeasuredOutage wholeOutage(TargetRun run) {
-        return (run.measured().isCutShort() ? followed(run) : run).measured().outage();
+    private MeasuredOutage wholeOutage(SystemFile system, TargetRun run) {
+        return (run.measured().isCutShort() ? followed(system, run) : run)
+                .measured()
+                .outage();
     }
 
     /** Runs a target until its verdict is settled. A target without an objective has one run, whose figures are reported. */
@@ -306,8 +310,9 @@ public final class Trials {
             return null; // Each run of the range would have to be followed at full load.
         }
         Scenario scenario = trial.system().scenario();
-        List<Double> seeds =
-                trial.runs().stream().map(each -> wholeOutage(each).seconds()).toList();
+        List<Double> seeds = trial.runs().stream()
+                .map(each -> wholeOutage(trial.system(), each).seconds())
+                .toList();
         return RangeStudy.of(
                 trial.target().style() == RunStyle.RESTORE
                         ? scenario
@@ -338,7 +343,7 @@ public final class Trials {
                                 .unwatched()
                                 .awaitingAlarms(!hasSilentAlarm(trial))
                                 .forRangeOf(trial.measured().outage())))
-                .map(this::wholeOutage)
+                .map(each -> wholeOutage(trial.system(), each))
                 .orElse(trial.measured().outage());
         if (decision == null
                 || OperatorPolicy.statedNanos(trial.system().scenario(), true).isPresent()) {

@@ -46,6 +46,7 @@ import java.util.function.DoubleFunction;
  * @param input the input that a margin raises; null if the fact is not a quantity
  * @param quantity puts a value of that input into words; null without an input, and for a timer of the database
  * @param otherwise a common setup that the user may have instead; null if there is none to test
+ * @param parameter the model parameter that gives its value; null without one
  */
 public record UserFact(
         String name,
@@ -53,7 +54,8 @@ public record UserFact(
         String value,
         MarginInput input,
         DoubleFunction<String> quantity,
-        OtherSetup otherwise) {
+        OtherSetup otherwise,
+        String parameter) {
     private static final double GIGABYTE = 1e9;
     public static final List<String> CREATION_TIMERS = List.of("aurora.instance-creation", "aurora.recreation-time");
 
@@ -71,7 +73,24 @@ public record UserFact(
             MarginInput input,
             DoubleFunction<String> quantity,
             OtherSetup otherwise) {
-        this(name, stated ? ValueOrigin.STATED : ValueOrigin.ASSUMED, value, input, quantity, otherwise);
+        this(
+                name,
+                stated ? ValueOrigin.STATED : ValueOrigin.ASSUMED,
+                value,
+                input,
+                quantity,
+                otherwise,
+                input == null ? null : input.id());
+    }
+
+    /** Returns true for a default that the ledger does not mark as inferred. Reports do not call it assumed. */
+    boolean isPublished(Settings settings) {
+        return !stated()
+                && parameter != null
+                && Ledger.find(parameter)
+                        .filter(each ->
+                                each.confidence() != Assumption.Confidence.INFERRED && !settings.overridden(each.id()))
+                        .isPresent();
     }
 
     boolean stated() {
@@ -372,7 +391,8 @@ public record UserFact(
                 timed.value,
                 timed.input,
                 each -> Figures.duration(each) + " between backups",
-                none);
+                none,
+                id);
     }
 
     private static Optional<UserFact> readers(TargetTrial trial) {
@@ -385,7 +405,13 @@ public record UserFact(
             OtherSetup none =
                     new OtherSetup("no reader", file -> file.map("settings").put("aurora.readers", 0));
             return Optional.of(new UserFact(
-                    "readers", ValueOrigin.of("aurora.readers", trial.system().scenario()), value, null, null, none));
+                    "readers",
+                    ValueOrigin.of("aurora.readers", trial.system().scenario()),
+                    value,
+                    null,
+                    null,
+                    none,
+                    "aurora.readers"));
         }
         String id = "aurora-global.headless";
         OtherSetup headless = new OtherSetup(
@@ -396,7 +422,8 @@ public record UserFact(
                         settings.on(id) ? "none" : "an instance in each secondary region",
                         null,
                         null,
-                        headless))
+                        headless,
+                        id))
                 .filter(each -> trial.system().architecture().span().several()
                         && RecoveryPhase.DECIDE.isIn(trial.measured().effect().parts()));
     }

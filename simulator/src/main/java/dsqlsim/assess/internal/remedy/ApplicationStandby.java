@@ -27,25 +27,29 @@ public final class ApplicationStandby implements Remedy {
             new StandbyPlan(
                     "a full standby of the application in another region, behind DNS failover", "100%", null, false),
             new StandbyPlan(
-                    "a full standby of the application in another region, behind an accelerator with fast health checks",
-                    "100%",
-                    null,
-                    true));
+                    "a full standby of the application in another region, behind an accelerator", "100%", null, true));
 
     @Override
     public List<SystemChange> propose(Symptom symptom) {
         if (symptom.part() != ObjectivePart.PLACEMENT && !symptom.lacksApplicationStandby()) {
             return List.of();
         }
-        return PLANS.stream()
-                .map(plan -> new SystemChange(
-                        "Run " + plan.words + " (application)",
-                        ChangeEffort.PROCESS,
-                        plan.scaleUp == null ? CAVEAT : CAVEAT + " Its time to scale up is assumed, so measure it.",
-                        system -> system.regions().size() == 1
-                                ? Optional.empty()
-                                : system.edited(file -> write(file, system, plan))))
-                .toList();
+        return PLANS.stream().map(ApplicationStandby::change).toList();
+    }
+
+    private static SystemChange change(StandbyPlan plan) {
+        SystemChange standby = new SystemChange(
+                "Run " + plan.words + " (application)",
+                ChangeEffort.PROCESS,
+                plan.scaleUp == null ? CAVEAT : CAVEAT + " Its time to scale up is assumed, so measure it.",
+                system -> system.regions().size() == 1
+                        ? Optional.empty()
+                        : system.edited(file -> write(file, system, plan)));
+        return plan.fast
+                ? SystemChange.bundle(
+                        "Run " + plan.words + " with fast health checks (application)",
+                        List.of(standby, FasterLoadBalancer.FAST_CHECKS))
+                : standby;
     }
 
     private static void write(YamlMap file, SystemFile system, StandbyPlan plan) {
@@ -68,9 +72,6 @@ public final class ApplicationStandby implements Remedy {
                         .put("probe", plan.scaleUp == null ? null : "shallow");
                 SystemFile.maps(file, "workload").get(i).put("application", application);
             }
-        }
-        if (plan.fast) {
-            FasterTrafficSwitch.speedUpAccelerator(file, system);
         }
     }
 }

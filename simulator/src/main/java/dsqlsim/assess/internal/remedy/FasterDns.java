@@ -27,11 +27,16 @@ final class FasterDns implements Remedy {
             return List.of();
         }
         String keys = slow.stream().map(each -> each + ": 10s").collect(Collectors.joining(", "));
-        return List.of(SystemChange.ofFile(
-                        "Speed up DNS failover (" + keys + ")",
-                        ChangeEffort.CONFIGURATION,
-                        (file, changed) ->
-                                slow.forEach(each -> file.map("settings").put(each, "10s")))
-                .withCaveat("An alias record for a load balancer always has a TTL of 60 s."));
+        return List.of(SystemChange.bundle(
+                "Speed up DNS failover (" + keys + ")",
+                slow.stream().map(FasterDns::shortened).toList()));
+    }
+
+    private static SystemChange shortened(String id) {
+        return id.endsWith("ttl")
+                ? SystemChange.ofSetting("Lower the TTL of the DNS record", ChangeEffort.CONFIGURATION, id, "10s")
+                        .withCaveat("An alias record for a load balancer always has a TTL of 60 s.")
+                : SystemChange.ofSetting(
+                        "Check the endpoint's health every 10 s", ChangeEffort.CONFIGURATION, id, "10s");
     }
 }

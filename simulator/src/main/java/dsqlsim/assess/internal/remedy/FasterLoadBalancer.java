@@ -12,8 +12,14 @@ import java.util.List;
 final class FasterLoadBalancer implements Remedy {
     static final String ID = "application.health-check";
     static final String FASTEST = "uniform(7s, 12s)";
-    static final SystemChange FAST_CHECKS = SystemChange.ofSetting(
-            "Let the load balancer check the application every 5 s", ChangeEffort.CONFIGURATION, ID, FASTEST);
+    static final SystemChange FAST_CHECKS = SystemChange.ofFile(
+            "Let the load balancer check the application every 5 s (" + ID + ": " + FASTEST + ")",
+            ChangeEffort.CONFIGURATION,
+            (file, system) -> {
+                if (isSlow(system)) {
+                    file.map("settings").put(ID, FASTEST);
+                }
+            });
 
     @Override
     public List<SystemChange> propose(Symptom symptom) {

@@ -53,28 +53,25 @@ final class FasterTrafficSwitch implements Remedy {
         return steps;
     }
 
-    /** With a shallow probe, the switch and the scale-up overlap the recovery of the database. */
+    /** An accelerator also waits for the load balancer. With a shallow probe, the switch overlaps the recovery of the database. */
     private static SystemChange accelerator(boolean shallow) {
-        SystemChange change = SystemChange.ofFile(
-                "Switch users automatically, by an accelerator with fast health checks"
-                        + (shallow
-                                ? " that do not test the database (application.switch, application.probe)"
-                                : " (application.switch)"),
-                ChangeEffort.CONFIGURATION,
-                (file, system) -> {
-                    speedUpAccelerator(file, system);
-                    for (YamlMap workload : SystemFile.maps(file, "workload")) {
-                        if (workload.get("application") instanceof YamlMap application
-                                && SystemFile.hasStandby(application)) {
-                            application.put("switch", "accelerator").remove("decision-time");
-                            if (shallow) {
-                                application.put("probe", "shallow");
-                            }
-                        }
-                    }
-                });
-        return change.withCaveat(
-                "A short disturbance can then move all users. The accelerator's cost is not included.");
+        String text = "Switch users automatically, by an accelerator";
+        SystemChange alone = SystemChange.ofWorkloads(
+                        text + " (application.switch)",
+                        ChangeEffort.CONFIGURATION,
+                        FasterTrafficSwitch::hasStandby,
+                        workload -> workload.map("application")
+                                .put("switch", "accelerator")
+                                .remove("decision-time"))
+                .withCaveat("A short disturbance can then move all users. The accelerator's cost is not included.");
+        return shallow
+                ? SystemChange.bundle(
+                        text
+                                + " with fast health checks that do not test the database (application.switch, application.probe)",
+                        List.of(alone, FasterLoadBalancer.FAST_CHECKS, SHALLOW_PROBE))
+                : SystemChange.bundle(
+                        text + " with fast health checks (application.switch)",
+                        List.of(alone, FasterLoadBalancer.FAST_CHECKS));
     }
 
     /** Returns true if the failure is regional, and users have a standby application to move to. */
@@ -90,13 +87,6 @@ final class FasterTrafficSwitch implements Remedy {
 
     private static boolean isManual(WorkloadSpec workload) {
         return hasStandby(workload) && workload.application().switchKind() == SwitchKind.OPERATOR;
-    }
-
-    /** An accelerator also waits for the checks of the load balancer. */
-    static void speedUpAccelerator(YamlMap file, SystemFile system) {
-        if (FasterLoadBalancer.isSlow(system)) {
-            file.map("settings").put(FasterLoadBalancer.ID, FasterLoadBalancer.FASTEST);
-        }
     }
 
     /** The TTL stays, because an alias record for a load balancer has none of its own. */

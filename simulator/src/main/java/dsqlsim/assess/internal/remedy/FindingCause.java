@@ -29,7 +29,7 @@ public record FindingCause(String kind, String title) {
     public static final String CONTENTION = "contention";
     private static final String UNCONFIRMED = "unconfirmed";
 
-    /** Returns the measurement that stands for a symptom without a successful experiment. It names no cause. */
+    /** Returns what the run recorded for a symptom without a successful experiment. */
     public static FindingCause measured(Symptom symptom) {
         if (symptom.part() == ObjectivePart.PLACEMENT) {
             return observed(symptom).orElseThrow();
@@ -42,12 +42,10 @@ public record FindingCause(String kind, String title) {
                     UNCONFIRMED,
                     symptom.effect().rpo() == null ? "The data is not recovered" : "Acknowledged commits can be lost");
         }
-        String phase = symptom.evidence().cause();
         return new FindingCause(
                 UNCONFIRMED,
-                RecoveryPhase.of(phase)
-                        .filter(each -> !Symptom.UNSPECIFIC.contains(each))
-                        .map(each -> "The longest part of the downtime is " + each.label())
+                recorded(symptom)
+                        .map(FindingCause::title)
                         .orElse(
                                 symptom.effect().rto() == null
                                         ? "Full service does not return"
@@ -95,17 +93,16 @@ public record FindingCause(String kind, String title) {
                 && (phase == RecoveryPhase.CONTENTION || symptom.evidence().failingByConflicts())) {
             return of(CONTENTION, "Transactions conflict on hot rows");
         }
-        return switch (phase) {
-            case FAULT, SLOW, READMIT, UNEXPLAINED, IDLE -> Optional.empty();
-            case DETECT, SUSPECT -> of(phase.id(), "The failure is detected too late");
-            case ELECT, EVICT -> of(phase.id(), "The database's own failover is too slow");
-            case REBUILD -> of(phase.id(), "No server takes over while the failed one restarts or is rebuilt");
-            case TRAFFIC_SWITCH -> of(phase.id(), "Users are still sent to the failed application");
-            default ->
-                of(
-                        phase.id(),
-                        OutageCause.of(phase, symptom.evidence().subject()).title());
-        };
+        return recorded(symptom);
+    }
+
+    /** Returns the longest phase in the words of the run; empty if it shows only that requests were not served. */
+    public static Optional<FindingCause> recorded(Symptom symptom) {
+        return RecoveryPhase.of(symptom.evidence().cause())
+                .filter(each -> !Symptom.UNSPECIFIC.contains(each))
+                .flatMap(each -> of(
+                        each.id(),
+                        OutageCause.of(each, symptom.evidence().subject()).title()));
     }
 
     private static Optional<FindingCause> of(String kind, String title) {
@@ -139,6 +136,9 @@ public record FindingCause(String kind, String title) {
         sentences.add(worst.evidence()
                 .outage()
                 .replaceAll("the median commit took \\S+ \\w+ instead of \\S+ \\w+", "commits took longer"));
+        recorded(worst)
+                .filter(each -> !worst.awaitedSetting().isEmpty() && !title.contains(each.title))
+                .ifPresent(each -> sentences.add(each.title + "."));
         if (worst.lostOnlyRegion() && worst.lacksApplicationStandby()) {
             sentences.add("The application has no standby in another region.");
         }

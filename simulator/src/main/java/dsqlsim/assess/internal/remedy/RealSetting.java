@@ -12,8 +12,10 @@ import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.FactFile;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -74,6 +76,15 @@ public record RealSetting(Pattern keys, List<String> conditions, FindingCause ca
                 .map(RealSetting::name)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the real settings in which two systems differ. */
+    public static Set<String> names(SystemFile before, SystemFile after) {
+        Set<String> names = new LinkedHashSet<>();
+        FileEdits.values(before, after)
+                .keySet()
+                .forEach(key -> of(List.of(key), before, after).ifPresent(each -> names.add(each.name)));
+        return names;
     }
 
     public boolean covers(String key) {

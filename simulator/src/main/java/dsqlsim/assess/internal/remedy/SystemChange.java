@@ -19,16 +19,18 @@ import java.util.function.Predicate;
  * @param caveat a sentence on the consequences that the simulation does not show; null if there are none
  * @param edit returns the changed system, or nothing if the change does not fit it
  * @param workloads the names of the only workloads that it changes; empty if it changes each one that it fits
+ * @param bundled the changes that it combines; empty if it sets one thing
  */
 public record SystemChange(
         String text,
         ChangeEffort effort,
         String caveat,
         Function<SystemFile, Optional<SystemFile>> edit,
-        List<String> workloads) {
+        List<String> workloads,
+        List<SystemChange> bundled) {
 
     SystemChange(String text, ChangeEffort effort, String caveat, Function<SystemFile, Optional<SystemFile>> edit) {
-        this(text, effort, caveat, edit, List.of());
+        this(text, effort, caveat, edit, List.of(), List.of());
     }
 
     /** The kinds of change, from the least disruptive to the most. */
@@ -54,6 +56,17 @@ public record SystemChange(
     /** Returns a change of the file. */
     static SystemChange ofFile(String text, ChangeEffort effort, BiConsumer<YamlMap, SystemFile> edit) {
         return new SystemChange(text, effort, null, system -> system.edited(file -> edit.accept(file, system)));
+    }
+
+    /** Combines changes that often help only together. The first gives the caveat. */
+    static SystemChange bundle(String text, List<SystemChange> parts) {
+        return new SystemChange(
+                text, effort(parts), parts.get(0).caveat, system -> apply(system, parts), List.of(), parts);
+    }
+
+    /** Returns this change as changes that each set one thing. Only those can confirm a cause. */
+    public List<SystemChange> parts() {
+        return bundled.isEmpty() ? List.of(this) : bundled;
     }
 
     /** Returns a change of one setting. The text ends with that setting. */
@@ -110,11 +123,17 @@ public record SystemChange(
                         }
                     }
                 }));
-        return new SystemChange(text, effort, caveat, narrow, names);
+        return new SystemChange(
+                text,
+                effort,
+                caveat,
+                narrow,
+                names,
+                bundled.stream().map(each -> each.onlyFor(names)).toList());
     }
 
     SystemChange withCaveat(String sentence) {
-        return new SystemChange(text, effort, sentence, edit, workloads);
+        return new SystemChange(text, effort, sentence, edit, workloads, bundled);
     }
 
     static List<SystemChange> withCaveat(List<SystemChange> changes, String sentence) {

@@ -9,6 +9,7 @@ import dsqlsim.assess.internal.AssessmentListener;
 import dsqlsim.assess.internal.AssessmentRequest;
 import dsqlsim.assess.internal.Assessor;
 import dsqlsim.assess.internal.PlantedFlaw;
+import dsqlsim.assess.internal.RecordChecks;
 import dsqlsim.assess.internal.matrix.CellRun;
 import dsqlsim.assess.internal.matrix.RowTrial;
 import dsqlsim.assess.internal.matrix.SystemFile;
@@ -169,6 +170,22 @@ class PlantedFlawsTest {
                 .doesNotContain("no reader");
     }
 
+    @Test
+    void rowsThatOneBundleFixesKeepTheirOwnCauses() {
+        Scenario scenario = Assessments.read("""
+                dsqlsim: 1
+                topology: {architecture: active-active-lww, regions: [eu-west-1, eu-west-2]}
+                workload: [{arrivals: 2/s, timeout: 2s, transactions: {writes: 1}, application: {standby: eu-west-2, switch: dns}}]
+                objectives: {zone: {rto: 25s}, region: {rto: 60s}}
+                """, Assessments.FEW_RUNS);
+        AssessmentFiles files = assess(scenario, List.of("zone", "app-outage"));
+
+        RecordChecks.check(scenario, files);
+        assertThat(files.result().findings())
+                .extracting(each -> each.kind() + each.failures())
+                .containsExactly("traffic-switch[app-outage]", "load-balancer[zone]");
+    }
+
     private static List<AssessmentFinding> findings(String row, String text) {
         return assess(Assessments.read(text, Assessments.FEW_RUNS), List.of(row))
                 .result()
@@ -205,6 +222,7 @@ class PlantedFlawsTest {
 
         AssessmentFiles files = assess(PlantedFlaw.plant(sound, flaws), rows);
         AnswerChecks.check(files.result());
+        RecordChecks.check(PlantedFlaw.plant(sound, flaws), files);
         List<AssessmentFinding> findings = files.result().findings();
 
         for (PlantedFlaw flaw : flaws) {

@@ -107,7 +107,7 @@ class AssumedValuesTest {
     @Tag("slow")
     void aMissThatAnAssumptionDecidesNamesIt() {
         AssessmentResult result = assess(AssessmentStage.ADVICE);
-        assertThat(Gist.of(result)).contains("but an assumed value decides that miss");
+        assertThat(Gist.of(result)).contains("but another plausible value reverses that miss");
         assertThat(AssessmentReport.markdown(result))
                 .contains("rests on the assumed", "It passes a first test at")
                 .doesNotContain("DSQL", "self-managed");

@@ -50,7 +50,7 @@ class RealSettingTest {
 
     @Test
     @Tag("campaign")
-    void everyChangeOfTheCatalogueHasARealSetting() {
+    void everyChangeOfTheCatalogueHasOneRealSetting() {
         Set<Remedy> unused = new LinkedHashSet<>(Remedies.ALL);
         unused.addAll(UsualSetting.ALL);
         Set<String> unreal = new TreeSet<>();
@@ -66,13 +66,13 @@ class RealSettingTest {
             for (Symptom symptom : symptoms(system, Campaign.isFull() ? ".*" : flaw.row())) {
                 for (Remedy remedy : Remedies.of(symptom)) {
                     for (SystemChange change : remedy.propose(symptom)) {
-                        changes.put(change.text(), change);
+                        change.parts().forEach(part -> changes.put(part.text(), part));
                         unused.remove(remedy);
                     }
                 }
             }
             changes.forEach((text, change) -> SystemChange.changed(system, List.of(change))
-                    .filter(after -> !isReal(system, after))
+                    .filter(after -> !isReal(system, after) || !setsOneThing(system, after))
                     .ifPresent(after -> unreal.add(system.architecture().name() + ": " + text
                             + FileEdits.values(system, after).keySet())));
         }
@@ -88,6 +88,12 @@ class RealSettingTest {
 
         assertThat(isReal(shop, shop.edited(edit).orElseThrow())).isFalse();
         assertThat(isReal(byName, byName.edited(edit).orElseThrow())).isTrue();
+    }
+
+    /** A copy needs a backup rule. {@code CauseExperiment} lets it name its cause only if the run lost the only region. */
+    private static boolean setsOneThing(SystemFile before, SystemFile after) {
+        return RealSetting.names(before, after).size() == 1
+                || FileEdits.values(before, after).containsKey("backup.copy-to");
     }
 
     /** A further region and the time of a planned upgrade only accompany a setting. */
@@ -125,6 +131,7 @@ class RealSettingTest {
                 true,
                 0.1,
                 3,
+                null,
                 null);
         CellMeasurement measured =
                 new CellMeasurement(Verdict.MISSED, Verdict.MISSED, Verdict.MISSED, effect, evidence, 9e3, null, null);

@@ -1,0 +1,34 @@
+package dsqlsim.failure.internal;
+
+import dsqlsim.report.RunResult;
+import dsqlsim.report.internal.RunAccount;
+import dsqlsim.report.internal.Summary.SummaryLine;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.scenario.Scenario;
+import java.util.List;
+
+/** Describes a system for the studies that choose their own faults. */
+public final class InputLines {
+    private static final long RUN_NANOS = 1_000_000;
+
+    private InputLines() {}
+
+    /**
+     * Returns the System, Load and Clients lines of a run's summary. The runs of a study can have a reduced load, so the lines come from a
+     * moment at the real one. That is too short for a price.
+     */
+    public static List<SummaryLine> of(Scenario scenario) {
+        Scenario moment = scenario.exact()
+                .without(List.of())
+                .facing(List.of())
+                .answered(List.of())
+                .lasting(RUN_NANOS);
+        RunResult result = Experiment.run(
+                moment,
+                moment.topology().design(),
+                moment.seed(),
+                Options.STANDARD.withoutChecks().withoutControlRuns());
+        return RunAccount.of(result.toBuilder().cost(null).build()).inputs();
+    }
+}
