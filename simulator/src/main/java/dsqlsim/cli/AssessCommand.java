@@ -189,7 +189,8 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         }
 
         if (workers == null && (store == null || store.finished(request).isEmpty())) {
-            OptionalInt handedOn = LongRun.prepare(spec, options, Assessor.estimatedSeconds(request), true);
+            OptionalInt handedOn = LongRun.prepare(
+                    spec, options, Assessor.estimatedSeconds(request), request.until() != AssessmentStage.MATRIX);
             if (handedOn.isPresent()) {
                 return handedOn.getAsInt();
             }

@@ -13,12 +13,15 @@ import dsqlsim.assess.internal.matrix.SystemFile;
 import dsqlsim.assess.internal.matrix.Trials;
 import dsqlsim.assess.internal.remedy.FindingCause;
 import dsqlsim.failure.internal.WorkEstimate;
+import dsqlsim.fault.Disruption;
 import dsqlsim.report.AssessmentAdvice;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.internal.BilledInstances;
 import dsqlsim.run.Tasks;
 import dsqlsim.run.internal.scale.RunFidelity;
+import dsqlsim.workload.ApplicationSpec.SwitchKind;
+import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -34,6 +37,9 @@ import java.util.stream.IntStream;
 public final class Assessor {
     /** An estimate for the progress: a pass takes 20 runs or more, and a miss as few as two. */
     private static final int RUNS_PER_TARGET = 12;
+
+    /** A run in which DNS moves the users lasts 3 to 9 minutes, which is about this many typical runs. */
+    private static final int DNS_SWITCH_FACTOR = 3;
 
     private final AssessmentRequest request;
     private final AssessmentProgress progress;
@@ -135,8 +141,14 @@ public final class Assessor {
         double seconds = 0;
         for (SystemFile system : request.systems()) {
             WorkEstimate work = new WorkEstimate(system.scenario(), system.model());
+            boolean switchesByDns = system.scenario().workloads().stream()
+                    .filter(WorkloadSpec::hosted)
+                    .map(WorkloadSpec::application)
+                    .anyMatch(each -> each.standby() != null && each.switchKind() != SwitchKind.ACCELERATOR);
             for (FailureRow row : system.failures()) {
-                seconds += row.targets().size() * (row.isJudged() ? work.verdict() : work.run(RunFidelity.SCALED));
+                seconds += (switchesByDns && row.disruption() == Disruption.REGION ? DNS_SWITCH_FACTOR : 1)
+                        * row.targets().size()
+                        * (row.isJudged() ? work.verdict() : work.run(RunFidelity.SCALED));
             }
             if (request.until() == AssessmentStage.END) {
                 seconds += system.failures().size() * work.range()
