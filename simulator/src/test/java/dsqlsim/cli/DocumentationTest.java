@@ -160,6 +160,18 @@ class DocumentationTest {
         assertThat(problems).isEmpty();
     }
 
+    @Test
+    void theExampleOfAnRtoQuotesTheQuickstart() throws IOException {
+        DocumentedPage guide = new DocumentedPage(Path.of("../docs/RESULTS.md"));
+        String output = String.join(" ", guide.lines(guide.outputs.get(0)));
+        String reference = Files.readString(Path.of("../docs/reference/results.md"));
+        String example = reference.substring(reference.indexOf("### Example"), reference.indexOf("### 1. "));
+        assertThat(Pattern.compile(FIGURE + "|[0-9]{2,}").matcher(example).results())
+                .as("figures of the example in docs/reference/results.md")
+                .isNotEmpty()
+                .allSatisfy(figure -> assertThat(output).contains(" " + figure.group()));
+    }
+
     // ---- README
 
     @Test

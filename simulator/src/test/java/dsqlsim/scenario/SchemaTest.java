@@ -31,7 +31,7 @@ class SchemaTest {
                     JSON.writerWithDefaultPrettyPrinter().writeValueAsString(ScenarioReader.schema()) + "\n");
         }
         assertThat(JSON.readTree(PUBLISHED.toFile()))
-                .as("run the test with -Ddsqlsim.update=true to update the schema")
+                .as("to update the schema, run .ci/renew formats")
                 .isEqualTo(JSON.readTree(ScenarioReader.schema().toString()));
     }
 
