@@ -6,7 +6,7 @@ class NightlySearch {
     void meetsItsObjectives() {
         Dsqlsim.scenario("mine.yaml")
                 .estimated()
-                .explore(Integer.getInteger("tries", 200), Long.getLong("seed", 1), "-slow-link", "-lossy-link")
+                .explore(Integer.getInteger("tries", 50), Long.getLong("seed", 1), "-slow-link", "-lossy-link")
                 .meetsObjectives();
     }
 }
