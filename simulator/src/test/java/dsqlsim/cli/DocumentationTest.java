@@ -163,7 +163,7 @@ class DocumentationTest {
     @Test
     void theExampleOfAnRtoQuotesTheQuickstart() throws IOException {
         DocumentedPage guide = new DocumentedPage(Path.of("../docs/RESULTS.md"));
-        String output = String.join(" ", guide.lines(guide.outputs.get(0)));
+        String output = String.join(" ", guide.lines(guide.outputs.get(0))).replace('+', ' ');
         String reference = Files.readString(Path.of("../docs/reference/results.md"));
         String example = reference.substring(reference.indexOf("### Example"), reference.indexOf("### 1. "));
         assertThat(Pattern.compile(FIGURE + "|[0-9]{2,}").matcher(example).results())
