@@ -118,11 +118,8 @@ public final class ComparisonReport {
                         && (each.range().high() == null || each.range().high() > 0))
                 .map(each -> new ReportText(summary.briefRange(each)))
                 .toList();
-        sections.add(new Section(
-                "certainty",
-                "Range of the RTO over seeds and plausible parameter values (main parameter)",
-                "",
-                ranges));
+        sections.add(
+                new Section("certainty", "Range of the RTO over seeds and plausible parameter values", "", ranges));
         sections.add(rows.assumed());
         sections.add(new Section(
                         "notes",

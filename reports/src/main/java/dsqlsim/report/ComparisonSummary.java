@@ -302,28 +302,18 @@ public final class ComparisonSummary {
             String best = Figures.duration(Math.min(design.rto(), Collections.min(outages(result))));
             return rto.endsWith(" " + best) ? "" : rto + " (best of " + comparison.firstRuns() + ": " + best + ").";
         }
-        return (rto + ", and " + range.coverage() + exceeds(design) + ". " + Story.assumed(result, range.restsOn()))
+        return (rto + ", and " + range.coverage() + range.against(allowedRto()) + ". "
+                        + Story.assumed(result, range.restsOn()))
                 .strip();
     }
 
-    /** Returns the range of an RTO in one line, with the parameter that moves it most. */
     String briefRange(WorstCase design) {
-        List<String> parameters = design.range().restsOn();
-        return name(design) + ": " + design.range().text()
-                + (parameters.isEmpty() ? "" : " (" + parameters.get(0) + ")") + exceeds(design);
+        return name(design) + ": " + design.range().describe(allowedRto());
     }
 
-    /** Returns a clause if the range lies on both sides of the RTO objective. */
-    private String exceeds(WorstCase design) {
-        Double high = design.range().high();
-        Double allowed = stated().size() == 1 ? stated().get(0).rto() : null;
-        Double low = design.range().low();
-        if (allowed == null || (high != null && high <= allowed)) {
-            return "";
-        }
-        return design.verdict() == Verdict.MET
-                ? "; the upper end misses the objective"
-                : low != null && low <= allowed ? "; this includes the objective" : "";
+    /** Returns the RTO objective in seconds; null unless there is exactly one. */
+    private Double allowedRto() {
+        return stated().size() == 1 ? stated().get(0).rto() : null;
     }
 
     // ---- outages of single results

@@ -370,9 +370,15 @@ public final class Story {
                 .max(Comparator.comparingDouble(RecoveryTime::seconds).thenComparingDouble(Story::most))
                 .map(longest -> widest(longest, ranging))
                 .map(time -> ("The " + outage(time) + " ranges from "
-                                + time.range().coverage() + further(time, ranging) + time.range().against(objective) + ". "
+                                + time.range().coverage() + further(time, ranging)
+                                + time.range().against(objective) + ". "
                                 + assumed(result, time.range().restsOn()))
                         .strip());
+    }
+
+    /** Returns the name that the manual gives to a parameter. Results store the operator's time under its older name. */
+    static String settingName(String id) {
+        return id.equals("compare.decision-time") ? "operator.decision-time" : id;
     }
 
     /** Sentences that name unpublished parameters and their values in a run. Values that the user set are named separately. */
@@ -384,7 +390,7 @@ public final class Story {
                     .filter(each -> each.id().equals(id))
                     .findFirst();
             (use.filter(AssumptionUse::statedByUser).isPresent() ? overridden : defaults)
-                    .add(id + use.map(each -> " = " + each.value()).orElse(""));
+                    .add(settingName(id) + use.map(each -> " = " + each.value()).orElse(""));
         }
         return ((defaults.isEmpty() ? "" : "Assumed, not published: " + String.join(", ", defaults) + ".")
                         + (overridden.isEmpty() ? "" : " Set by the scenario: " + String.join(", ", overridden) + "."))

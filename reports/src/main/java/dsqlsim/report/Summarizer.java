@@ -134,7 +134,7 @@ final class Summarizer {
     private Extent downtime() {
         List<Extent> all = new ArrayList<>();
         result.faults().stream().filter(each -> !Story.isResponse(each)).forEach(each -> {
-            all.add(each.downtime());
+            all.add(StudySummary.downtimeOf(each));
             all.add(Extent.of(0, !WorstOutage.isUnknown(each)));
         });
         for (Replications.WorstRun each : result.replications().worst()) {

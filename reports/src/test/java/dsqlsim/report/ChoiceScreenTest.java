@@ -103,7 +103,7 @@ class ChoiceScreenTest {
                 .doesNotContain("decides");
         assertThat(screen(ComparisonReport.certainty(
                         comparison(sure, design("open", 40, 0, 100).ranging(wide)))))
-                .containsIgnoringWhitespaces("the upper end misses the objective");
+                .containsIgnoringWhitespaces("includes the objective");
         assertThat(screen(ComparisonReport.brief(
                         comparison(sure, failing.ranging(new RecoveryRange(70.0, 160.0, timer, timer, 6))))))
                 .doesNotContain("includes");

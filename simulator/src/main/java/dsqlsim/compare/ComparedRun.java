@@ -2,12 +2,14 @@ package dsqlsim.compare;
 
 import dsqlsim.compare.DesignRun.Task;
 import dsqlsim.failure.internal.FailureOutcome;
+import dsqlsim.failure.internal.InputLines;
 import dsqlsim.kernel.Durations;
 import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.ScenarioSource;
 import dsqlsim.report.WorstCase;
 import dsqlsim.report.internal.RunAccount;
+import dsqlsim.report.internal.RunAccount.RunEffect;
 import dsqlsim.report.internal.RunAccount.WorkloadEffect;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.Scenario;
@@ -65,10 +67,29 @@ final class ComparedRun {
                 command(task, own.seed(), nanos),
                 own.inputs(),
                 own.assumed(),
-                own.effect(),
+                scale.isReal() ? own.effect() : atRealSize(own.effect(), real),
                 workloads,
                 own.states(),
                 notes);
+    }
+
+    /** The cause loses the figures of a scaled pool or limit, which follow its setting. */
+    private static RunEffect atRealSize(RunEffect scaled, Scenario real) {
+        if (scaled.setting() == null) {
+            return scaled;
+        }
+        String value = InputLines.realValue(real, scaled.setting(), scaled.value());
+        int figures = value.equals(scaled.value()) ? -1 : scaled.cause().indexOf(" (" + scaled.setting());
+        String cause = figures < 0 ? scaled.cause() : scaled.cause().substring(0, figures);
+        return new RunEffect(
+                scaled.status(),
+                scaled.rto(),
+                scaled.close(),
+                cause,
+                scaled.phase(),
+                scaled.setting(),
+                value,
+                scaled.assumed());
     }
 
     /** Returns the real requests that a simulated one stands for; 0 if that differs between the types of the workload. */

@@ -103,9 +103,7 @@ public record StudySummary(
         for (FaultResult each : faults) {
             reasons.putIfAbsent(Judge.objectives(List.of(each), List.of()), reason(each));
             if (each.noEffect() == null) {
-                boolean threatened = each.findings().questions().threat().isPresent()
-                        && Judge.worst(List.of(each), Judge::rtoVerdict) == Verdict.UNKNOWN;
-                down = worse(down, worse(each.downtime(), Extent.of(0, !threatened)));
+                down = worse(down, downtimeOf(each));
                 loss = worse(loss, each.dataLoss());
             }
         }
@@ -137,6 +135,13 @@ public record StudySummary(
                 null,
                 faults.stream().anyMatch(Outages::isCloseCall),
                 null);
+    }
+
+    /** Returns the downtime of a fault. It is a lower bound if service can still stop after the run. */
+    public static Extent downtimeOf(FaultResult fault) {
+        boolean threatened = fault.findings().questions().threat().isPresent()
+                && Judge.worst(List.of(fault), Judge::rtoVerdict) == Verdict.UNKNOWN;
+        return worse(fault.downtime(), Extent.of(0, !threatened));
     }
 
     /** Summarizes a result of any release. */

@@ -1,5 +1,7 @@
 package dsqlsim.failure.internal;
 
+import dsqlsim.ledger.Kind;
+import dsqlsim.ledger.Ledger;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.Summary.SummaryLine;
@@ -13,6 +15,18 @@ public final class InputLines {
     private static final long RUN_NANOS = 1_000_000;
 
     private InputLines() {}
+
+    /** Returns the real value of a setting that a scale model recorded. Such a model has smaller pools and limits, but the same timers. */
+    public static String realValue(Scenario scenario, String setting, String recorded) {
+        return scenario.workloads().stream()
+                .filter(each -> setting.equals("workload." + each.name() + ".connections.pool"))
+                .map(each -> String.valueOf(each.connections().pool()))
+                .findFirst()
+                .or(() -> Ledger.find(setting)
+                        .filter(each -> each.kind() != Kind.DURATION && each.kind() != Kind.DISTRIBUTION)
+                        .map(each -> scenario.settings().text(each.id())))
+                .orElse(recorded);
+    }
 
     /**
      * Returns the System, Load and Clients lines of a run's summary. The runs of a study can have a reduced load, so the lines come from a

@@ -7,13 +7,12 @@ import dsqlsim.assess.internal.matrix.CellMeasurement.RunEvidence;
 import dsqlsim.assess.internal.matrix.FailureTarget.RunStyle;
 import dsqlsim.event.EventTypes;
 import dsqlsim.failure.internal.FailureOutcome;
+import dsqlsim.failure.internal.InputLines;
 import dsqlsim.failure.internal.ShareTest;
 import dsqlsim.failure.internal.ShareTest.CauseKind;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.RandomFaults;
-import dsqlsim.ledger.Kind;
-import dsqlsim.ledger.Ledger;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.Contention;
 import dsqlsim.report.Contention.TableAborts;
@@ -410,14 +409,7 @@ public final class MeasurementReader {
         if (wait == null || wait.setting() == null || scale == 1) {
             return wait;
         }
-        String value = scenario.workloads().stream()
-                .filter(each -> wait.setting().equals("workload." + each.name() + ".connections.pool"))
-                .map(each -> String.valueOf(each.connections().pool()))
-                .findFirst()
-                .or(() -> Ledger.find(wait.setting())
-                        .filter(each -> each.kind() != Kind.DURATION && each.kind() != Kind.DISTRIBUTION)
-                        .map(each -> scenario.settings().text(each.id())))
-                .orElse(wait.value());
+        String value = InputLines.realValue(scenario, wait.setting(), wait.value());
         return new DecidingWait(wait.phase(), wait.condition(), wait.setting(), value);
     }
 
