@@ -180,9 +180,4 @@ final class AssumedParameters {
                 ? " of the " + PeriodTitle.described(fault)
                 : "";
     }
-
-    /** Returns advice to measure a parameter, unless it times the eviction of a DSQL region. Users cannot cause an eviction. */
-    static String ifMeasurable(String parameter, String advice) {
-        return parameter.startsWith("membership.") ? "No drill can measure it." : advice;
-    }
 }

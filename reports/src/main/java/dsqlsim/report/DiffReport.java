@@ -1,7 +1,5 @@
 package dsqlsim.report;
 
-import dsqlsim.report.internal.RunAccount;
-import java.util.regex.Pattern;
 import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportHead;
@@ -14,6 +12,7 @@ import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.internal.DiffOutcome;
 import dsqlsim.report.internal.DiffOutcome.ChangeKind;
 import dsqlsim.report.internal.DiffOutcome.JudgedChange;
+import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.StudySummary;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** The composition of a report on the differences between two runs, which it calls a and b. */
 public final class DiffReport {
@@ -53,7 +53,13 @@ public final class DiffReport {
         DiffReport report = new DiffReport(diff);
         List<Section> sections = new ArrayList<>(diff.outcome() == null ? List.of() : report.summaries());
         sections.addAll(List.of(
-                report.metrics(), report.runs.causes(each -> true), report.runs.assumed(), report.transactions(), report.firstEvent(), report.warnings(), report.sides()));
+                report.metrics(),
+                report.runs.causes(each -> true),
+                report.runs.assumed(),
+                report.transactions(),
+                report.firstEvent(),
+                report.warnings(),
+                report.sides()));
         return new ComposedReport(report.head(), sections);
     }
 
@@ -68,9 +74,13 @@ public final class DiffReport {
         ChangeKind overall = DiffOutcome.overall(judged);
         List<String> clauses = new ArrayList<>();
         for (ChangeKind kind : List.of(ChangeKind.WORSE, ChangeKind.BETTER)) {
-            List<String> names = distinct(judged.stream().filter(each -> each.decisive() && each.change() == kind).toList()).stream()
-                    .map(JudgedChange::name)
-                    .toList();
+            List<String> names =
+                    distinct(judged.stream()
+                                    .filter(each -> each.decisive() && each.change() == kind)
+                                    .toList())
+                            .stream()
+                            .map(JudgedChange::name)
+                            .toList();
             String more = names.size() > METRICS_NAMED ? " and " + (names.size() - METRICS_NAMED) + " more" : "";
             if (!names.isEmpty()) {
                 String named = String.join(", ", names.subList(0, Math.min(METRICS_NAMED, names.size())));
@@ -78,7 +88,10 @@ public final class DiffReport {
             }
         }
         String answer = clauses.isEmpty()
-                ? "No measurable change exceeds " + Figures.share(outcome.tolerance()) + (changes().stream().anyMatch(JudgedChange::decisive) ? ", except in figures that depend on the length of the run." : ".")
+                ? "No measurable change exceeds " + Figures.share(outcome.tolerance())
+                        + (changes().stream().anyMatch(JudgedChange::decisive)
+                                ? ", except in figures that depend on the length of the run."
+                                : ".")
                 : "Run b is " + String.join(". It is ", clauses) + ".";
         return new ReportHead(
                 answer, overall.tone(), verdict(outcome.a()) + " -> " + verdict(outcome.b()), subject, "", "");
@@ -89,30 +102,38 @@ public final class DiffReport {
     }
 
     private static String closeMark(StudySummary side) {
-        return side.status() == RunStatus.PASS && side.close() && side.runs() < RunRows.CONFIRMING_RUNS ? RunRows.CLOSE : "";
+        return side.status() == RunStatus.PASS && side.close() && side.runs() < RunRows.CONFIRMING_RUNS
+                ? RunRows.CLOSE
+                : "";
     }
 
     /** Returns true for a change that the length of a run with a fault can reverse. The steady periods are judged instead. */
     private boolean isMixed(JudgedChange change) {
-        return outcome != null && outcome.steady() != null && MIXED.matcher(change.name()).matches();
+        return outcome != null
+                && outcome.steady() != null
+                && MIXED.matcher(change.name()).matches();
     }
 
     /** Returns true if an expectation of either run names the metric. */
     private boolean isAsked(JudgedChange change) {
         return summaries.values().stream()
                 .flatMap(each -> each.worst().inputs().stream())
-                .anyMatch(each -> each.label().equals("Objective") && each.text().matches("(.*; )?" + Pattern.quote(change.name()) + " ?[<>=!].*"));
+                .anyMatch(each -> each.label().equals("Objective")
+                        && each.text().matches("(.*; )?" + Pattern.quote(change.name()) + " ?[<>=!].*"));
     }
 
     private List<JudgedChange> steady() {
-        return outcome == null || outcome.steady() == null ? List.of() : outcome.steady().stream().filter(JudgedChange::decisive).toList();
+        return outcome == null || outcome.steady() == null
+                ? List.of()
+                : outcome.steady().stream().filter(JudgedChange::decisive).toList();
     }
 
     /** Leaves out a change that only repeats an earlier one for a region, a workload, a fault or a percentile. */
     private static List<JudgedChange> distinct(List<JudgedChange> changes) {
         Map<String, JudgedChange> first = new LinkedHashMap<>();
         for (JudgedChange each : changes) {
-            String metric = each.name().replaceAll("^endpoint-|^(commit|read|write) |(\\(| during |\\.p\\d|\\.mean).*", "");
+            String metric =
+                    each.name().replaceAll("^endpoint-|^(commit|read|write) |(\\(| during |\\.p\\d|\\.mean).*", "");
             first.putIfAbsent(metric.replaceFirst("^objective of .*", "verdict") + each.change(), each);
         }
         return List.copyOf(first.values());
@@ -128,7 +149,9 @@ public final class DiffReport {
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(new TableOf<>(List.copyOf(rows.keySet()))
                 .name(
-                        outcome.a().runs() != outcome.b().runs() ? "Worst run" : isRepeated() ? "Worst of " + outcome.a().runs() + " runs" : "Result",
+                        outcome.a().runs() != outcome.b().runs()
+                                ? "Worst run"
+                                : isRepeated() ? "Worst of " + outcome.a().runs() + " runs" : "Result",
                         each -> titles.getOrDefault(each, "RPO (data at risk)"))
                 .figure("a", each -> rows.get(each).apply(outcome.a()))
                 .figure("b", each -> rows.get(each).apply(outcome.b()))
@@ -144,11 +167,21 @@ public final class DiffReport {
             blocks.add(RunRows.closeNote());
         }
         List<String> letters = runs.isEmpty() ? List.of() : List.copyOf(summaries.keySet());
-        List<ReportBlock> requests = runs.results("Requests and longest phase",
-                () -> new TableOf<>(letters).name("Run", each -> each), each -> summaries.get(each).worst(), letters.size());
-        boolean older = runs.isEmpty() || summaries.values().stream().anyMatch(each -> each.worst().states().isEmpty());
-        return List.of(runs.inputs(), new Section("answer", "Summary", blocks), new Section("requests", "Requests", requests), runs.workloads(),
-                older ? PeriodTable.of("run", summaries) : runs.states(), latencies());
+        List<ReportBlock> requests = runs.results(
+                "Requests and longest phase",
+                () -> new TableOf<>(letters).name("Run", each -> each),
+                each -> summaries.get(each).worst(),
+                letters.size());
+        boolean older = runs.isEmpty()
+                || summaries.values().stream()
+                        .anyMatch(each -> each.worst().states().isEmpty());
+        return List.of(
+                runs.inputs(),
+                new Section("answer", "Summary", blocks),
+                new Section("requests", "Requests", requests),
+                runs.workloads(),
+                older ? PeriodTable.of("run", summaries) : runs.states(),
+                latencies());
     }
 
     private boolean isRepeated() {
@@ -238,8 +271,8 @@ public final class DiffReport {
 
     private Section metrics() {
         List<JudgedChange> measurable = new ArrayList<>(changes());
-        measurable.removeIf(
-                each -> isMixed(each) || (!each.decisive() && (each.change() == null || each.change() == ChangeKind.NOT_MEASURABLE)));
+        measurable.removeIf(each -> isMixed(each)
+                || (!each.decisive() && (each.change() == null || each.change() == ChangeKind.NOT_MEASURABLE)));
         measurable.sort(Comparator.comparing(each -> !each.decisive()));
         long chance = changes().stream()
                 .filter(each -> each.change() == ChangeKind.NOT_MEASURABLE && !isMixed(each))
@@ -260,7 +293,9 @@ public final class DiffReport {
                 .map(each -> each.name() + " (" + each.a() + " to " + each.b() + ")")
                 .toList();
         if (!rejected.isEmpty()) {
-            blocks.add(new ReportText("'run --baseline' also judges figures that depend on the length of the run. It would fail b for " + Story.listed(rejected) + "."));
+            blocks.add(new ReportText(
+                    "'run --baseline' also judges figures that depend on the length of the run. It would fail b for "
+                            + Story.listed(rejected) + "."));
         }
         blocks.add(table(changes(), "Metrics that differ").only(Importance.FULL));
         return new Section("metrics", "Metrics", blocks);
@@ -306,7 +341,8 @@ public final class DiffReport {
         add(parts, changes.hastened(), "took longer in b");
         add(parts, changes.same(), "were unaffected");
         List<ReportBlock> blocks = new ArrayList<>();
-        blocks.add(new ReportText("Of " + Figures.count(changes.matched()) + " transactions offered in both runs, "
+        blocks.add(new ReportText("Of " + Figures.count(changes.matched()) + " transactions offered in both "
+                + (isRepeated() ? "first runs, " : "runs, ")
                 + String.join(", ", parts) + ". Total delay: "
                 + Figures.duration(changes.delaySeconds()) + "."));
         if (changes.onlyA() + changes.onlyB() > 0) {
@@ -343,7 +379,9 @@ public final class DiffReport {
     }
 
     private List<String> warnings(StudySummary side) {
-        return side.details().warnings().stream().filter(each -> !runs.assumes(each)).toList();
+        return side.details().warnings().stream()
+                .filter(each -> !runs.assumes(each))
+                .toList();
     }
 
     private Section warnings() {

@@ -631,8 +631,12 @@ public record FaultResult(
             @JsonInclude(JsonInclude.Include.NON_NULL) List<String> varied,
             @JsonInclude(JsonInclude.Include.NON_NULL) Integer seeds,
             @JsonInclude(JsonInclude.Include.NON_NULL) WaitMargin margin,
-            @JsonProperty("or-less") @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean orLess,
-            @JsonProperty("slow-end") @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> slowEnd) {
+
+            @JsonProperty("or-less") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+            boolean orLess,
+
+            @JsonProperty("slow-end") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+            Map<String, String> slowEnd) {
 
         public RecoveryRange {
             slowEnd = Frozen.map(slowEnd);
@@ -641,7 +645,8 @@ public record FaultResult(
         }
 
         /** Creates a range that does not explain its ends. */
-        public RecoveryRange(Double low, Double high, List<String> restsOn, List<String> varied, Integer seeds, WaitMargin margin) {
+        public RecoveryRange(
+                Double low, Double high, List<String> restsOn, List<String> varied, Integer seeds, WaitMargin margin) {
             this(low, high, restsOn, varied, seeds, margin, false, Map.of());
         }
 
@@ -657,25 +662,32 @@ public record FaultResult(
 
         /** Returns both ends: {@code 1 s or less to 5.3 s}. */
         public String text() {
-            return Figures.duration(low) + (orLess ? " or less to " : " to ") + (high == null ? "no recovery" : Figures.duration(high));
+            return Figures.duration(low)
+                    + (orLess ? " or less to " : " to ")
+                    + (high == null ? "no recovery" : Figures.duration(high));
         }
 
         /** Returns both ends with the parameters of the slow one, and says if they include an objective. The objective may be null. */
         String describe(Double objectiveSeconds) {
-            List<String> values = slowEnd.entrySet().stream().map(each -> each.getKey() + " = " + each.getValue()).toList();
-            return text() + (values.isEmpty() ? "" : " (slow end: " + Story.listed(values) + ")") + against(objectiveSeconds);
+            List<String> values = slowEnd.entrySet().stream()
+                    .map(each -> each.getKey() + " = " + each.getValue())
+                    .toList();
+            return text()
+                    + (values.isEmpty() ? "" : " (slow end: " + Story.listed(values) + ")")
+                    + against(objectiveSeconds);
         }
 
         /** Returns a clause if the fast end meets an objective and the slow end misses it. The objective may be null. */
         String against(Double objectiveSeconds) {
-            boolean includes = objectiveSeconds != null && low <= objectiveSeconds && (high == null || high > objectiveSeconds);
+            boolean includes =
+                    objectiveSeconds != null && low <= objectiveSeconds && (high == null || high > objectiveSeconds);
             return includes ? ", which includes the objective" : "";
         }
 
         /** Returns the range with what it covers, as the end of a sentence: {@code 2 s to 61 s over 3 seeds and plausible values}. */
         public String coverage() {
-            String over =
-                    describe(null) + " over " + (seeds == null ? "" : seeds + " seeds" + (restsOn.isEmpty() ? "" : " and "));
+            String over = describe(null) + " over "
+                    + (seeds == null ? "" : seeds + " seeds" + (restsOn.isEmpty() ? "" : " and "));
             if (seeds == null || !restsOn.isEmpty()) {
                 return over + "plausible parameter values";
             }

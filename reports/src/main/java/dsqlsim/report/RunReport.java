@@ -357,10 +357,12 @@ public final class RunReport {
         rows.removeIf(each -> each.name().equals(StudySummary.DOWNTIME));
         if (!result.faults().isEmpty() && runs.scalar(BY_TIME) != null) {
             // A request that succeeds late counts as available, so only the share of time shows an outage.
-            rows.removeIf(each -> each.name().equals(BY_TIME) || (each.name().equals("availability") && !isAsked(each)));
+            rows.removeIf(
+                    each -> each.name().equals(BY_TIME) || (each.name().equals("availability") && !isAsked(each)));
             rows.add(runs.scalar(BY_TIME));
         }
-        List<String> lastFirst = List.of("availability", BY_TIME, "abort-rate", "rpo", StudySummary.DATA_AT_RISK, "rto");
+        List<String> lastFirst =
+                List.of("availability", BY_TIME, "abort-rate", "rpo", StudySummary.DATA_AT_RISK, "rto");
         rows.sort(Comparator.comparing(each -> -lastFirst.indexOf(each.name())));
         ReportTable table = new TableOf<>(rows.stream().map(Scalar::name).toList())
                 .name(all.count() + " replications", each -> each)

@@ -370,7 +370,8 @@ public final class Story {
                 .max(Comparator.comparingDouble(RecoveryTime::seconds).thenComparingDouble(Story::most))
                 .map(longest -> widest(longest, ranging))
                 .map(time -> ("The " + outage(time) + " ranges from "
-                                + time.range().coverage() + further(time, ranging) + time.range().against(objective) + ". "
+                                + time.range().coverage() + further(time, ranging)
+                                + time.range().against(objective) + ". "
                                 + assumed(result, time.range().restsOn()))
                         .strip());
     }

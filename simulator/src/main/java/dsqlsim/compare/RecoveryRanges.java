@@ -93,7 +93,14 @@ public final class RecoveryRanges {
             times.set(
                     times.indexOf(time),
                     time.ranging(new RecoveryRange(
-                            range.low(), range.high(), range.restsOn(), range.varied(), range.seeds(), margin, range.orLess(), range.slowEnd())));
+                            range.low(),
+                            range.high(),
+                            range.restsOn(),
+                            range.varied(),
+                            range.seeds(),
+                            margin,
+                            range.orLess(),
+                            range.slowEnd())));
         });
         return fault.with(times);
     }

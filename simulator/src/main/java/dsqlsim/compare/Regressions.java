@@ -1,6 +1,5 @@
 package dsqlsim.compare;
 
-import dsqlsim.report.internal.SteadyChanges;
 import dsqlsim.measure.Metric;
 import dsqlsim.measure.Metric.Better;
 import dsqlsim.measure.Metric.Topic;
@@ -21,6 +20,7 @@ import dsqlsim.report.internal.OutageDrift;
 import dsqlsim.report.internal.PoolBacklog;
 import dsqlsim.report.internal.SampledRuns;
 import dsqlsim.report.internal.Significance;
+import dsqlsim.report.internal.SteadyChanges;
 import dsqlsim.report.internal.StudySummary;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -101,7 +101,13 @@ public final class Regressions {
     }
 
     DiffOutcome outcome() {
-        return new DiffOutcome(DiffOutcome.overall(changes), tolerance, test.a().summary(), test.b().summary(), List.copyOf(changes), null);
+        return new DiffOutcome(
+                DiffOutcome.overall(changes),
+                tolerance,
+                test.a().summary(),
+                test.b().summary(),
+                List.copyOf(changes),
+                null);
     }
 
     /** Reads the runs of a result. Figures that an older file lacks are derived from its first run, or left out. */
@@ -143,7 +149,8 @@ public final class Regressions {
         List<String> names = RunDiff.names(result);
         String name = metric;
         for (String each : names) {
-            name = name.replace("(" + each + ")", "(" + SteadyChanges.counterpart(each, names, RunDiff.names(now)) + ")");
+            name = name.replace(
+                    "(" + each + ")", "(" + SteadyChanges.counterpart(each, names, RunDiff.names(now)) + ")");
         }
         return name;
     }

@@ -1,11 +1,5 @@
 package dsqlsim.compare;
 
-import dsqlsim.run.Reproduction;
-import dsqlsim.report.internal.StudySummary;
-import dsqlsim.report.internal.RunRank;
-import dsqlsim.report.internal.RunAccount.RunEffect;
-import dsqlsim.report.internal.RunAccount;
-import dsqlsim.report.internal.SteadyChanges;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.compare.TransactionOutcomes.TransactionOutcome;
 import dsqlsim.report.Diff;
@@ -18,11 +12,17 @@ import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.Story;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.internal.DiffOutcome;
+import dsqlsim.report.internal.RunAccount;
+import dsqlsim.report.internal.RunAccount.RunEffect;
+import dsqlsim.report.internal.RunRank;
+import dsqlsim.report.internal.SteadyChanges;
+import dsqlsim.report.internal.StudySummary;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.ModelId;
 import dsqlsim.run.Options;
 import dsqlsim.run.Parallel;
 import dsqlsim.run.Repetition;
+import dsqlsim.run.Reproduction;
 import dsqlsim.run.Trial;
 import dsqlsim.run.Verification;
 import dsqlsim.run.Verification.Difference;
@@ -60,8 +60,11 @@ public final class RunDiff {
         Regressions judged = Regressions.between(first, second, Regressions.USUAL_TOLERANCE);
         judged.noiseWarning().ifPresent(warnings::add);
         boolean faultless = first.faults().isEmpty() && second.faults().isEmpty();
-        DiffOutcome outcome = judged.outcome().with(a.worst(), b.worst(),
-            faultless ? null : new SteadyChanges(first, second, Regressions.USUAL_TOLERANCE).changes());
+        DiffOutcome outcome = judged.outcome()
+                .with(
+                        a.worst(),
+                        b.worst(),
+                        faultless ? null : new SteadyChanges(first, second, Regressions.USUAL_TOLERANCE).changes());
         diff = new Diff(
                 Diff.FORMAT, a.told(), b.told(), parting(difference), metrics, transactions(a, b), warnings, outcome);
     }
@@ -139,7 +142,8 @@ public final class RunDiff {
             SeededScenario a,
             SeededScenario b,
             IntFunction<SeededScenario> second,
- String flags,           int repeat,
+            String flags,
+            int repeat,
             Options options,
             int threads,
             DoubleConsumer progress)
@@ -171,7 +175,15 @@ public final class RunDiff {
             DoubleConsumer progress)
             throws InterruptedException {
         String flags = Reproduction.repeated("--without", without);
-        return of(whole, whole.control(without, 0), r -> whole.control(without, r), flags, repeat, options, threads, progress);
+        return of(
+                whole,
+                whole.control(without, 0),
+                r -> whole.control(without, r),
+                flags,
+                repeat,
+                options,
+                threads,
+                progress);
     }
 
     /** A scenario and the seed that governs it. */
@@ -195,7 +207,13 @@ public final class RunDiff {
         }
 
         /** Only the first replication keeps its result, so {@code again} repeats a worse one. */
-        private ComparedSide side(Trial zero, List<Repetition.Kept> others, int parity, TransactionOutcomes fates, IntFunction<Trial> again, String flags) {
+        private ComparedSide side(
+                Trial zero,
+                List<Repetition.Kept> others,
+                int parity,
+                TransactionOutcomes fates,
+                IntFunction<Trial> again,
+                String flags) {
             List<Repetition.Kept> all = new ArrayList<>();
             all.add(Repetition.Kept.of(0, zero));
             for (int i = parity; i < others.size(); i += 2) {
@@ -211,11 +229,13 @@ public final class RunDiff {
             }
             RunAccount account = RunAccount.of((worst == 0 ? zero : again.apply(worst)).result())
                     .withCommand(command(all.get(worst).seed()) + flags);
-            return new ComparedSide(label, Repetition.merged(all), scalars, scenario.isEstimate() ? null : fates, account);
+            return new ComparedSide(
+                    label, Repetition.merged(all), scalars, scenario.isEstimate() ? null : fates, account);
         }
 
         private static RunRank rank(Repetition.Kept run) {
-            long failed = Objects.requireNonNullElse(run.scalars().get("gave-up"), 0.0).longValue();
+            long failed = Objects.requireNonNullElse(run.scalars().get("gave-up"), 0.0)
+                    .longValue();
             return new RunRank(run.summary().downtime(), run.summary().status(), failed);
         }
 
@@ -397,7 +417,12 @@ public final class RunDiff {
      * @param scalars of each replication
      * @param fates of the transactions of replication 0; null of a file
      */
-    record ComparedSide(String label, RunResult result, List<Map<String, Double>> scalars, TransactionOutcomes fates, RunAccount worst) {
+    record ComparedSide(
+            String label,
+            RunResult result,
+            List<Map<String, Double>> scalars,
+            TransactionOutcomes fates,
+            RunAccount worst) {
         /** A result that was read from a file. */
         static ComparedSide ofFile(String label, RunResult result) {
             return new ComparedSide(label, result, result.metricsByReplication(), null, account(result));
@@ -412,11 +437,22 @@ public final class RunDiff {
             }
             StudySummary all = StudySummary.of(result);
             RunEffect own = run.effect();
-            return new RunAccount(run.seed(),
+            return new RunAccount(
+                    run.seed(),
                     run.command() + (run.command().contains(" repeat=" + count) ? "" : " --repeat " + count),
-                    run.inputs(), run.assumed(),
-                    new RunEffect(all.status(), all.downtime(), all.close(), own.cause(), own.phase(), own.setting(), own.value(), own.assumed()),
-                    run.workloads(), run.states(),
+                    run.inputs(),
+                    run.assumed(),
+                    new RunEffect(
+                            all.status(),
+                            all.downtime(),
+                            all.close(),
+                            own.cause(),
+                            own.phase(),
+                            own.setting(),
+                            own.value(),
+                            own.assumed()),
+                    run.workloads(),
+                    run.states(),
                     List.of("The requests and the steady periods are those of run 1 of " + count + "."));
         }
 

@@ -2,7 +2,6 @@ package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.testing.Campaign;
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.compare.RunDiff;
 import dsqlsim.compare.RunDiff.SeededScenario;
@@ -12,6 +11,8 @@ import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.TerminalReport;
+import dsqlsim.report.WorkloadPeriod;
+import dsqlsim.report.WorkloadPeriod.PeriodKind;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.StudySummary;
@@ -19,6 +20,7 @@ import dsqlsim.report.internal.Summary;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.testing.Campaign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +29,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Each side of a diff says what the plain run of its command says, and a longer run changes no judgement of latency or availability. */
+/** Each side of a diff says what the plain run of its command says, and a longer run revokes no judgement of latency or availability. */
 @Tag("slow")
 class DiffAgreesTest {
     private static final String SETTING = "[a-z][\\w-]*([.][\\w-]+)+(?= = )";
@@ -55,7 +57,8 @@ class DiffAgreesTest {
             for (StudySummary side : List.of(diff.outcome().a(), diff.outcome().b())) {
                 waits.addAll(checkSide(text, side, screen));
             }
-            matches("(?m)^(\\[\\d+]|Cause) .*", screen).forEach(each -> assertThat(waits).as(each).containsAll(matches(SETTING, each)));
+            matches("(?m)^(\\[\\d+]|Cause) .*", screen)
+                    .forEach(each -> assertThat(waits).as(each).containsAll(matches(SETTING, each)));
         };
         property.checkAll(UserSystem.sequence(Campaign.size(1, 30, 300)));
     }
@@ -64,14 +67,19 @@ class DiffAgreesTest {
     private static List<String> checkSide(String text, StudySummary side, String screen) throws Exception {
         RunAccount row = side.worst();
         String flags = row.command().replace("dsqlsim run system.yaml ", "") + " --json -";
-        RunResult run = ResultJson.read(CommandAnswer.of(text, "run", flags.split(" ", -1)).text());
+        RunResult run = ResultJson.read(
+                CommandAnswer.of(text, "run", flags.split(" ", -1)).text());
         Summary plain = Summary.of(run);
         assertThat(screen).contains(row.command());
         // The price is the highest of the side's runs.
-        plain.inputs().forEach(each -> assertThat(screen).containsIgnoringWhitespaces(each.text().split("about \\S+ a month", -1)));
+        plain.inputs()
+                .forEach(each -> assertThat(screen)
+                        .containsIgnoringWhitespaces(each.text().split("about \\S+ a month", -1)));
         assertThat(matches(SETTING, screen)).containsAll(matches(SETTING, String.join(" ", plain.assumed())));
         if (side.downtime() != null) {
-            assertThat(StudySummary.of(run).downtime().seconds()).as("RTO of %s", row.command()).isEqualTo(side.downtime().seconds());
+            assertThat(StudySummary.of(run).downtime().seconds())
+                    .as("RTO of %s", row.command())
+                    .isEqualTo(side.downtime().seconds());
         }
         List<String> waits = run.faults().stream()
                 .flatMap(each -> each.rto().stream())
@@ -97,7 +105,14 @@ class DiffAgreesTest {
                 List<String> judged = judgements(brief.diff());
                 settled++;
                 judgements += judged.size();
-                assertThat(judgements(diff(side(text, longer), side(text, edit, longer), 1).diff())).as(edit).containsExactlyInAnyOrderElementsOf(judged);
+                List<String> later = judgements(
+                        diff(side(text, longer), side(text, edit, longer), 1).diff());
+                // The last period gains requests, so a change in it can become measurable.
+                List<WorkloadPeriod> periods = brief.first().workloads().get(0).periods();
+                String last = periods.get(periods.size() - 1).kind() == PeriodKind.WITH_FAULT ? " with " : " after ";
+                assertThat(later.stream().filter(each -> judged.contains(each) || !each.contains(last)))
+                        .as(edit)
+                        .containsExactlyInAnyOrderElementsOf(judged);
             }
         };
         try {
@@ -110,7 +125,11 @@ class DiffAgreesTest {
 
     private static boolean isSettled(RunResult run) {
         return run.faults().stream().allMatch(each -> each.downtime().is(ExtentKind.MEASURED))
-                && run.workloads().stream().allMatch(each -> each.periods().get(each.periods().size() - 1).status().isSteady());
+                && run.workloads().stream()
+                        .allMatch(each -> each.periods()
+                                .get(each.periods().size() - 1)
+                                .status()
+                                .isSteady());
     }
 
     /** Returns the printed rows of latency and availability that are better or worse, without their figures. */
@@ -122,9 +141,16 @@ class DiffAgreesTest {
 
     @Test
     void slowerNormalCommitsAreWorseAlthoughTheMedianOfTheRunFalls() throws Exception {
-        Diff diff = diff(side(PEERS.formatted("us-east-2", "us-west-2")), side(PEERS.formatted("us-west-2", "us-east-2")), 1).diff();
-        assertThat(judgements(diff)).contains("commit latency before the fault: worse", "commit latency with the fault: better");
-        assertThat(DiffReport.of(diff).head().answer()).contains("worse in commit latency before the fault").doesNotContain("latency.");
+        Diff diff = diff(
+                        side(PEERS.formatted("us-east-2", "us-west-2")),
+                        side(PEERS.formatted("us-west-2", "us-east-2")),
+                        1)
+                .diff();
+        assertThat(judgements(diff))
+                .contains("commit latency before the fault: worse", "commit latency with the fault: better");
+        assertThat(DiffReport.of(diff).head().answer())
+                .contains("worse in commit latency before the fault")
+                .doesNotContain("latency.");
         assertThat(screen(diff)).contains("PASS (close)", "--repeat 20");
     }
 
@@ -162,6 +188,10 @@ class DiffAgreesTest {
     }
 
     private static List<String> matches(String pattern, String text) {
-        return Pattern.compile(pattern).matcher(text).results().map(MatchResult::group).toList();
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .toList();
     }
 }

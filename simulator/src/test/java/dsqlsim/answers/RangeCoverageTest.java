@@ -62,7 +62,8 @@ class RangeCoverageTest implements AnswerProperty {
 
         List<Double> missed = IntStream.range(100, 100 + RUNS)
                 .mapToObj(replication -> outage(scenario, replication).seconds())
-                .filter(each -> (each < range.low() && !range.orLess()) || (range.high() != null && each > range.high()))
+                .filter(each ->
+                        (each < range.low() && !range.orLess()) || (range.high() != null && each > range.high()))
                 .toList();
         runs += RUNS;
         outside += missed.size();

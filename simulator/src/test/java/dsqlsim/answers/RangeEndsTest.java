@@ -2,7 +2,6 @@ package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.testing.Campaign;
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.run.internal.MeasuredOutage;
@@ -10,6 +9,7 @@ import dsqlsim.run.internal.RangeStudy;
 import dsqlsim.run.internal.Variation;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.testing.Campaign;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,15 +46,19 @@ class RangeEndsTest implements AnswerProperty {
         List<String> edits = new ArrayList<>();
         String faults = switch (system.choices.any("repair", "operator", "timer")) {
             case "repair" -> "for: " + wait + "s, " + system.faults().total().get(system.choices.between(0, 7));
-            case "operator" -> system.architecture.equals("aurora-global")
-                    ? "region-outage: us-east-1}, {at: 20s, failover: {to: us-east-2, decision-time: " + wait + "s}"
-                    : "drop-table: {}}, {at: 21s, restore: {from: backup, decision-time: " + (wait - 1) + "s}";
+            case "operator" ->
+                system.architecture.equals("aurora-global")
+                        ? "region-outage: us-east-1}, {at: 20s, failover: {to: us-east-2, decision-time: " + wait + "s}"
+                        : "drop-table: {}}, {at: 21s, restore: {from: backup, decision-time: " + (wait - 1) + "s}";
             default -> {
                 timers(system).forEach(each -> edits.add(each + "=" + wait + "s"));
-                yield system.architecture.equals("dsql-multi-region") ? "region-outage: us-east-2" : "zone-outage: us-east-1a";
+                yield system.architecture.equals("dsql-multi-region")
+                        ? "region-outage: us-east-2"
+                        : "zone-outage: us-east-1a";
             }
         };
-        Scenario scenario = ScenarioReader.read("system.yaml", system.withoutFaults() + "faults: [{at: 20s, " + faults + "}]", edits);
+        Scenario scenario = ScenarioReader.read(
+                "system.yaml", system.withoutFaults() + "faults: [{at: 20s, " + faults + "}]", edits);
         List<Double> runs = new ArrayList<>();
         RangeStudy.Rerun rerun = (variation, replication) -> {
             MeasuredOutage outage = RangeCoverageTest.outage(variation.applyTo(scenario), replication);
@@ -73,7 +77,9 @@ class RangeEndsTest implements AnswerProperty {
         double onset = Math.max(0, wait - Collections.min(runs));
         if (onset < 1) {
             compared++;
-            assertThat(range.low()).as("%s %s: %s", faults, edits, first).isBetween(wait - 2 * onset - 1e-6, Collections.min(runs));
+            assertThat(range.low())
+                    .as("%s %s: %s", faults, edits, first)
+                    .isBetween(wait - 2 * onset - 1e-6, Collections.min(runs));
         }
     }
 
@@ -96,7 +102,8 @@ class RangeEndsTest implements AnswerProperty {
 
     @Test
     void theSlowEndNamesItsOwnParameter() throws Exception {
-        assertThat(ranges(DRILL.replace(", connections: {max-age: 0s}", "") + "settings: {rds.multi-az-instance: on}\nobjectives: {rto: 20s}"))
+        assertThat(ranges(DRILL.replace(", connections: {max-age: 0s}", "")
+                        + "settings: {rds.multi-az-instance: on}\nobjectives: {rto: 20s}"))
                 .contains("(slow end: network.connection-timeout = 925s)", "which includes the objective");
     }
 

@@ -2,7 +2,6 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.report.internal.SteadyChanges;
 import dsqlsim.compare.ImpactStudy;
 import dsqlsim.compare.Metrics;
 import dsqlsim.compare.RecoveryRanges;
@@ -18,6 +17,7 @@ import dsqlsim.report.TerminalReport;
 import dsqlsim.report.Timeline;
 import dsqlsim.report.internal.BaselineOutcome;
 import dsqlsim.report.internal.DiffOutcome;
+import dsqlsim.report.internal.SteadyChanges;
 import dsqlsim.report.internal.StudySummary;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
@@ -31,7 +31,6 @@ import dsqlsim.testing.Campaign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -218,7 +217,8 @@ class StudyPropertiesTest {
                 runs.add(now);
             }
         }
-        System.out.println(alarms.size() + " of " + pairs + " pairs with a backlog differ:\n" + String.join("\n", alarms));
+        System.out.println(
+                alarms.size() + " of " + pairs + " pairs with a backlog differ:\n" + String.join("\n", alarms));
         assertThat(alarms).hasSizeLessThanOrEqualTo(pairs / 20);
     }
 

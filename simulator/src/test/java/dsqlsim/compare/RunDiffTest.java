@@ -6,6 +6,9 @@ import dsqlsim.report.Diff;
 import dsqlsim.report.Diff.TransactionChanges;
 import dsqlsim.report.MetricDifference;
 import dsqlsim.report.ResultJson;
+import dsqlsim.report.RunReport;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.TerminalReport;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
@@ -25,6 +28,14 @@ class RunDiffTest {
                 .isNotEmpty()
                 .allSatisfy(each ->
                         assertThat(each.offered()).as("nobody suffers before").isGreaterThan(1.0));
+    }
+
+    @Test
+    void repeatedRunsWithAFaultShowAvailabilityByTime() throws InterruptedException {
+        RunResult repeated = twin(Tiny.scenario(), "crash", 2).first();
+        assertThat(TerminalReport.render(RunReport.brief(repeated, List.of()), false, 100))
+                .contains("\navailability-time ")
+                .doesNotContain("\navailability ");
     }
 
     @Test

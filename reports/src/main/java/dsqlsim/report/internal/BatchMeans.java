@@ -10,6 +10,7 @@ import dsqlsim.report.WorkloadResult;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.apache.commons.math3.util.FastMath;
 
 /**
@@ -73,12 +74,17 @@ record BatchMeans(RunResult run, String series, String metric) {
      * @param lasting true to count a state that outlasts a batch, such as a collapse, as one event
      */
     double clusterSize(boolean withBacklogs, boolean lasting) {
+        return clusterSize(this::steadyPeriods, withBacklogs, lasting);
+    }
+
+    /** Returns the same for the given starts and ends of each workload's periods. */
+    double clusterSize(Function<WorkloadResult, List<double[]>> periods, boolean withBacklogs, boolean lasting) {
         double between = 0;
         double independent = 0;
         boolean known = false;
         for (WorkloadResult workload : workloads()) {
             double previousEnd = run.run().warmup();
-            for (double[] period : steadyPeriods(workload)) {
+            for (double[] period : periods.apply(workload)) {
                 double from = withBacklogs ? Math.min(previousEnd, period[0]) : period[0];
                 previousEnd = period[1];
                 List<BatchSums> batches = Arrays.stream(batches(series, List.of(workload), from, period[1]))

@@ -1,9 +1,9 @@
 package dsqlsim.report.internal;
 
-import java.util.Comparator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dsqlsim.report.ComposedReport.Tone;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
@@ -15,7 +15,12 @@ import java.util.Locale;
  * @param steady the measurable changes of latency in the steady periods of the first runs; null without a fault, and up to 0.9.0
  */
 public record DiffOutcome(
-        ChangeKind change, double tolerance, StudySummary a, StudySummary b, List<JudgedChange> changes, @JsonInclude(JsonInclude.Include.NON_NULL) List<JudgedChange> steady) {
+        ChangeKind change,
+        double tolerance,
+        StudySummary a,
+        StudySummary b,
+        List<JudgedChange> changes,
+        @JsonInclude(JsonInclude.Include.NON_NULL) List<JudgedChange> steady) {
     /** The three answers of a comparison. */
     public enum ChangeKind {
         @JsonProperty("worse")
@@ -66,7 +71,13 @@ public record DiffOutcome(
 
     /** Returns this judgement with the worst run of each side, and the changes of the steady periods. */
     public DiffOutcome with(RunAccount worstOfA, RunAccount worstOfB, List<JudgedChange> ofPeriods) {
-        return new DiffOutcome(change, tolerance, a.withWorst(worstOfA.costing(a.cost())), b.withWorst(worstOfB.costing(b.cost())), changes, ofPeriods);
+        return new DiffOutcome(
+                change,
+                tolerance,
+                a.withWorst(worstOfA.costing(a.cost())),
+                b.withWorst(worstOfB.costing(b.cost())),
+                changes,
+                ofPeriods);
     }
 
     /** Returns the decisive changes of one kind. */

@@ -76,16 +76,20 @@ public record SteadyChanges(RunResult a, RunResult b, double tolerance) {
 
     private Map<String, PeriodSample> periods(RunResult run, WorkloadResult workload) {
         BatchMeans batches = new BatchMeans(run, BatchMeans.LATENCY, "latency(" + workload.name() + ")");
-        double size = batches.clusterSize(false, a.run().seed() != b.run().seed());
-        double cluster = (Double.isNaN(size) ? 1 : size) * batches.scale();
         Map<String, PeriodSample> periods = new LinkedHashMap<>();
         for (WorkloadPeriod period : workload.periods()) {
             if (period.status().isSteady() || period.kind() == PeriodKind.BEFORE) {
+                double size = batches.clusterSize(
+                        each -> List.of(new double[] {period.from(), period.to()}),
+                        false,
+                        a.run().seed() != b.run().seed());
+                double cluster = (Double.isNaN(size) ? 1 : size) * batches.scale();
                 workload.intervals().stream()
                         .max(Comparator.comparingDouble((WorkloadInterval each) ->
                                 Math.min(each.to(), period.to()) - Math.max(each.from(), period.from())))
                         .filter(each -> each.service() == IntervalService.SERVED)
-                        .ifPresent(each -> periods.putIfAbsent(state(run, period), new PeriodSample(each.latency(), cluster)));
+                        .ifPresent(each ->
+                                periods.putIfAbsent(state(run, period), new PeriodSample(each.latency(), cluster)));
             }
         }
         return periods;
@@ -96,7 +100,8 @@ public record SteadyChanges(RunResult a, RunResult b, double tolerance) {
         return switch (period.kind()) {
             case BEFORE -> BEFORE;
             case WITH_FAULT -> "with " + (several ? counterpart(period.fault(), faults(run), faults(b)) : "the fault");
-            case AFTER_REPAIR -> "after " + (several ? counterpart(period.fault(), faults(run), faults(b)) : "the fault");
+            case AFTER_REPAIR ->
+                "after " + (several ? counterpart(period.fault(), faults(run), faults(b)) : "the fault");
         };
     }
 

@@ -33,7 +33,8 @@ record DrillPrediction(String target, String text, Double low, Double high, Doub
         Double rpo = effect == null ? (Double) 0.0 : effect.rpo();
         return range == null || (rto == null && effect.rto() != null)
                 ? new DrillPrediction(target, text, rto, rto, rpo, List.of())
-                : new DrillPrediction(target, text, range.orLess() ? (Double) 0.0 : range.low(), range.high(), rpo, range.restsOn());
+                : new DrillPrediction(
+                        target, text, range.orLess() ? (Double) 0.0 : range.low(), range.high(), rpo, range.restsOn());
     }
 
     /** Simulates a target. With {@code databaseOnly}, no fault stops its clients, as in a drill. */

@@ -194,11 +194,14 @@ public final class RangeStudy {
     /** Returns the values that a run changed. Of several independent parameters, it keeps those whose phases moved much. */
     private Map<String, String> effectiveValues(Variation variation, MeasuredOutage outage) {
         Map<String, String> values = new LinkedHashMap<>(variation.values());
-        values.entrySet().removeIf(each -> each.getValue().equals(scenario.settings().text(each.getKey())));
+        values.entrySet()
+                .removeIf(each -> each.getValue().equals(scenario.settings().text(each.getKey())));
         if (values.keySet().stream().map(Variation::coupled).distinct().count() > 1) {
             double most = values.keySet().stream().map(id -> weight(id, outage)).reduce(0.0, Math::max);
-            values.keySet().removeIf(id -> Double.isInfinite(outage.seconds())
-                    || Variation.coupled(id).stream().allMatch(each -> weight(each, outage) <= MINOR_SHARE * most));
+            values.keySet()
+                    .removeIf(id -> Double.isInfinite(outage.seconds())
+                            || Variation.coupled(id).stream()
+                                    .allMatch(each -> weight(each, outage) <= MINOR_SHARE * most));
         }
         return values;
     }

@@ -8,6 +8,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -55,31 +56,36 @@ record StatedWaits(Scenario scenario, List<MeasuredOutage> outages) {
     /** Returns the waits that can span several phases, because the database recovers while they run. */
     private List<Long> acrossPhasesNanos() {
         List<Long> waits = new ArrayList<>();
-        if (outages.stream().allMatch(each -> each.waitedSeconds() > 0)) {
+        if (holdsForMost(each -> each.waitedSeconds() > 0)) {
             scenario.faults().forEach(each -> waits.add(each.forNanos()));
         }
-        if (allHave(RecoveryPhase.DECIDE)) {
+        if (mostHave(RecoveryPhase.DECIDE)) {
             waits.add(statedNanos("compare.decision-time"));
             scenario.around().monitors().forEach(each -> waits.add(leastNanos(each.reaction())));
         }
         for (WorkloadSpec each : scenario.workloads()) {
-            if (allHave(RecoveryPhase.DEAD_CONNECTION) || allHave(RecoveryPhase.REROUTE)) {
+            if (mostHave(RecoveryPhase.DEAD_CONNECTION) || mostHave(RecoveryPhase.REROUTE)) {
                 waits.add(each.timeoutNanos());
                 waits.add(each.connections().policy().deadAfterNanos());
                 waits.add(statedNanos("network.connection-timeout"));
             }
-            if (each.hosted() && allHave(RecoveryPhase.TRAFFIC_SWITCH)) {
+            if (each.hosted() && mostHave(RecoveryPhase.TRAFFIC_SWITCH)) {
                 waits.add(leastNanos(each.application().decision()));
             }
-            if (each.hosted() && allHave(RecoveryPhase.SCALE_UP)) {
+            if (each.hosted() && mostHave(RecoveryPhase.SCALE_UP)) {
                 waits.add(each.application().scaleUpNanos());
             }
         }
         return waits;
     }
 
-    private boolean allHave(RecoveryPhase phase) {
-        return outages.stream().allMatch(each -> phase.isIn(each.parts()));
+    private boolean mostHave(RecoveryPhase phase) {
+        return holdsForMost(each -> phase.isIn(each.parts()));
+    }
+
+    /** A run with slow parameters can hide the phase of a wait behind a longer one. */
+    private boolean holdsForMost(Predicate<MeasuredOutage> condition) {
+        return 2 * outages.stream().filter(condition).count() >= outages.size();
     }
 
     /** Returns the least value of a timer that the scenario states, or 0 for any other parameter. */
