@@ -71,6 +71,10 @@ public final class DiffReport {
         List<JudgedChange> judged = new ArrayList<>(changes());
         judged.removeIf(this::isMixed);
         judged.addAll(steady());
+        if (hasOnlyOutage(outcome.a(), outcome.b()) || hasOnlyOutage(outcome.b(), outcome.a())) {
+            ChangeKind kind = outcome.a().downtime() == null ? ChangeKind.WORSE : ChangeKind.BETTER;
+            judged.add(0, new JudgedChange("rto", "", "", kind, true, false));
+        }
         ChangeKind overall = DiffOutcome.overall(judged);
         List<String> clauses = new ArrayList<>();
         for (ChangeKind kind : List.of(ChangeKind.WORSE, ChangeKind.BETTER)) {
@@ -95,6 +99,14 @@ public final class DiffReport {
                 : "Run b is " + String.join(". It is ", clauses) + ".";
         return new ReportHead(
                 answer, overall.tone(), verdict(outcome.a()) + " -> " + verdict(outcome.b()), subject, "", "");
+    }
+
+    /** Returns true if one side has an outage, and the other no fault. That one has no RTO to compare. */
+    private static boolean hasOnlyOutage(StudySummary side, StudySummary other) {
+        if (side.downtime() == null || side.downtime().seconds() == 0 || other.worst() == null) {
+            return false;
+        }
+        return other.worst().inputs().stream().noneMatch(each -> each.label().matches("Fault|Action"));
     }
 
     private static String verdict(StudySummary side) {

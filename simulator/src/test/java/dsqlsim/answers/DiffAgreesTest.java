@@ -159,7 +159,9 @@ class DiffAgreesTest {
         String text = PEERS.formatted("us-east-2", "us-west-2").replace("25s", "7s");
         SeededScenario stalled = side(text);
         SeededScenario healthy = side(text, "faults=[]");
-        Diff.TransactionChanges changes = diff(stalled, healthy, 1).diff().transactions();
+        Diff diff = diff(stalled, healthy, 1).diff();
+        assertThat(screen(diff)).contains("Run b is better in rto");
+        Diff.TransactionChanges changes = diff.transactions();
         assertThat(changes.gaveUp()).isZero();
         assertThat(changes.worst().get(0).a().outcome()).isEqualTo("open");
         Diff.TransactionChanges reversed = diff(healthy, stalled, 1).diff().transactions();

@@ -254,7 +254,7 @@ public final class RangeStudy {
         List.of(least, most, slow, fast).forEach(this::cover);
         coverSlowEnd(slow);
         if (Double.isFinite(fast)) {
-            cover(fast - Math.min(median - least, MINOR_SHARE * variable(fast)));
+            cover(fast - Math.min(median - least, fastAllowance(fast)));
         }
         // A stall near the limit for a served request is no outage with most seeds.
         if (fast < UNNOTICED_LIMITS * scenario.settings().nanos("measure.served-within") / 1e9) {
@@ -335,9 +335,12 @@ public final class RangeStudy {
             return joint.seconds();
         }
         // The fastest seed may owe its place to this phase alone, while its other phases are slow.
-        return slow
-                ? alone
-                : Math.max(joint.seconds(), Double.isFinite(alone) ? alone - MINOR_SHARE * variable(alone) : alone);
+        return slow ? alone : Math.max(joint.seconds(), Double.isFinite(alone) ? alone - fastAllowance(alone) : alone);
+    }
+
+    /** Returns the seconds by which another seed can shorten a run with fast parameters. */
+    private double fastAllowance(double seconds) {
+        return MINOR_SHARE * Math.max(0, Math.min(variable(seconds), seconds - statedSeconds()));
     }
 
     private MeasuredOutage run(List<String> parameters, boolean slow, int replication) {
