@@ -194,11 +194,14 @@ public final class RangeStudy {
     /** Returns the values that a run changed. Of several independent parameters, it keeps those whose phases moved much. */
     private Map<String, String> effectiveValues(Variation variation, MeasuredOutage outage) {
         Map<String, String> values = new LinkedHashMap<>(variation.values());
-        values.entrySet().removeIf(each -> each.getValue().equals(scenario.settings().text(each.getKey())));
+        values.entrySet()
+                .removeIf(each -> each.getValue().equals(scenario.settings().text(each.getKey())));
         if (values.keySet().stream().map(Variation::coupled).distinct().count() > 1) {
             double most = values.keySet().stream().map(id -> weight(id, outage)).reduce(0.0, Math::max);
-            values.keySet().removeIf(id -> Double.isInfinite(outage.seconds())
-                    || Variation.coupled(id).stream().allMatch(each -> weight(each, outage) <= MINOR_SHARE * most));
+            values.keySet()
+                    .removeIf(id -> Double.isInfinite(outage.seconds())
+                            || Variation.coupled(id).stream()
+                                    .allMatch(each -> weight(each, outage) <= MINOR_SHARE * most));
         }
         return values;
     }
@@ -251,7 +254,7 @@ public final class RangeStudy {
         List.of(least, most, slow, fast).forEach(this::cover);
         coverSlowEnd(slow);
         if (Double.isFinite(fast)) {
-            cover(fast - Math.min(median - least, MINOR_SHARE * variable(fast)));
+            cover(fast - Math.min(median - least, fastAllowance(fast)));
         }
         // A stall near the limit for a served request is no outage with most seeds.
         if (fast < UNNOTICED_LIMITS * scenario.settings().nanos("measure.served-within") / 1e9) {
@@ -332,9 +335,12 @@ public final class RangeStudy {
             return joint.seconds();
         }
         // The fastest seed may owe its place to this phase alone, while its other phases are slow.
-        return slow
-                ? alone
-                : Math.max(joint.seconds(), Double.isFinite(alone) ? alone - MINOR_SHARE * variable(alone) : alone);
+        return slow ? alone : Math.max(joint.seconds(), Double.isFinite(alone) ? alone - fastAllowance(alone) : alone);
+    }
+
+    /** Returns the seconds by which another seed can shorten a run with fast parameters. */
+    private double fastAllowance(double seconds) {
+        return MINOR_SHARE * Math.max(0, Math.min(variable(seconds), seconds - statedSeconds()));
     }
 
     private MeasuredOutage run(List<String> parameters, boolean slow, int replication) {
