@@ -46,6 +46,13 @@ class MechanismTest {
         assertThat(isViolated(name, off, SEEDS)).as("with %s", off).isTrue();
     }
 
+    @Test
+    void aLeaderWithASlowClockAdmitsNoForgottenConflict() throws Exception {
+        assertThat(run(read("clock-far-behind", List.of())).safety())
+                .filteredOn(each -> each.verdict() == SafetyVerdict.VIOLATED)
+                .allMatch(each -> each.check().equals("clock-bound"));
+    }
+
     /** Nothing becomes wrong without eviction; but the healthy side waits for the lost one. */
     @Test
     void withoutEvictionTheSurvivorDoesNotServe() throws Exception {

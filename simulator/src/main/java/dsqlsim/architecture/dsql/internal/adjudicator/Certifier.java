@@ -157,6 +157,7 @@ public final class Certifier {
             return;
         }
         if (m.start() < earliest - config.conflictWindow
+                || m.start() < self.committed.writes.forgottenThrough()
                 || m.start() < Math.max(self.horizon(), self.unknownThrough())) {
             refuse(m, new Aborted(Outcome.ABORTED_SNAPSHOT_TOO_OLD));
             return;
