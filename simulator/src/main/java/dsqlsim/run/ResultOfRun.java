@@ -371,7 +371,7 @@ final class ResultOfRun implements Names {
 
     /** Returns true if a limit of {@code region} judged a failover that stayed in its region. */
     private boolean borrowsLimit(FaultResult result) {
-        boolean derived = OrderTypes.PROMOTIONS.contains(result.kind())
+        boolean derived = OrderTypes.BORROWING.contains(result.kind())
                 && result.disruption().equals(Disruption.INFRASTRUCTURE.label())
                 && scenario.faults().stream()
                         .filter(each -> each.id().equals(result.id()))

@@ -71,6 +71,17 @@ class FailoverTypeTest {
         return Experiment.run(scenario, scenario.topology().design(), 1, Options.STANDARD);
     }
 
+    @Test
+    void thePromotionOfAReaderTakesAMissingLimitFromRegion() throws InvalidScenario {
+        RunResult result = run(
+                "objectives={rpo: 1s, region: {rto: 1s}}",
+                "faults=[]",
+                "operations=[{at: 20s, promote-reader: {to: us-east-1}}]");
+
+        assertThat(result.faults().get(0).objective().rtoVerdict()).isEqualTo(Verdict.MISSED);
+        assertThat(result.warnings()).noneMatch(each -> each.contains("'region' was not checked"));
+    }
+
     private static FaultResult drill(String... overrides) throws InvalidScenario {
         return run(overrides).faults().stream()
                 .filter(each -> each.id().equals("drill"))

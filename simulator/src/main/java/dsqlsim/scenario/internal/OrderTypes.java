@@ -25,6 +25,9 @@ import java.util.function.Predicate;
 public final class OrderTypes {
     public static final List<String> PROMOTIONS = List.of("failover", "switchover");
 
+    /** The orders that take a missing limit from {@code region}. */
+    public static final List<String> BORROWING = List.of("failover", "switchover", "promote-reader");
+
     private final Scenario scenario;
     private final List<ScheduledOrder> steps;
     private final String primary;
