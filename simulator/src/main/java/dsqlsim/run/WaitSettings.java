@@ -185,10 +185,9 @@ record WaitSettings(
                 - last(EventTypes.REROUTED).orElse(Double.MAX_VALUE);
         double update = RecoveryPhase.DNS.secondsIn(Outages.parts(time)) - Math.max(0, cached);
         double ttl = timer.endsWith("dns-update") ? dnsCacheNanos() / 1e9 : 0;
-        // An answer that is still cached lasts for half of the remaining TTL on average.
-        boolean running =
-                time.seconds() == null && last(EventTypes.DNS_CACHE_EXPIRED).isEmpty();
-        return Math.min(ttl, running ? (cached + ttl) / 2 : cached) > Math.max(0, update) ? "aurora.dns-ttl" : timer;
+        // The cache runs during the update, so the longer of the two decides if clients waited for both.
+        boolean waited = cached > (time.seconds() == null ? 0 : Math.min(1, Math.max(0, update)));
+        return waited && ttl > Math.max(0, update) ? DnsCache.SETTING : timer;
     }
 
     private long dnsCacheNanos() {

@@ -78,6 +78,9 @@ class JavaDnsCacheTest {
                     .filteredOn(each -> each.operation().equals("write"))
                     .flatExtracting(each -> Outages.evidence(each).waits())
                     .anyMatch(each -> TTL.equals(each.setting()));
+            assertThat(Outages.longest(ran.result().faults()))
+                    .map(each -> Outages.evidence(each).waitedFor().setting())
+                    .hasValue(TTL);
         }
         for (String other :
                 List.of("aurora.driver=wrapper", "aurora.driver=proxy", "faults.lost.zone-outage=us-east-1c")) {
