@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +27,12 @@ interface AnswerProperty {
         }
     }
 
+    /** Writes a failing system with the draws made so far, and returns its file. */
+    static Path write(UserSystem system) throws IOException {
+        Path file = Files.createDirectories(Path.of("target/answers")).resolve(system.seed + ".yaml");
+        return Files.writeString(file, system.store().text());
+    }
+
     /** Checks all systems before it fails, and writes each failing system to {@code target/answers} as a {@link StoredSystem}. */
     default void checkAll(List<UserSystem> systems) throws Exception {
         List<String> failures = new ArrayList<>();
@@ -34,9 +41,7 @@ interface AnswerProperty {
             try {
                 check(each);
             } catch (AssertionError | RuntimeException | InvalidScenario e) {
-                Path file = Files.createDirectories(Path.of("target/answers")).resolve(each.seed + ".yaml");
-                Files.writeString(file, each.store().text());
-                failures.add(file + ": "
+                failures.add(write(each) + ": "
                         + (e instanceof RuntimeException
                                 ? e + " at "
                                         + Stream.of(e.getStackTrace()).limit(5).toList()

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class CommandsAgreeTest implements AnswerProperty {
     private static final String FEW_RUNS = "measure.pass-share=75%";
+    private static final String DEFAULT_RUNS = "measure.pass-share=95%";
     private static final int SEEDS = 4;
 
     @Test
@@ -37,16 +38,25 @@ class CommandsAgreeTest implements AnswerProperty {
     @Override
     public void check(UserSystem system) throws Exception {
         int limit = Integer.parseInt(system.choices.any("3", "10", "45"));
+        try {
+            check(system, limit, FEW_RUNS);
+        } catch (AssertionError disagreement) {
+            // One lucky run can pass the low share, so only the default confirms a disagreement.
+            check(system, limit, DEFAULT_RUNS);
+        }
+    }
+
+    private static void check(UserSystem system, int limit, String share) throws Exception {
         String objectives = UserSystem.objectives("rto: " + limit + "s");
         String text = system.withFault() + objectives;
         CommandAnswer comparison = CommandAnswer.of(
-                text, "compare", "--as-written", "--architectures", system.architecture, "--set", FEW_RUNS);
+                text, "compare", "--as-written", "--architectures", system.architecture, "--set", share);
         if (comparison.text().contains("violated the safety check")) {
             return; // A faulty clock can do that, and the logged runs have no checks.
         }
         requireAgreement("compare", comparison.badge(), text, limit);
         String answered = system.withFault() + system.quickRestore() + objectives;
-        requireAgreement("assess", Assessments.statusOfRow(text, "first", FEW_RUNS), answered, limit);
+        requireAgreement("assess", Assessments.statusOfRow(text, "first", share), answered, limit);
     }
 
     /** Fails if every run clearly contradicts a status. */

@@ -208,6 +208,29 @@ class FoundSystemsTest {
         assertThat(row.evidence().outage()).contains("the load fails without any fault");
     }
 
+    @Test
+    void aRequestStartsJustBeforeAFaultRecurs() throws Exception {
+        LoggedRun run = new LoggedRun(StoredSystem.read("joined-outages").system().withFault());
+        assertThat(Outages.longest(run.result.faults()).orElseThrow().seconds()).isBetween(4.0, 5.0);
+    }
+
+    @Test
+    void clientsAreIdleAfterARestore() throws Exception {
+        LoggedRun run = new LoggedRun(StoredSystem.read("long-repoint").system().withFault());
+        assertThat(Outages.longest(run.result.faults()).orElseThrow().parts().get("repoint")).isBetween(1.0, 1.5);
+    }
+
+    @Test
+    void theRetriesOfAnOutageOutlastIt() throws Exception {
+        new RecordedFactsTest().checkStored("few-connections");
+    }
+
+    @Test
+    @Tag("long")
+    void oneLuckyRunPassesOnlyALowShare() throws Exception {
+        new CommandsAgreeTest().checkStored("pass-on-one-run");
+    }
+
     private static CellMeasurement row(String name) {
         return ObjectiveOnlyJudgesRowTest.row(StoredSystem.read(name).system(), "rto: 10m");
     }

@@ -59,7 +59,7 @@ class LongestPhaseTest implements AnswerProperty {
 
     @Test
     @Tag("campaign")
-    void holdsForNineSystemsInTen() throws InvalidScenario {
+    void holdsForNineSystemsInTen() throws Exception {
         Map<String, Integer> tested = new TreeMap<>();
         List<String> misses = new ArrayList<>();
         int count = 0;
@@ -72,7 +72,7 @@ class LongestPhaseTest implements AnswerProperty {
                 tested.merge(system.architecture, 1, Integer::sum);
                 tested.merge("phase " + finding.get().phase().id(), 1, Integer::sum);
                 if (!finding.get().miss().isEmpty()) {
-                    misses.add(system.seed + " " + system.architecture + ": "
+                    misses.add(AnswerProperty.write(system) + " " + system.architecture + ": "
                             + finding.get().miss());
                 }
             }

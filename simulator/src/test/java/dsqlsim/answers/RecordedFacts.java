@@ -259,7 +259,8 @@ final class RecordedFacts {
                     && row.to() - row.from() >= 15) {
                 double from = row.from() + 1;
                 double held = run.attempts.stream()
-                        .filter(each -> each.plan.workload == workload && each.beganAt / 1e9 >= row.from())
+                        .filter(each -> each.plan.workload == workload && each.beganAt >= 0)
+                        .filter(each -> each.offeredAt / 1e9 >= row.from())
                         .mapToDouble(each -> Math.max(
                                 0, Math.min(row.to(), each.endedAt / 1e9) - Math.max(from, each.beganAt / 1e9)))
                         .sum();

@@ -212,7 +212,7 @@ final class RecoveryParts {
     }
 
     private void recovery(List<WaitSlice> slices) {
-        restores();
+        restores(slices);
         maintenance();
         beforeLastDecision(REBUILD, EventTypes.INSTANCE_CREATED);
         beforeLastDecision(ELECT, EventTypes.FAILOVER_DONE);
@@ -258,7 +258,7 @@ final class RecoveryParts {
     // ---- steps
 
     /** The phases of a restore into a new cluster. Repointing includes the time in which clients reconnect. */
-    private void restores() {
+    private void restores(List<WaitSlice> slices) {
         List<Mark> steps = marks.restoreSteps(open);
         for (Mark step : steps) {
             RecoveryPhase phase = switch (step.type()) {
@@ -277,7 +277,11 @@ final class RecoveryParts {
         if (!steps.isEmpty()) {
             explained = true;
             if (!open && end - reached <= RULES.lastingNanos()) {
-                part(REPOINT, end);
+                long lastUnserved = slices.stream()
+                        .filter(each -> each.state() != null)
+                        .mapToLong(WaitSlice::to)
+                        .reduce(reached, Math::max);
+                part(REPOINT, end - lastUnserved > SOON_NANOS ? lastUnserved : end);
             }
             marks = marks.since(reached);
         }

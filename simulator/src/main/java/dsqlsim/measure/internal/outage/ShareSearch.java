@@ -49,7 +49,9 @@ record ShareSearch(ServiceGrid grid, FaultWindows windows, double limit, IntPred
                 cell++) {
             if (grid.lastUnserved(cell) >= 0) {
                 long next = grid.firstUnserved(cell);
-                if (next - lastUnserved > RULES.lastingNanos() && windows.separates(lastUnserved, next)) {
+                // A request can start just before the injection that holds it up.
+                if (next - lastUnserved > RULES.lastingNanos()
+                        && windows.separates(lastUnserved, next + RULES.windowNanos())) {
                     break;
                 }
                 lastUnserved = grid.lastUnserved(cell);

@@ -1,4 +1,3 @@
-# This system misses in LongestPhaseTest. The phase includes time after the clients have moved.
 # seed: 47001596
 # features: {"application":"external","architecture":"self-managed","fault":"bad-write","loop":"crowd","mix":"reads","pool":"default","retry":"none","standby":"async","timeout":"deadline","workloads":"one"}
 # draws: []

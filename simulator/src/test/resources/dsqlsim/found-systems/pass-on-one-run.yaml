@@ -1,4 +1,3 @@
-# This system violates CommandsAgreeTest.
 # seed: 33008705
 # features: {"application":"external","architecture":"dsql-single-region","fault":"impair","length":"long","loop":"closed","mix":"writes","pool":"small","retry":"custom","timeout":"attempt","workloads":"two"}
 # draws: ["3"]

@@ -1,4 +1,3 @@
-# This system misses in LongestPhaseTest. Two outages are joined across an unexplained gap.
 # seed: 47001446
 # features: {"application":"external","architecture":"dsql-single-region","fault":"crash","length":"repeating","loop":"closed","mix":"writes","pool":"hikaricp","retry":"none","timeout":"deadline","workloads":"one"}
 # draws: []

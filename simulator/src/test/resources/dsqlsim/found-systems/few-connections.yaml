@@ -1,4 +1,3 @@
-# This system violates Little's law in RecordedFactsTest: a row needs 0.02 connections, and the log shows 0.26.
 # seed: 83004518
 # features: {"application":"hosted","architecture":"aurora-multi-az","driver":"proxy","fault":"partition","length":"permanent","loop":"open","mix":"reads","pool":"small","reads":"reader","retry":"default","timeout":"deadline","workloads":"two"}
 # draws: ["  - {id: first, at: 20000ms, for: 3s, impair: {between: [[us-east-1a], [us-east-1b]], delay: 2s, clients: true}}\n",""]
