@@ -95,10 +95,7 @@ final class TryScreen {
             boolean roomy = sample.verdict() == Verdict.MET
                     && outcome.judged().verdict() == RunVerdict.MET
                     && sample.used() <= CLEAR_PART;
-            if (roomy
-                    && !sample.needsFullSize()
-                    && !CloseCalls.doubtsPass(
-                            new CopyLimits(copy.scenario, outcome.last().trial()), copy.factor)) {
+            if (roomy && !sample.needsFullSize() && !doubtsPass(copy, outcome)) {
                 return Optional.of(new CopyRun(outcome, copy.factor == 1 || !dependsOnNewConnections(outcome)));
             }
             last = new CopyRun(outcome, false);
@@ -107,6 +104,15 @@ final class TryScreen {
             }
         }
         return Optional.ofNullable(last);
+    }
+
+    /** Even at the real load, the timing of a copy can decide whether clients fail over and have to fill another pool. */
+    private static boolean doubtsPass(ScaledFailure copy, FailureOutcome outcome) {
+        CopyLimits limits = new CopyLimits(copy.scenario, outcome.last().trial());
+        return CloseCalls.doubtsPass(limits, copy.factor)
+                || limits.result().faults().stream()
+                        .filter(each -> each.objective() != null && each.objective().rto() != null)
+                        .anyMatch(each -> limits.mayRefillTooSlowly(each, each.objective().rto()));
     }
 
     /** Returns true if any pass of a smaller load would be doubted, so that its run would be wasted. */

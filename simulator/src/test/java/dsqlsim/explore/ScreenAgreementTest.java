@@ -105,6 +105,22 @@ class ScreenAgreementTest {
         requireNoPassBelow(failure, failure.simulate(List.of()));
     }
 
+    @Test
+    @Tag("long")
+    void aRefillThatOnlyTheExactTryNeedsIsNotScreened() throws InvalidScenario {
+        String text = """
+                dsqlsim: 1
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
+                settings: {measure.estimate: on, router.connect-burst: 110, router.connect-rate: 6/s}
+                workload: [{name: api, region: us-east-1, arrivals: 203/s, timeout: 3s, client: hikaricp, connections: {pool: 213},
+                  transactions: {reads: 1, writes: 1, work: 277ms}, application: external, routing: {failover: [us-east-2]}}]
+                objectives: {zone: {rto: 68s}}
+                """;
+        VariedFailure failure = new FailureGenerator(CheckedRun.read(text), List.of("zone")).generate(216, 0);
+
+        assertThat(failure.screened(List.of("objectives.zone.rto=8s"))).isEmpty();
+    }
+
     /** A random RTO rarely lies between the two downtimes, so this puts it just below the exact one. */
     private static void requireNoPassBelow(VariedFailure failure, FailureTry exact) {
         for (var fault : exact.result().faults()) {

@@ -59,7 +59,7 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
      * Returns true if replacing all connections at the rate limit would exceed a limit. A copy has so few connections that a fault can
      * spare them, or that their refusals form no outage. So this holds even without downtime, unless the allowance was always ample.
      */
-    private boolean mayRefillTooSlowly(FaultResult fault, double limit) {
+    public boolean mayRefillTooSlowly(FaultResult fault, double limit) {
         return quotas.burstWithStartUp() >= 1 / FACTOR
                 && fault.downtime().seconds()
                                 + quotas.connections() / copy.settings().number(RATE)
