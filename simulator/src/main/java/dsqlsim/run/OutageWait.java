@@ -67,11 +67,7 @@ final class OutageWait {
         this.open = Outages.isOpen(time);
         this.withoutRepair =
                 List.of("impair", "slow").contains(fault.kind()) ? RecoveryPhase.SLOW : RecoveryPhase.UNEXPLAINED;
-        this.endedWithoutRepair = !open
-                && fault.healed() == null
-                && all.stream()
-                        .noneMatch(each -> each.type().equals(EventTypes.FAULT_HEALED)
-                                && each.at() >= time.downtime().first());
+        this.endedWithoutRepair = !open && endsBeforeAnyRepair(fault, time, all);
         this.evidence = time.downtime().evidence();
         this.workload = run.scenario.workloads().stream()
                 .filter(each -> time.workload() == null
@@ -84,6 +80,19 @@ final class OutageWait {
                 .toList();
         this.pending = pending;
         this.cacheExpiry = cacheExpiry(time, all);
+    }
+
+    /** The last failure of a partial outage can precede its repair by chance, so the gap must be long beside the outage. */
+    private static boolean endsBeforeAnyRepair(FaultResult fault, RecoveryTime time, List<SystemEvent> events) {
+        double first = time.downtime().first();
+        double end = time.downtime().outages().stream()
+                .mapToDouble(each -> each.to())
+                .reduce(time.from() + time.seconds(), Math::max);
+        double until = end + Math.max(time.goodWithin(), (end - first) / 2);
+        return (fault.healed() == null || fault.healed() > until)
+                && events.stream()
+                        .filter(each -> each.type().equals(EventTypes.FAULT_HEALED))
+                        .noneMatch(each -> each.at() >= first && each.at() <= until);
     }
 
     /** Returns a fault whose open outages include the step under way, and in which each outage of a client region names its wait. */

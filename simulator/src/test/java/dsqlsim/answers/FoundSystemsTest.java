@@ -231,6 +231,17 @@ class FoundSystemsTest {
         new CommandsAgreeTest().checkStored("pass-on-one-run");
     }
 
+    @Test
+    void anOutageEndsBeforeTheRepair() throws Exception {
+        LoggedRun run = new LoggedRun(StoredSystem.read("chance-outage").system().withFault());
+        assertThat(Outages.longest(run.result.faults()).orElseThrow().parts()).containsKey("slow").doesNotContainKey("fault");
+    }
+
+    @Test
+    void onlyOneWorkloadHasTheDnsCacheOfJava() throws Exception {
+        new TimelineTimersTest().checkStored("two-dns-caches");
+    }
+
     private static CellMeasurement row(String name) {
         return ObjectiveOnlyJudgesRowTest.row(StoredSystem.read(name).system(), "rto: 10m");
     }

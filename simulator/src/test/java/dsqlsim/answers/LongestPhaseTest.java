@@ -38,6 +38,9 @@ class LongestPhaseTest implements AnswerProperty {
     private static final Pattern AMOUNT = Pattern.compile("(\\d+(?:\\.\\d+)?)(?=(us|ms|s|m|h|d)\\b)");
     private static final Pattern FAULT_LENGTH = Pattern.compile("id: first, at: \\w+, for: (\\d+)s");
 
+    /** The key {@code for} of random faults limits only the period in which they begin. */
+    private static final Pattern RANDOM_REPAIR = Pattern.compile("mttr: (\\d+)s");
+
     /** A cached answer or a periodic check is met at a random point of its period, so twice the period can give a shorter wait. */
     private static final int FACTOR = 3;
 
@@ -140,6 +143,22 @@ class LongestPhaseTest implements AnswerProperty {
                 .doesNotContainKey("rebuild");
     }
 
+    @Test
+    void anAbandonedRepairIsNoPhase() throws InvalidScenario {
+        String text = """
+                dsqlsim: 1
+                duration: 70s
+                topology: {architecture: self-managed, regions: [us-east-1]}
+                settings: {self-managed.detect: 10s, self-managed.decide: 5s, self-managed.provision: 8s}
+                workload: [{name: app, arrivals: 5/s, transactions: {writes: 1}, timeout: 2s}]
+                faults: [{id: first, at: 5s, for: 22s, region-outage: us-east-1}]
+                """;
+
+        assertThat(Outages.parts(worst(run(text, List.of())).orElseThrow()))
+                .hasEntrySatisfying("fault", each -> assertThat(each).isGreaterThan(21))
+                .doesNotContainKey("decide");
+    }
+
     @Override
     public void check(UserSystem system) throws InvalidScenario {
         assertThat(test(system).map(Finding::miss).orElse("")).isEmpty();
@@ -205,6 +224,10 @@ class LongestPhaseTest implements AnswerProperty {
             throws InvalidScenario {
         DecidingWait wait = Outages.evidence(outage).waitedFor();
         if (RecoveryPhase.lastsWithFault(phase.id()) || phase == RecoveryPhase.DNS_FAILURE) {
+            Matcher repair = RANDOM_REPAIR.matcher(text);
+            if (repair.find()) {
+                return List.of("faults.first.random.mttr=" + FACTOR * Integer.parseInt(repair.group(1)) + "s");
+            }
             Matcher length = FAULT_LENGTH.matcher(text);
             return length.find()
                     ? List.of("faults.first.for=" + FACTOR * Integer.parseInt(length.group(1)) + "s")

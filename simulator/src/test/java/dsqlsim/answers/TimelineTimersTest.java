@@ -12,7 +12,10 @@ import dsqlsim.report.internal.RecoverySteps.AwaitedTimer;
 import dsqlsim.report.internal.Summary;
 import dsqlsim.report.internal.TimelineLine;
 import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.ledger.internal.DnsCache;
+import dsqlsim.workload.internal.JdbcClients;
 import dsqlsim.testing.Campaign;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -70,6 +73,10 @@ class TimelineTimersTest implements AnswerProperty {
                 printed.add(timer.setting() + "=" + timer.value());
             }
         }
+        if (hasDifferentDnsCaches(text)) {
+            // The printed value is that of the Java clients. Stating it would also give it to the others.
+            printed.removeIf(each -> each.equals(DnsCache.SETTING + "=30s"));
+        }
         if (printed.isEmpty()) {
             return Optional.empty();
         }
@@ -95,6 +102,15 @@ class TimelineTimersTest implements AnswerProperty {
             }
         }
         return Optional.empty();
+    }
+
+    private static boolean hasDifferentDnsCaches(String text) throws InvalidScenario {
+        Scenario scenario = ScenarioReader.read("generated.yaml", text, List.of());
+        return scenario.workloads().stream()
+                        .map(each -> DnsCache.nanos(scenario.settings(), JdbcClients.usesJdbc(each.client().libraries())))
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     private static List<AwaitedTimer> timers(RunResult result, TimelineLine line) {

@@ -1,4 +1,3 @@
-# This system misses in LongestPhaseTest. Its outage ends before the repair that the phase names.
 # seed: 47000900
 # features: {"application":"hosted","architecture":"active-active-lww","fault":"impair","length":"brief","loop":"closed","mix":"mixed","pool":"default","retry":"custom","routing":"dns","timeout":"none","users":"home","workloads":"one"}
 # draws: []

@@ -73,6 +73,16 @@ public final class OutageMarks {
         return new OutageMarks(plan, all, regionOfNode, region, new Period(outage.from(), time));
     }
 
+    /** Returns true if the operators' repair that was under way at a time came to nothing, because the primary returned first. */
+    public boolean isAbandoned(long time) {
+        List<String> ends = List.of(EventTypes.REPAIR_ABANDONED, EventTypes.STANDBY_PROMOTED, EventTypes.RESTORED);
+        return all.stream()
+                .filter(mark -> mark.at() >= time && ends.contains(mark.type()))
+                .findFirst()
+                .filter(mark -> mark.type().equals(EventTypes.REPAIR_ABANDONED))
+                .isPresent();
+    }
+
     /** True if a fault lasted at a time. */
     public boolean struck(long time) {
         return lastingKind(time) != null;

@@ -435,7 +435,7 @@ final class RecoveryParts {
             if (!explained && lost > reached) {
                 part(marks.struck(from) ? DETECT : UNEXPLAINED, lost);
             }
-            step(DETECT, marks.detected());
+            step(DETECT, marks.isAbandoned(marks.detected()) ? NONE : marks.detected());
         }
         step(REBUILD, marks.first(EventTypes.INSTANCE_CREATED));
         long restarted = marks.lastUpTo(end, EventTypes.RESTARTED);
@@ -465,7 +465,7 @@ final class RecoveryParts {
     /** An operator acted by a time. Detection lasts until the alarm, and the decision takes the rest. */
     private void decided(long until) {
         long decided = marks.lastUpTo(until, EventTypes.OPERATOR_DECIDED);
-        if (decided != NONE) {
+        if (decided != NONE && !marks.isAbandoned(decided)) {
             outsideStep(DETECT, marks.lastUpTo(decided, EventTypes.ALARM_RAISED, EventTypes.FAILURE_DETECTED));
             outsideStep(DECIDE, decided);
         }
