@@ -111,11 +111,7 @@ class EstimateAgreementTest {
                 if (divisor == 1 && Math.abs(rto(estimate) - rto(exact)) <= Math.max(1.5, 0.25 * rto(exact))) {
                     accurate++;
                 }
-                List<String> wrong = estimate.expectations().stream()
-                        .skip(stated)
-                        .filter(each -> each.verdict() == (each.text().contains("=") ? Verdict.MISSED : Verdict.MET))
-                        .map(each -> each.text() + " at " + each.value())
-                        .toList();
+                List<String> wrong = wrongProbes(text, exact, estimate);
                 probes += estimate.expectations().size() - stated;
                 wrongProbes += wrong.size();
                 System.out.println("budget/" + divisor + " " + row(exact, estimate) + (wrong.isEmpty() ? "" : wrong));
@@ -143,6 +139,25 @@ class EstimateAgreementTest {
         assertThat(accurate).isGreaterThanOrEqualTo(divisors.contains(1) ? count * 9 / 10 : 0);
         // A wrong verdict on one of these limits shows that the margin of a metric is too small.
         assertThat(wrongProbes).isZero();
+    }
+
+    /** Unfinished waits can break a limit that the stored figure meets. The exact run then misses that probe too. */
+    private static List<String> wrongProbes(String text, RunResult exact, RunResult estimate) throws InvalidScenario {
+        var unexpected = estimate.expectations().stream()
+                .skip(exact.expectations().size())
+                .filter(each -> each.verdict() == (each.text().contains("=") ? Verdict.MISSED : Verdict.MET))
+                .toList();
+        if (unexpected.isEmpty()) {
+            return List.of();
+        }
+        List<String> missedByWaits = run(text, probes(exact), List.of()).expectations().stream()
+                .filter(each -> each.verdict() == Verdict.MISSED && each.found() != null)
+                .map(each -> each.text())
+                .toList();
+        return unexpected.stream()
+                .filter(each -> each.verdict() == Verdict.MET || !missedByWaits.contains(each.text()))
+                .map(each -> each.text() + " at " + each.value())
+                .toList();
     }
 
     private static String row(RunResult exact, RunResult estimate) {
