@@ -270,7 +270,9 @@ public final class CloseCalls {
                 ? null
                 : measures.range(stated.metric(), stated.arguments(), stated.phase());
         if (sampled == null || Double.isInfinite(sampled.least())) {
-            return found;
+            boolean mayHaveRecovered =
+                    sampled != null && gaps.skippedChange() && stated.metric().endsWith("rto");
+            return mayHaveRecovered ? Judge.closeCall(found) : found;
         }
         if (dependsOnNewConnections(stated)) {
             reasons.add(BY_CHANCE);

@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -139,6 +141,17 @@ class EstimateAgreementTest {
         assertThat(accurate).isGreaterThanOrEqualTo(divisors.contains(1) ? count * 9 / 10 : 0);
         // A wrong verdict on one of these limits shows that the margin of a metric is too small.
         assertThat(wrongProbes).isZero();
+    }
+
+    /** The exact run recovers after 1,619 s. */
+    @Test
+    @Tag("long")
+    void anOpenOutageIsNoMissIfServiceChangedBetweenSamples() throws Exception {
+        String text = Files.readString(
+                Path.of("src/test/resources/dsqlsim/found-systems/unresolved/refusals-after-failover.yaml"));
+        RunResult estimate = run(text, "  - rto < 1620s\n", List.of(Scenario.ESTIMATE + "=on"));
+
+        assertThat(estimate.expectations().get(1).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
     /** Unfinished waits can break a limit that the stored figure meets. The exact run then misses that probe too. */
