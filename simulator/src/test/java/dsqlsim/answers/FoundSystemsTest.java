@@ -242,6 +242,11 @@ class FoundSystemsTest {
         new TimelineTimersTest().checkStored("two-dns-caches");
     }
 
+    @Test
+    void twoTransactionTypesHaveDifferentLimitsOfLateness() throws Exception {
+        new TableCoversRunTest().checkStored("two-limits-of-lateness");
+    }
+
     private static CellMeasurement row(String name) {
         return ObjectiveOnlyJudgesRowTest.row(StoredSystem.read(name).system(), "rto: 10m");
     }

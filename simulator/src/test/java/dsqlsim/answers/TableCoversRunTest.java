@@ -29,7 +29,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,22 +95,35 @@ class TableCoversRunTest implements AnswerProperty {
                 .containsExactly(all.offered(), all.gaveUp(), all.late() == null ? 0 : all.late());
     }
 
-    /** The log does not know the limit of lateness. One limit within its bounds must explain all rows. */
+    /** The log does not know the limits of lateness. One limit for each transaction type, within its bounds, must explain all rows. */
     private static void requireCells(RunLog run, int workload) {
-        TreeSet<Double> limits = new TreeSet<>(Set.of(Math.min(1, run.deadlines.get(workload))));
+        double least = Math.min(1, run.deadlines.get(workload));
+        Map<Integer, Set<Double>> ages = new TreeMap<>();
         for (Entry each : run.entries) {
             Double fault = run.injections.higher(each.start);
             if (each.workload == workload && fault != null && fault <= each.end) {
                 double age = fault - each.start;
-                if (age > limits.first() && age <= Math.min(run.longestLimit(), run.deadlines.get(workload))) {
-                    limits.add(age);
+                if (age > least && age <= Math.min(run.longestLimit(), run.deadlines.get(workload))) {
+                    ages.computeIfAbsent(each.type, type -> new TreeSet<>(Set.of(least))).add(age);
                 }
             }
         }
+        // Usually one limit fits all types, so those candidates come first.
+        List<IntToDoubleFunction> candidates = new ArrayList<>(List.of(type -> least));
+        List<IntToDoubleFunction> combinations = List.copyOf(candidates);
+        for (var own : ages.entrySet()) {
+            List<IntToDoubleFunction> extended = new ArrayList<>();
+            for (double limit : own.getValue()) {
+                candidates.add(type -> limit);
+                combinations.forEach(others -> extended.add(type -> type == own.getKey() ? limit : others.applyAsDouble(type)));
+            }
+            combinations = extended;
+        }
+        candidates.addAll(combinations);
         AssertionError failure = null;
-        for (double limit : limits) {
+        for (IntToDoubleFunction limits : candidates) {
             try {
-                run.result.workloads().get(workload).intervals().forEach(row -> requireRow(run, workload, row, limit));
+                run.result.workloads().get(workload).intervals().forEach(row -> requireRow(run, workload, row, limits));
                 return;
             } catch (AssertionError e) {
                 failure = failure == null ? e : failure;
@@ -117,14 +132,15 @@ class TableCoversRunTest implements AnswerProperty {
         throw failure;
     }
 
-    private static void requireRow(RunLog run, int workload, WorkloadInterval row, double limit) {
+    private static void requireRow(RunLog run, int workload, WorkloadInterval row, IntToDoubleFunction limits) {
         double end = run.result.run().simulated();
         List<Entry> own = run.entries.stream()
                 .filter(each -> each.workload == workload
                         && each.start >= run.result.run().warmup())
                 .filter(each -> {
                     Double fault = run.injections.higher(each.start);
-                    double at = fault != null && fault <= each.end && fault - each.start <= limit ? fault : each.start;
+                    double limit = limits.applyAsDouble(each.type);
+double at = fault != null && fault <= each.end && fault - each.start <= limit ? fault : each.start;
                     return at >= row.from() && (at < row.to() || row.to() == end);
                 })
                 .toList();
@@ -221,7 +237,7 @@ class TableCoversRunTest implements AnswerProperty {
     }
 
     /** A request, an attempt or a commit, in seconds. An aborted attempt has {@code failed}. An open request ends with the run. */
-    private record Entry(String kind, int workload, double start, double end, boolean failed, boolean open) {
+    private record Entry(String kind, int workload, int type, double start, double end, boolean failed, boolean open) {
         double seconds() {
             return end - start;
         }
@@ -249,7 +265,7 @@ class TableCoversRunTest implements AnswerProperty {
                     Options.STANDARD.withoutChecks().observing(this));
             open.values()
                     .forEach(each -> entries.add(new Entry(
-                            each.kind, each.workload, each.start, result.run().simulated(), false, true)));
+                            each.kind, each.workload, each.type, each.start, result.run().simulated(), false, true)));
             for (FaultResult fault : result.faults()) {
                 boolean responds =
                         ACTIONS.contains(fault.kind()) && fault.rto().isEmpty() && fault.rtoUnknown() == null;
@@ -289,7 +305,7 @@ class TableCoversRunTest implements AnswerProperty {
         @Override
         public void offered(int workload, int region, long transaction, Plan plan, long now) {
             String kind = plan.readOnly() ? WorkloadInterval.READ : WorkloadInterval.WRITE;
-            open.put(transaction, new Entry(kind, workload, now / 1e9, 0, false, true));
+            open.put(transaction, new Entry(kind, workload, plan.kind, now / 1e9, 0, false, true));
             arrivals.add(now / 1e9);
         }
 
@@ -297,7 +313,7 @@ class TableCoversRunTest implements AnswerProperty {
         public void answered(Attempt attempt, Operation operation, long from, long now) {
             if (operation == Operation.COMMIT && attempt.plan.claimsRows()) {
                 entries.add(
-                        new Entry(WorkloadInterval.COMMIT, attempt.plan.workload, from / 1e9, now / 1e9, false, false));
+                        new Entry(WorkloadInterval.COMMIT, attempt.plan.workload, attempt.plan.kind, from / 1e9, now / 1e9, false, false));
             }
         }
 
@@ -307,8 +323,7 @@ class TableCoversRunTest implements AnswerProperty {
             if (aborted || attempt.outcome == Outcome.COMMITTED) {
                 entries.add(new Entry(
                         "attempt",
-                        attempt.plan.workload,
-                        attempt.startedAt / 1e9,
+                        attempt.plan.workload, attempt.plan.kind, attempt.startedAt / 1e9,
                         attempt.endedAt / 1e9,
                         aborted,
                         false));
@@ -328,7 +343,7 @@ class TableCoversRunTest implements AnswerProperty {
 
         private void end(long transaction, long now, boolean failed) {
             Entry begun = open.remove(transaction);
-            entries.add(new Entry(begun.kind, begun.workload, begun.start, now / 1e9, failed, false));
+            entries.add(new Entry(begun.kind, begun.workload, begun.type, begun.start, now / 1e9, failed, false));
         }
     }
 }
