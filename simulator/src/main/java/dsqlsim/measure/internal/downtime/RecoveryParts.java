@@ -212,7 +212,7 @@ final class RecoveryParts {
     }
 
     private void recovery(List<WaitSlice> slices) {
-        restores();
+        restores(slices);
         maintenance();
         beforeLastDecision(REBUILD, EventTypes.INSTANCE_CREATED);
         beforeLastDecision(ELECT, EventTypes.FAILOVER_DONE);
@@ -258,7 +258,7 @@ final class RecoveryParts {
     // ---- steps
 
     /** The phases of a restore into a new cluster. Repointing includes the time in which clients reconnect. */
-    private void restores() {
+    private void restores(List<WaitSlice> slices) {
         List<Mark> steps = marks.restoreSteps(open);
         for (Mark step : steps) {
             RecoveryPhase phase = switch (step.type()) {
@@ -277,7 +277,11 @@ final class RecoveryParts {
         if (!steps.isEmpty()) {
             explained = true;
             if (!open && end - reached <= RULES.lastingNanos()) {
-                part(REPOINT, end);
+                long lastUnserved = slices.stream()
+                        .filter(each -> each.state() != null)
+                        .mapToLong(WaitSlice::to)
+                        .reduce(reached, Math::max);
+                part(REPOINT, end - lastUnserved > SOON_NANOS ? lastUnserved : end);
             }
             marks = marks.since(reached);
         }
@@ -431,7 +435,7 @@ final class RecoveryParts {
             if (!explained && lost > reached) {
                 part(marks.struck(from) ? DETECT : UNEXPLAINED, lost);
             }
-            step(DETECT, marks.detected());
+            step(DETECT, marks.isAbandoned(marks.detected()) ? NONE : marks.detected());
         }
         step(REBUILD, marks.first(EventTypes.INSTANCE_CREATED));
         long restarted = marks.lastUpTo(end, EventTypes.RESTARTED);
@@ -461,7 +465,7 @@ final class RecoveryParts {
     /** An operator acted by a time. Detection lasts until the alarm, and the decision takes the rest. */
     private void decided(long until) {
         long decided = marks.lastUpTo(until, EventTypes.OPERATOR_DECIDED);
-        if (decided != NONE) {
+        if (decided != NONE && !marks.isAbandoned(decided)) {
             outsideStep(DETECT, marks.lastUpTo(decided, EventTypes.ALARM_RAISED, EventTypes.FAILURE_DETECTED));
             outsideStep(DECIDE, decided);
         }

@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -111,11 +113,7 @@ class EstimateAgreementTest {
                 if (divisor == 1 && Math.abs(rto(estimate) - rto(exact)) <= Math.max(1.5, 0.25 * rto(exact))) {
                     accurate++;
                 }
-                List<String> wrong = estimate.expectations().stream()
-                        .skip(stated)
-                        .filter(each -> each.verdict() == (each.text().contains("=") ? Verdict.MISSED : Verdict.MET))
-                        .map(each -> each.text() + " at " + each.value())
-                        .toList();
+                List<String> wrong = wrongProbes(text, exact, estimate);
                 probes += estimate.expectations().size() - stated;
                 wrongProbes += wrong.size();
                 System.out.println("budget/" + divisor + " " + row(exact, estimate) + (wrong.isEmpty() ? "" : wrong));
@@ -143,6 +141,36 @@ class EstimateAgreementTest {
         assertThat(accurate).isGreaterThanOrEqualTo(divisors.contains(1) ? count * 9 / 10 : 0);
         // A wrong verdict on one of these limits shows that the margin of a metric is too small.
         assertThat(wrongProbes).isZero();
+    }
+
+    /** The exact run recovers after 1,619 s. */
+    @Test
+    @Tag("long")
+    void anOpenOutageIsNoMissIfServiceChangedBetweenSamples() throws Exception {
+        String text = Files.readString(
+                Path.of("src/test/resources/dsqlsim/found-systems/unresolved/refusals-after-failover.yaml"));
+        RunResult estimate = run(text, "  - rto < 1620s\n", List.of(Scenario.ESTIMATE + "=on"));
+
+        assertThat(estimate.expectations().get(1).verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+
+    /** Unfinished waits can break a limit that the stored figure meets. The exact run then misses that probe too. */
+    private static List<String> wrongProbes(String text, RunResult exact, RunResult estimate) throws InvalidScenario {
+        var unexpected = estimate.expectations().stream()
+                .skip(exact.expectations().size())
+                .filter(each -> each.verdict() == (each.text().contains("=") ? Verdict.MISSED : Verdict.MET))
+                .toList();
+        if (unexpected.isEmpty()) {
+            return List.of();
+        }
+        List<String> missedByWaits = run(text, probes(exact), List.of()).expectations().stream()
+                .filter(each -> each.verdict() == Verdict.MISSED && each.found() != null)
+                .map(each -> each.text())
+                .toList();
+        return unexpected.stream()
+                .filter(each -> each.verdict() == Verdict.MET || !missedByWaits.contains(each.text()))
+                .map(each -> each.text() + " at " + each.value())
+                .toList();
     }
 
     private static String row(RunResult exact, RunResult estimate) {
