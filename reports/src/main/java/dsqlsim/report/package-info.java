@@ -55,6 +55,7 @@
  * <ul>
  *   <li>{@code diff}, and {@code run --without}: {@code Diff}, {@code DiffReport}.
  *   <li>{@code sweep}: {@code SweepResult}, {@code SweepReport}, {@code SweepPicture}, {@code StudyPlan}, {@code PeriodTable}.
+ *   <li>Shared by the reports of many runs: {@code RunRows}, {@code SharedLines}.
  *   <li>{@code assumptions --impact}: {@code Impact}, {@code ImpactReport}.
  *   <li>{@code risk}: {@code RiskResult}, {@code RiskReport}, {@code RiskHeadline}, {@code RiskPage}, {@code RiskPicture}.
  *   <li>{@code explore --objectives}: {@code SearchResult}.

@@ -5,6 +5,7 @@
  *   <li>{@code DecisionFile} and {@code OwnWorkload} write the scenario of {@code decide}. {@code Fit} adapts a scenario to each architecture.
  *   <li>{@code DesignComparison} runs a comparison. {@code StruckScenario} fails each region in turn, and {@code RunPlanner} chooses the runs.
  *       A {@code DesignRun} is one outcome of the engine in {@code dsqlsim.failure.internal}, reduced to its {@code CaseFigures}.
+ *       {@code ComparedRun} gives the run that a row shows.
  *   <li>{@code StrikeVerdict} adds runs until a verdict is settled. {@code Composition} builds the result, with {@code ComparisonTable},
  *       {@code PromiseFindings} and {@code PairedDifferences}.
  *   <li>{@code RunDiff} and {@code Regressions} compare two runs. {@code RecoveryRanges} and {@code ImpactStudy} vary parameters.
