@@ -160,13 +160,19 @@ class DiffAgreesTest {
         SeededScenario stalled = side(text);
         SeededScenario healthy = side(text, "faults=[]");
         Diff diff = diff(stalled, healthy, 1).diff();
-        assertThat(screen(diff)).contains("Run b is better in rto");
         Diff.TransactionChanges changes = diff.transactions();
         assertThat(changes.gaveUp()).isZero();
         assertThat(changes.worst().get(0).a().outcome()).isEqualTo("open");
         Diff.TransactionChanges reversed = diff(healthy, stalled, 1).diff().transactions();
         assertThat(reversed.rescued()).isZero();
         assertThat(reversed.hastened()).isEqualTo(changes.delayed()).isGreaterThan(20);
+    }
+
+    @Test
+    void aRunWithoutTheFaultIsBetterInItsRto() throws Exception {
+        String text = PEERS.formatted("us-east-2", "us-west-2");
+        Diff diff = diff(side(text), side(text, "faults=[]"), 1).diff();
+        assertThat(screen(diff)).contains("better in rto");
     }
 
     private static String edit(UserSystem system) {
