@@ -670,7 +670,7 @@ public record FaultResult(
         /** Returns both ends with the parameters of the slow one, and says if they include an objective. The objective may be null. */
         String describe(Double objectiveSeconds) {
             List<String> values = slowEnd.entrySet().stream()
-                    .map(each -> each.getKey() + " = " + each.getValue())
+                    .map(each -> Story.settingName(each.getKey()) + " = " + each.getValue())
                     .toList();
             return text()
                     + (values.isEmpty() ? "" : " (slow end: " + Story.listed(values) + ")")

@@ -376,6 +376,11 @@ public final class Story {
                         .strip());
     }
 
+    /** Returns the name that the manual gives to a parameter. Results store the operator's time under its older name. */
+    static String settingName(String id) {
+        return id.equals("compare.decision-time") ? "operator.decision-time" : id;
+    }
+
     /** Sentences that name unpublished parameters and their values in a run. Values that the user set are named separately. */
     static String assumed(RunResult result, List<String> ids) {
         List<String> defaults = new ArrayList<>();
@@ -385,7 +390,7 @@ public final class Story {
                     .filter(each -> each.id().equals(id))
                     .findFirst();
             (use.filter(AssumptionUse::statedByUser).isPresent() ? overridden : defaults)
-                    .add(id + use.map(each -> " = " + each.value()).orElse(""));
+                    .add(settingName(id) + use.map(each -> " = " + each.value()).orElse(""));
         }
         return ((defaults.isEmpty() ? "" : "Assumed, not published: " + String.join(", ", defaults) + ".")
                         + (overridden.isEmpty() ? "" : " Set by the scenario: " + String.join(", ", overridden) + "."))

@@ -2,12 +2,14 @@ package dsqlsim.compare;
 
 import dsqlsim.compare.DesignRun.Task;
 import dsqlsim.failure.internal.FailureOutcome;
+import dsqlsim.failure.internal.InputLines;
 import dsqlsim.kernel.Durations;
 import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.ScenarioSource;
 import dsqlsim.report.WorstCase;
 import dsqlsim.report.internal.RunAccount;
+import dsqlsim.report.internal.RunAccount.RunEffect;
 import dsqlsim.report.internal.RunAccount.WorkloadEffect;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.Scenario;
@@ -53,7 +55,8 @@ final class ComparedRun {
         List<String> notes = new ArrayList<>();
         if (workloads.stream().anyMatch(each -> each.failed() == null)) {
             workloads.replaceAll(each -> new WorkloadEffect(each.name(), each.downtime(), null, null, null));
-            notes.add("Requests are not counted, because the run used a reduced load. The row's command counts them.");
+            notes.add(
+                    "The worst run used a reduced load, so its row has no counts of requests. The row's command gives them.");
         } else if (!task.request().isFullSize()) {
             notes.add(
                     "The worst run used a scale model, so its figures are approximate. The row's command gives exact ones.");
@@ -64,10 +67,29 @@ final class ComparedRun {
                 command(task, own.seed(), nanos),
                 own.inputs(),
                 own.assumed(),
-                own.effect(),
+                scale.isReal() ? own.effect() : atRealSize(own.effect(), real),
                 workloads,
                 own.states(),
                 notes);
+    }
+
+    /** The cause loses the figures of a scaled pool or limit, which follow its setting. */
+    private static RunEffect atRealSize(RunEffect scaled, Scenario real) {
+        if (scaled.setting() == null) {
+            return scaled;
+        }
+        String value = InputLines.realValue(real, scaled.setting(), scaled.value());
+        int figures = value.equals(scaled.value()) ? -1 : scaled.cause().indexOf(" (" + scaled.setting());
+        String cause = figures < 0 ? scaled.cause() : scaled.cause().substring(0, figures);
+        return new RunEffect(
+                scaled.status(),
+                scaled.rto(),
+                scaled.close(),
+                cause,
+                scaled.phase(),
+                scaled.setting(),
+                value,
+                scaled.assumed());
     }
 
     /** Returns the real requests that a simulated one stands for; 0 if that differs between the types of the workload. */

@@ -453,7 +453,7 @@ public final class RunDiff {
                             own.assumed()),
                     run.workloads(),
                     run.states(),
-                    List.of("The requests and the steady periods are those of run 1 of " + count + "."));
+                    List.of("The requests, the cause and the steady periods are those of run 1 of " + count + "."));
         }
 
         Diff.Side told() {
