@@ -144,10 +144,6 @@ class ChoiceScreenTest {
         assertThat(screen(ComparisonReport.brief(comparison))).contains("--html");
     }
 
-    private static String answer(WorstCase... designs) {
-        return new ComparisonSummary(comparison(designs), false).headline();
-    }
-
     @Test
     void aComparisonFailsIfNoArchitecturePasses() {
         assertThat(screen(ComparisonReport.of(comparison(design("slow", 245, 0, 1), design("lossy", 2, 93, 1)))))
