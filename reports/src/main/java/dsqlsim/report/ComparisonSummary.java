@@ -54,7 +54,20 @@ public final class ComparisonSummary {
                 ? " " + comparison.primary() + " meets the scenario's expectations."
                 : "";
         String load = comparison.load() == null ? "" : " Load: " + Figures.digits(comparison.load()) + " tx/s.";
-        return (stated.isEmpty() ? none : Story.objectives(stated)) + load + expected;
+        return (stated.isEmpty() ? none : Story.objectives(stated)) + load + expected + othersMissing();
+    }
+
+    private String othersMissing() {
+        List<String> names = comparison.results().stream()
+                .filter(each -> !each.run().architecture().equals(comparison.primary())
+                        && Story.expectations(each, Verdict.MISSED) > 0)
+                .map(DatabaseName::of)
+                .distinct()
+                .toList();
+        return names.isEmpty()
+                ? ""
+                : " Expectations judge only the scenario's own architecture, but are missed on " + Story.listed(names)
+                        + ".";
     }
 
     /** Older files have the objectives only in the results. */
@@ -226,12 +239,12 @@ public final class ComparisonSummary {
                 .ifPresent(each ->
                         sentences.add("Highest abort rate: " + name(each) + " (" + columns.abortRates(each) + ")."));
         List<String> latencies = worst.stream()
-                .filter(each -> writeP99(each) > 0)
-                .sorted(Comparator.comparingDouble(ComparisonSummary::writeP99))
-                .map(each -> Figures.duration(writeP99(each)) + " on " + name(each))
+                .filter(each -> transactionP99(each) > 0)
+                .sorted(Comparator.comparingDouble(this::transactionP99))
+                .map(each -> Figures.duration(transactionP99(each)) + " on " + name(each))
                 .toList();
         if (latencies.size() > 1) {
-            sentences.add("The p99 of a write transaction goes from " + latencies.get(0) + " to "
+            sentences.add("The p99 of all transactions goes from " + latencies.get(0) + " to "
                     + latencies.get(latencies.size() - 1) + ".");
         } else {
             fastest()
@@ -241,15 +254,15 @@ public final class ComparisonSummary {
         return String.join(" ", sentences);
     }
 
-    /** Returns the highest value of the steady periods; 0 without one. */
-    private static double writeP99(WorstCase design) {
-        RunAccount run = design.findingsOrNone().run();
-        return run == null
-                ? 0
-                : run.states().stream()
-                        .mapToDouble(each -> StateReport.orZero(each.writeP99()))
-                        .max()
-                        .orElse(0);
+    /** Returns the p99 of the worst whole run; 0 if a fault makes it depend on the run's length. */
+    private double transactionP99(WorstCase design) {
+        if (!design.ran() || columns.hasFaults()) {
+            return 0;
+        }
+        RunResult result = comparison.hardest(design);
+        String metric = "latency.transaction.p99";
+        return StateReport.orZero(
+                FigureOverRuns.highest(result, metric, result.metrics().get(metric)));
     }
 
     private Optional<WorstCase> fastest() {

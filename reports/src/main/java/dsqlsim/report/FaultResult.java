@@ -673,7 +673,7 @@ public record FaultResult(
                     .map(each -> Story.settingName(each.getKey()) + " = " + each.getValue())
                     .toList();
             return text()
-                    + (values.isEmpty() ? "" : " (slow end: " + Story.listed(values) + ")")
+                    + (values.isEmpty() ? "" : " (slow end mostly from " + Story.listed(values) + ")")
                     + against(objectiveSeconds);
         }
 

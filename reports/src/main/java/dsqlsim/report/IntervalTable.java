@@ -85,19 +85,17 @@ final class IntervalTable {
                 .strip();
     }
 
-    /** Returns the rows that have a steady state, and the first row of each workload that was served. */
+    /** Returns the served rows, except those that are still settling after a fault. */
     static List<SteadyState> steady(RunResult result) {
         IntervalTable table = new IntervalTable(result, true);
         List<SteadyState> states = new ArrayList<>();
         for (WorkloadResult workload : result.workloads()) {
             List<String> seen = new ArrayList<>();
             for (WorkloadInterval each : workload.intervals()) {
-                if (each.service() == IntervalService.SERVED
-                        && (each.connections() != null
-                                || each.equals(workload.intervals().get(0)))) {
+                if (each.service() == IntervalService.SERVED && table.isSteady(workload, each)) {
                     Function<String, LatencyStats> latency =
                             key -> each.latency().getOrDefault(key, LatencyStats.NONE);
-                    String state = result.faults().isEmpty() ? "whole run" : table.state(each);
+                    String state = result.faults().isEmpty() ? span(each.from(), each.to()) : table.state(each);
                     String since = seen.contains(state) ? ", from " + time(each.from(), 1) : "";
                     seen.add(state);
                     states.add(new SteadyState(
@@ -111,6 +109,14 @@ final class IntervalTable {
             }
         }
         return states;
+    }
+
+    /** Results up to 0.9.0 mark only their periods as steady. */
+    private boolean isSteady(WorkloadResult workload, WorkloadInterval row) {
+        return row.connections() != null
+                || result.faults().stream().allMatch(each -> row.to() <= each.at())
+                || workload.periods().stream()
+                        .anyMatch(each -> each.status().isSteady() && each.from() < row.to() && row.to() <= each.to());
     }
 
     private List<ReportBlock> blocks() {

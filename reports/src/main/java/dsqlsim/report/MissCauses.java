@@ -6,7 +6,6 @@ import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.Extent.ExtentKind;
-import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.RunAccount.RunEffect;
 import java.util.ArrayList;
@@ -103,20 +102,10 @@ final class MissCauses {
         }
         RunAccount run = design.findingsOrNone().run();
         RunEffect effect = (run == null ? RunAccount.of(result) : run).effect();
-        if (effect.cause() != null) {
-            sentences.add("RTO" + (run == null ? " in run 1: " : ": ") + RunRows.cause(effect) + ".");
-        }
-        // The longest outage can meet its own objective while a shorter one misses another.
-        WorstOutage.of(
-                        result,
-                        result.faults().stream().filter(WorstOutage::missesRto).toList())
-                .filter(miss -> miss.cause().isPresent()
-                        && WorstOutage.explained(result)
-                                .filter(each -> !WorstOutage.missesRto(each.fault()))
-                                .isPresent())
-                .ifPresent(miss ->
-                        sentences.add("The RTO of " + miss.fault().id() + " is missed in " + comparison.firstRuns()
-                                + ": " + OutageCause.of(result, miss.time()).clause() + "."));
+        List<String> causes =
+                effect.misses().stream().filter(each -> each.startsWith("RTO")).toList();
+        (causes.isEmpty() && effect.cause() != null ? List.of("RTO: " + effect.cause() + ".") : causes)
+                .forEach(each -> sentences.add((run == null ? "In run 1, " : "") + each));
         return sentences.isEmpty() ? List.of("RTO: the cause was not recorded for the worst run.") : sentences;
     }
 

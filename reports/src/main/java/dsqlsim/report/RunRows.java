@@ -61,21 +61,32 @@ final class RunRows {
         return SharedLines.section("inputs", "System and load", lines(RunAccount::inputs));
     }
 
-    /** Returns the recorded causes of some rows. Rows share a cause only if they waited for the same setting. */
+    /** Returns the recorded causes of some rows. A cause contains its setting, so only rows with the same setting share it. */
     Section causes(Predicate<RunAccount> explained) {
         return SharedLines.section(
                 "cause",
                 "Causes",
-                lines(each -> each.effect().cause() == null || !explained.test(each)
-                        ? List.of()
-                        : List.of(new SummaryLine("Cause", cause(each.effect()) + "."))));
+                lines(run -> causes(run.effect()).stream()
+                        .filter(each -> explained.test(run))
+                        .map(each -> new SummaryLine("Cause", each))
+                        .toList()));
     }
 
-    static String cause(RunEffect effect) {
-        return effect.cause()
-                + (effect.setting() == null || effect.cause().contains(effect.setting())
-                        ? ""
-                        : " (" + effect.setting() + ")");
+    /** Returns the causes of the missed objectives, or else that of the longest outage. */
+    private static List<String> causes(RunEffect effect) {
+        return effect.cause() == null || !effect.misses().isEmpty()
+                ? effect.misses()
+                : List.of("RTO: " + effect.cause() + ".");
+    }
+
+    /** Returns the databases of all rows; {@code otherwise} for an older file. */
+    String databases(String otherwise) {
+        return isEmpty()
+                ? otherwise
+                : Story.listed(rows.values().stream()
+                        .map(RunAccount::database)
+                        .distinct()
+                        .toList());
     }
 
     Section assumed() {
@@ -119,10 +130,11 @@ final class RunRows {
                     .asRecords()
                     .atMost(most));
         }
-        List<String> timers = timers();
+        List<String> timers = timers(rows.size());
+        int shown = timers(most).size();
         for (int i = 0; i < timers.size(); i++) {
             blocks.add(new ReportText(Tone.SOFT, "[" + (i + 1) + "] " + timers.get(i))
-                    .only(i < most ? Importance.FIRST : Importance.DETAIL));
+                    .only(i < shown ? Importance.FIRST : Importance.DETAIL));
         }
         return blocks;
     }
@@ -141,7 +153,7 @@ final class RunRows {
                 row -> account.apply(row) == null
                         ? List.of()
                         : account.apply(row).workloads());
-        List<String> timers = timers();
+        List<String> timers = timers(rows.size());
         if (rows.values().stream()
                 .anyMatch(each -> !phase(each.effect(), timers).isEmpty())) {
             table.name(
@@ -178,8 +190,9 @@ final class RunRows {
                 .strip();
     }
 
-    private List<String> timers() {
+    private List<String> timers(int firstRows) {
         return rows.values().stream()
+                .limit(firstRows)
                 .map(RunAccount::effect)
                 .filter(each -> each.setting() != null)
                 .map(RunRows::timer)

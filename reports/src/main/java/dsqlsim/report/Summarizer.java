@@ -94,9 +94,11 @@ final class Summarizer {
                 wait.map(DecidingWait::setting).orElse(null),
                 wait.map(DecidingWait::value).orElse(null),
                 wait.filter(each -> AssumedWaits.isAssumed(result, each.setting()))
-                        .isPresent());
+                        .isPresent(),
+                misses());
         return new RunAccount(
                 run.seed(),
+                DatabaseName.of(result),
                 result.run().reproduce(),
                 lines,
                 assumed(EventTimeline.of(result)),
@@ -104,6 +106,25 @@ final class Summarizer {
                 WorkloadFigures.effects(result),
                 IntervalTable.steady(result),
                 List.of());
+    }
+
+    private List<String> misses() {
+        List<String> sentences = new ArrayList<>();
+        for (FaultResult fault : result.faults()) {
+            String of = hasSeveralFaults() ? " of " + fault.id() + ": " : ": ";
+            WorstOutage.of(result, List.of(fault))
+                    .filter(each -> WorstOutage.missesRto(fault) && each.cause().isPresent())
+                    .ifPresent(each -> sentences.add(
+                            "RTO" + of + OutageCause.of(result, each.time()).clause() + "."));
+            if (fault.objective() != null && fault.objective().rpoVerdict() == Verdict.MISSED) {
+                RpoExposure exposure = fault.findings().exposure();
+                sentences.add("RPO" + of
+                        + (exposure == null
+                                ? DataLoss.of(result, List.of(fault)).counts()
+                                : exposure.because()) + ".");
+            }
+        }
+        return sentences;
     }
 
     private String objective(FaultResult fault) {
@@ -178,7 +199,9 @@ final class Summarizer {
         if (inputs == null) {
             add(lines, "Cost", cost);
         } else {
-            add(lines, "System", inputs.system() + components() + (cost.isEmpty() ? "" : "; " + cost));
+            String database = DatabaseName.of(result);
+            String rds = database.equals(result.run().architecture()) ? "" : database + " in ";
+            add(lines, "System", rds + inputs.system() + components() + (cost.isEmpty() ? "" : "; " + cost));
             inputs.workloads().forEach(each -> add(lines, "Load", each.name() + ": " + each.load()));
             boolean alike = inputs.workloads().stream()
                             .map(Summarizer::clients)
@@ -204,7 +227,9 @@ final class Summarizer {
     private String components() {
         StringBuilder text = new StringBuilder(ScalingReport.shards(result.scaling()));
         result.assumptions().stream()
-                .filter(each -> COMPONENTS.contains(each.id()) && result.run().measured() == null)
+                .filter(each ->
+                        (COMPONENTS.contains(each.id()) || (each.id().equals("aurora.driver") && each.overridden()))
+                                && result.run().measured() == null)
                 .forEach(each ->
                         text.append(", " + each.id() + " = " + each.value() + (each.overridden() ? "" : " (default)")));
         return text.toString();

@@ -115,7 +115,7 @@ public final class SweepReport {
                         report.answer(),
                         Tone.PLAIN,
                         "",
-                        sweep.scenario().name() + " on " + sweep.architecture()
+                        sweep.scenario().name() + " on " + report.rows.databases(sweep.architecture())
                                 + (sweep.isEstimate() ? " (estimate), " : ", ")
                                 + sweep.points().size() + " points, " + runs,
                         sweep.scenario().question(),
@@ -168,7 +168,7 @@ public final class SweepReport {
                     .filter(each -> !mixesPeriods(each.metric()))
                     .findFirst()
                     .map(each -> each.metric() + " is most sensitive to " + each.path() + ", which explains "
-                            + Figures.share(each.total()) + " of its variance.")
+                            + share(each.total(), each.totalInterval()) + " of its variance.")
                     .orElse(sweep.points().size() + " points were sampled from the ranges of "
                             + sweep.vary().size() + " parameters.");
         }
@@ -197,18 +197,18 @@ public final class SweepReport {
         }
         String none = metrics.stream().allMatch(this::isMissing)
                 ? "No run has the requested metrics."
-                : (told.size() < metrics.size()
-                                ? "None of " + String.join(", ", told)
-                                : asked.isEmpty() ? "No metric" : "No requested metric")
+                : (asked.isEmpty() ? "No metric" : "No requested metric")
                         + " changes measurably as " + ends + "."
                         + (sweep.repeat() == 1 ? " To find small changes, use --repeat." : "");
         if (metrics.stream().anyMatch(this::isCutShort)) {
             none = "The effect of " + path + " is unknown, because some figures are lower bounds.";
         }
-        return verdicts(path, line) + (moves.isEmpty() ? none : "As " + ends + ", " + moves.get(0) + ".");
+        String trend = moves.isEmpty() ? none : "As " + ends + ", " + moves.get(0) + ".";
+        boolean incomplete = moves.isEmpty() && told.size() < metrics.size();
+        return (verdicts(path, line) + (hasFaults ? downtimes() + " " : "") + (incomplete ? "" : trend)).strip();
     }
 
-    /** Returns a sentence on the shortest and the longest RTO of the rows. */
+    /** Returns sentences on the shortest and the longest RTO of the rows, and on the most data at risk. */
     private String downtimes() {
         List<Point> sorted = sweep.points().stream()
                 .filter(each -> each.summary().downtime() != null)
@@ -223,12 +223,19 @@ public final class SweepReport {
         Point worst = sorted.get(sorted.size() - 1);
         String shortest = best.summary().downtime().text();
         String longest = worst.summary().downtime().text();
-        return sweep.points().stream()
-                        .allMatch(each ->
-                                PeriodTable.text(each.summary().downtime()).equals(shortest))
-                ? "RTO at every point: " + shortest + "."
-                : "Shortest RTO: " + shortest + " (at " + label(best) + "). Longest: " + longest + " (at "
-                        + label(worst) + ").";
+        boolean alike = sweep.points().stream()
+                .allMatch(each -> PeriodTable.text(each.summary().downtime()).equals(shortest));
+        String loss = sorted.stream()
+                .flatMap(each -> Stream.ofNullable(each.summary().dataAtRisk()))
+                .reduce(Extent::worse)
+                .filter(each -> each.seconds() > 0)
+                .map(each -> " Most data at risk: " + each.text() + ".")
+                .orElse("");
+        return (alike
+                        ? "RTO at every point: " + shortest + "."
+                        : "Shortest RTO: " + shortest + " (at " + label(best) + "). Longest: " + longest + " (at "
+                                + label(worst) + ").")
+                + loss;
     }
 
     /** Says where the verdict changes. Neighbours with the same verdict form one range. */

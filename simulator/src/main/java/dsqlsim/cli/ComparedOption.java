@@ -45,7 +45,9 @@ final class ComparedOption {
         String region = parts.length == 1 ? null : parts[1];
         Optional<Scenario> moved = fit.failing(region);
         options.require(
-                moved.isPresent(), "--as: the faults of " + written.name() + " cannot move to '" + region + "'");
+                moved.isPresent(),
+                "--as: the faults of " + written.name() + " cannot move to '" + region + "' (its regions: "
+                        + String.join(", ", written.topology().places().fullRegionNames()) + ")");
         return moved.orElseThrow();
     }
 }

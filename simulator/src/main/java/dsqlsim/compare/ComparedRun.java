@@ -18,6 +18,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Makes the accounts of a comparison's runs. These runs can be shortened or scaled, which each account must state. */
 final class ComparedRun {
@@ -64,6 +67,7 @@ final class ComparedRun {
         long nanos = outcome.extended() ? (long) Math.ceil(outcome.seconds()) * 1_000_000_000L : real.durationNanos();
         return new RunAccount(
                 own.seed(),
+                own.database(),
                 command(task, own.seed(), nanos),
                 own.inputs(),
                 own.assumed(),
@@ -79,17 +83,21 @@ final class ComparedRun {
             return scaled;
         }
         String value = InputLines.realValue(real, scaled.setting(), scaled.value());
-        int figures = value.equals(scaled.value()) ? -1 : scaled.cause().indexOf(" (" + scaled.setting());
-        String cause = figures < 0 ? scaled.cause() : scaled.cause().substring(0, figures);
+        UnaryOperator<String> cut = text -> value.equals(scaled.value())
+                ? text
+                : text.replaceFirst(
+                        Pattern.quote(scaled.setting()) + " = .*[^.]",
+                        Matcher.quoteReplacement(scaled.setting() + " = " + value + ")"));
         return new RunEffect(
                 scaled.status(),
                 scaled.rto(),
                 scaled.close(),
-                cause,
+                cut.apply(scaled.cause()),
                 scaled.phase(),
                 scaled.setting(),
                 value,
-                scaled.assumed());
+                scaled.assumed(),
+                scaled.misses().stream().map(cut).toList());
     }
 
     /** Returns the real requests that a simulated one stands for; 0 if that differs between the types of the workload. */
@@ -134,6 +142,7 @@ final class ComparedRun {
         notes.add("The steady periods are those of run 1.");
         return new RunAccount(
                 own.seed(),
+                own.database(),
                 own.command(),
                 own.inputs(),
                 own.assumed(),
@@ -157,6 +166,6 @@ final class ComparedRun {
 
     private static boolean givesRto(DesignRun run, WorstCase summary) {
         WorstCase own = run.figures().headline(true);
-        return own.recovered() == summary.recovered() && Objects.equals(own.rto(), summary.rto());
+        return own.recovered().equals(summary.recovered()) && Objects.equals(own.rto(), summary.rto());
     }
 }

@@ -439,6 +439,7 @@ public final class RunDiff {
             RunEffect own = run.effect();
             return new RunAccount(
                     run.seed(),
+                    run.database(),
                     run.command() + (run.command().contains(" repeat=" + count) ? "" : " --repeat " + count),
                     run.inputs(),
                     run.assumed(),
@@ -450,7 +451,8 @@ public final class RunDiff {
                             own.phase(),
                             own.setting(),
                             own.value(),
-                            own.assumed()),
+                            own.assumed(),
+                            own.misses()),
                     run.workloads(),
                     run.states(),
                     List.of("The requests, the cause and the steady periods are those of run 1 of " + count + "."));

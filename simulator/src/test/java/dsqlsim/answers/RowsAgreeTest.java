@@ -10,6 +10,7 @@ import dsqlsim.cli.ShellCommand;
 import dsqlsim.report.Extent;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.Summary;
 import dsqlsim.report.internal.Summary.SummaryLine;
 import dsqlsim.testing.Campaign;
@@ -77,6 +78,13 @@ class RowsAgreeTest {
     }
 
     @Test
+    void aSweepWithoutAFaultShowsEveryPeriod() throws Exception {
+        check(
+                "dsqlsim: 1\nduration: 12s\ntopology: {architecture: aurora-global}\nworkload: [{region: us-east-2, arrivals: 20/s, transactions: {reads: 1, writes: 1}}]",
+                "sweep FILE --vary workload.0.keys.space=3,1000");
+    }
+
+    @Test
     void aCommandMovesTheFaultAndAddsTheOperator() throws Exception {
         compare(REGION_LOSS, "compare FILE --architectures aurora-global");
     }
@@ -116,7 +124,9 @@ class RowsAgreeTest {
     }
 
     private static String judged(UserSystem system) {
-        return system.withFault() + UserSystem.objectives("rto: " + system.choices.any("3s", "45s"));
+        return system.withFault()
+                + UserSystem.objectives(
+                        "rto: " + system.choices.any("3s", "45s") + (system.seed % 2 == 0 ? ", rpo: 0s" : ""));
     }
 
     private void compare(String scenario, String command) throws Exception {
@@ -144,6 +154,9 @@ class RowsAgreeTest {
             String line = row.get("command").asText().replace(" system.yaml ", " " + file + " ");
             RunResult run = ResultJson.read(ShellCommand.shell(line + " --json -"));
             checkFigures(row, run, line);
+            if (command.startsWith("sweep")) {
+                checkPeriodsAndMisses(row, run, terminal);
+            }
             waits.add(row.at("/effect/waited-for").asText());
             for (String document : List.of(terminal, Files.readString(markdown).replace("\\", ""))) {
                 checkLines(document, Summary.of(run), isExact(row));
@@ -155,6 +168,27 @@ class RowsAgreeTest {
                 .forEach(each -> assertThat(waits).containsAll(settings(each.group())));
         assertThat(terminal).doesNotContainPattern("decides? the verdict");
         return report;
+    }
+
+    private static void checkPeriodsAndMisses(JsonNode row, RunResult run, String terminal) {
+        Summary summary = Summary.of(run);
+        assertThat(terminal).startsWith(summary.subject().replace(" (simulated)", ""));
+        for (JsonNode state : row.get("states")) {
+            assertThat(summary.table())
+                    .containsIgnoringWhitespaces(
+                            state.get("abort-rate").asText().replaceFirst("^-$", ""));
+        }
+        if (run.faults().isEmpty()) {
+            assertThat(row.get("states"))
+                    .hasSize(run.workloads().stream()
+                            .mapToInt(each -> each.intervals().size())
+                            .sum());
+            assertThat(row.get("states").findValuesAsText("state")).allMatch(summary.table()::contains);
+        }
+        if (run.faults().stream()
+                .anyMatch(each -> each.objective() != null && each.objective().rpoVerdict() == Verdict.MISSED)) {
+            assertThat(terminal).containsPattern("RPO(\\s+of\\s+\\S+)?:\\s");
+        }
     }
 
     private static boolean isExact(JsonNode row) {

@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 /**
  * The part of one run's {@link Summary} that a row of a sweep, a comparison or a diff shows.
  *
+ * @param database the architecture, or the name of RDS
  * @param command the {@code run} command that repeats the run
  * @param inputs the system, the load, the clients, the faults and the objectives
  * @param assumed the summary's Assumed lines
@@ -21,6 +22,7 @@ import java.util.regex.Matcher;
  */
 public record RunAccount(
         long seed,
+        String database,
         String command,
         List<SummaryLine> inputs,
         List<String> assumed,
@@ -38,6 +40,7 @@ public record RunAccount(
      * @param phase the longest phase with its length; null if none is recorded
      * @param setting the setting that the outage waited for; null if none is recorded, as is its {@code value}
      * @param assumed true if that value is not published
+     * @param misses a sentence with the cause of each missed objective
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record RunEffect(
@@ -48,7 +51,8 @@ public record RunAccount(
             String phase,
             @JsonProperty("waited-for") String setting,
             String value,
-            boolean assumed) {}
+            boolean assumed,
+            List<String> misses) {}
 
     /**
      * The downtime and the unserved requests of one workload. A count is null if it is unknown.
@@ -89,7 +93,7 @@ public record RunAccount(
     }
 
     public RunAccount withCommand(String line) {
-        return new RunAccount(seed, line, inputs, assumed, effect, workloads, states, notes);
+        return new RunAccount(seed, database, line, inputs, assumed, effect, workloads, states, notes);
     }
 
     /** Returns this account with the highest price of the row's runs, as {@code run --repeat} shows it. */
@@ -100,6 +104,6 @@ public record RunAccount(
                         ? new SummaryLine(each.label(), each.text().replaceFirst("about [^;]*? a month", price))
                         : each)
                 .toList();
-        return new RunAccount(seed, command, priced, assumed, effect, workloads, states, notes);
+        return new RunAccount(seed, database, command, priced, assumed, effect, workloads, states, notes);
     }
 }
