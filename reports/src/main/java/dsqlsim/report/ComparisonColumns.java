@@ -6,6 +6,7 @@ import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.RunResult.RegionResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import dsqlsim.report.internal.BilledInstances;
+import dsqlsim.report.internal.StudySummary;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -285,7 +286,7 @@ final class ComparisonColumns {
         return design.verdict() == Verdict.MET
                 && found.run() != null
                 && found.run().effect().close()
-                && (found.share() == null ? comparison.repeat() : found.share().runs()) < RunRows.CONFIRMING_RUNS;
+                && (found.share() == null ? comparison.repeat() : found.share().runs()) < StudySummary.CONFIRMING_RUNS;
     }
 
     /** Red marks a missed objective; without objectives, it marks harm. */

@@ -114,9 +114,7 @@ public final class DiffReport {
     }
 
     private static String closeMark(StudySummary side) {
-        return side.status() == RunStatus.PASS && side.close() && side.runs() < RunRows.CONFIRMING_RUNS
-                ? RunRows.CLOSE
-                : "";
+        return side.passesClosely() ? RunRows.CLOSE : "";
     }
 
     /** Returns true for a change that the length of a run with a fault can reverse. The steady periods are judged instead. */

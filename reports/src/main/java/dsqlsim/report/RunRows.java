@@ -11,6 +11,7 @@ import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.RunAccount.RunEffect;
 import dsqlsim.report.internal.RunAccount.SteadyState;
 import dsqlsim.report.internal.RunAccount.WorkloadEffect;
+import dsqlsim.report.internal.StudySummary;
 import dsqlsim.report.internal.Summary.SummaryLine;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,9 +26,6 @@ import java.util.stream.Stream;
 
 /** The parts that all reports of many runs share. Each row is the {@link RunAccount} of one run. */
 final class RunRows {
-
-    /** A PASS of fewer runs is marked if it is close. */
-    static final int CONFIRMING_RUNS = 20;
 
     static final String CLOSE = " (close)";
 
@@ -144,7 +142,7 @@ final class RunRows {
         return new ReportText(
                 Tone.UNSURE,
                 "Close: the downtime is near its objective, so another seed can fail. Check with --repeat "
-                        + CONFIRMING_RUNS + ".");
+                        + StudySummary.CONFIRMING_RUNS + ".");
     }
 
     private <T> TableOf<T> effects(TableOf<T> table, Function<T, RunAccount> account) {

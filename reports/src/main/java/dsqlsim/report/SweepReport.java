@@ -271,9 +271,7 @@ public final class SweepReport {
     }
 
     private static boolean isClose(Point point) {
-        return point.summary().status() == RunStatus.PASS
-                && point.summary().close()
-                && point.runs() < RunRows.CONFIRMING_RUNS;
+        return point.summary().passesClosely();
     }
 
     /** An older folder has no sample sizes, so only the size of a change counts there. */

@@ -234,9 +234,7 @@ public final class RunDiff {
         }
 
         private static RunRank rank(Repetition.Kept run) {
-            long failed = Objects.requireNonNullElse(run.scalars().get("gave-up"), 0.0)
-                    .longValue();
-            return new RunRank(run.summary().downtime(), run.summary().status(), failed);
+            return RunRank.of(run.summary(), run.scalars());
         }
 
         /** Returns the command of one run. It has an absolute path only if the label already shows that path. */

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * Keeps the account of each point's worst run in one batch. An account needs a whole result, so it is made only for a run that is the
@@ -24,9 +23,7 @@ final class WorstOfBatch {
     private final Map<Integer, WorstRun> worst = new HashMap<>();
 
     void offer(int point, int replication, Trial trial, String command) {
-        long failed =
-                Objects.requireNonNullElse(trial.scalars().get("gave-up"), 0.0).longValue();
-        RunRank rank = new RunRank(trial.summary().downtime(), trial.summary().status(), failed);
+        RunRank rank = RunRank.of(trial.summary(), trial.scalars());
         if (isWorst(point, replication, rank)) {
             RunAccount account = RunAccount.of(trial.result()).withCommand(command);
             keep(

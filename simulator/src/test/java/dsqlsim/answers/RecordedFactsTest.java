@@ -95,6 +95,17 @@ class RecordedFactsTest implements AnswerProperty {
     }
 
     @Test
+    void shortRetriesDoNotHideALongerDnsUpdate() throws Exception {
+        assertThat(
+                        screen(
+                                45,
+                                "aurora-multi-az, regions: [us-east-2]",
+                                "arrivals: 25/s, transactions: {reads: 3, writes: 1}, timeout: 3s",
+                                "settings: {aurora.failover-detect: 2.5s, aurora.dns-update: 6.938s}\nfaults: [{at: 10s, zone-outage: us-east-2a}]"))
+                .contains("client retry", "Longest phase: DNS update");
+    }
+
+    @Test
     void namesTheTimerThatFired() throws Exception {
         assertThat(
                         screen(

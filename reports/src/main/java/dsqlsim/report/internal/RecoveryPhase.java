@@ -273,7 +273,9 @@ public enum RecoveryPhase {
 
     /** Returns true for a step of the database that ran during a longer wait. A faster step need not shorten the outage. */
     public boolean isShadowed(Map<String, Double> parts) {
+        // A DNS update starts only after these steps, so retries that are shorter than the update do not hide them.
+        double longestStep = Math.max(secondsIn(parts), DNS.secondsIn(parts));
         return List.of(DETECT, EVICT, ELECT).contains(this)
-                && (parallelWait(parts).isPresent() || RETRY.secondsIn(parts) > Math.max(1, secondsIn(parts)));
+                && (parallelWait(parts).isPresent() || RETRY.secondsIn(parts) > Math.max(1, longestStep));
     }
 }

@@ -4,6 +4,8 @@ import dsqlsim.report.Extent;
 import dsqlsim.report.RunStatus;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /**
  * Orders runs from best to worst: by downtime, then by verdict, then by failed requests.
@@ -17,6 +19,14 @@ public record RunRank(Extent rto, RunStatus status, long failed) {
             .thenComparingDouble(each -> each.rto == null ? -1 : each.rto.seconds())
             .thenComparingInt(each -> List.of(RunStatus.UNKNOWN, RunStatus.FAIL).indexOf(each.status))
             .thenComparingLong(RunRank::failed);
+
+    /** Returns the rank of a run whose result has not been assembled. */
+    public static RunRank of(StudySummary run, Map<String, Double> metrics) {
+        return new RunRank(
+                run.downtime(),
+                run.status(),
+                Objects.requireNonNullElse(metrics.get("gave-up"), 0.0).longValue());
+    }
 
     public boolean isWorseThan(RunRank other) {
         return ORDER.compare(this, other) > 0;

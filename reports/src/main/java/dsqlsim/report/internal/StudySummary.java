@@ -71,6 +71,8 @@ public record StudySummary(
     /** A report shows at most this many points, and only these store their worst run. */
     public static final int POINTS_SHOWN = 500;
 
+    public static final int CONFIRMING_RUNS = 20;
+
     /**
      * The facts that only the first run gives. The abort rates of its states pool all runs.
      *
@@ -350,6 +352,11 @@ public record StudySummary(
                 .filter(Objects::nonNull)
                 .forEach(ends::add);
         return of.within(new Interval(Collections.min(ends), Collections.max(ends)));
+    }
+
+    /** Returns true for a PASS that is near its objective, and has too few runs to show that other seeds pass too. */
+    public boolean passesClosely() {
+        return status == RunStatus.PASS && close && runs < CONFIRMING_RUNS;
     }
 
     public PassStatus badge() {
