@@ -111,8 +111,10 @@ final class TryScreen {
         CopyLimits limits = new CopyLimits(copy.scenario, outcome.last().trial());
         return CloseCalls.doubtsPass(limits, copy.factor)
                 || limits.result().faults().stream()
-                        .filter(each -> each.objective() != null && each.objective().rto() != null)
-                        .anyMatch(each -> limits.mayRefillTooSlowly(each, each.objective().rto()));
+                        .filter(each ->
+                                each.objective() != null && each.objective().rto() != null)
+                        .anyMatch(each ->
+                                limits.mayRefillTooSlowly(each, each.objective().rto()));
     }
 
     /** Returns true if any pass of a smaller load would be doubted, so that its run would be wasted. */

@@ -24,7 +24,8 @@ final class MeasuredOperations {
      */
     record MeasuredOrder(String id, Order order, Disruption disruption, String key) {
         Optional<Scenario.Objective> objective(Scenario scenario) {
-            return OrderTypes.objective(scenario.objectives(), disruption, OrderTypes.BORROWING.contains(order.action()));
+            return OrderTypes.objective(
+                    scenario.objectives(), disruption, OrderTypes.BORROWING.contains(order.action()));
         }
     }
 

@@ -210,14 +210,16 @@ class FoundSystemsTest {
 
     @Test
     void aRequestStartsJustBeforeAFaultRecurs() throws Exception {
-        LoggedRun run = new LoggedRun(StoredSystem.read("joined-outages").system().withFault());
+        LoggedRun run =
+                new LoggedRun(StoredSystem.read("joined-outages").system().withFault());
         assertThat(Outages.longest(run.result.faults()).orElseThrow().seconds()).isBetween(4.0, 5.0);
     }
 
     @Test
     void clientsAreIdleAfterARestore() throws Exception {
         LoggedRun run = new LoggedRun(StoredSystem.read("long-repoint").system().withFault());
-        assertThat(Outages.longest(run.result.faults()).orElseThrow().parts().get("repoint")).isBetween(1.0, 1.5);
+        assertThat(Outages.longest(run.result.faults()).orElseThrow().parts().get("repoint"))
+                .isBetween(1.0, 1.5);
     }
 
     @Test
@@ -233,8 +235,11 @@ class FoundSystemsTest {
 
     @Test
     void anOutageEndsBeforeTheRepair() throws Exception {
-        LoggedRun run = new LoggedRun(StoredSystem.read("chance-outage").system().withFault());
-        assertThat(Outages.longest(run.result.faults()).orElseThrow().parts()).containsKey("slow").doesNotContainKey("fault");
+        LoggedRun run =
+                new LoggedRun(StoredSystem.read("chance-outage").system().withFault());
+        assertThat(Outages.longest(run.result.faults()).orElseThrow().parts())
+                .containsKey("slow")
+                .doesNotContainKey("fault");
     }
 
     @Test

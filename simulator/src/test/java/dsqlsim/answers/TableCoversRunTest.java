@@ -104,7 +104,8 @@ class TableCoversRunTest implements AnswerProperty {
             if (each.workload == workload && fault != null && fault <= each.end) {
                 double age = fault - each.start;
                 if (age > least && age <= Math.min(run.longestLimit(), run.deadlines.get(workload))) {
-                    ages.computeIfAbsent(each.type, type -> new TreeSet<>(Set.of(least))).add(age);
+                    ages.computeIfAbsent(each.type, type -> new TreeSet<>(Set.of(least)))
+                            .add(age);
                 }
             }
         }
@@ -115,7 +116,8 @@ class TableCoversRunTest implements AnswerProperty {
             List<IntToDoubleFunction> extended = new ArrayList<>();
             for (double limit : own.getValue()) {
                 candidates.add(type -> limit);
-                combinations.forEach(others -> extended.add(type -> type == own.getKey() ? limit : others.applyAsDouble(type)));
+                combinations.forEach(
+                        others -> extended.add(type -> type == own.getKey() ? limit : others.applyAsDouble(type)));
             }
             combinations = extended;
         }
@@ -140,7 +142,7 @@ class TableCoversRunTest implements AnswerProperty {
                 .filter(each -> {
                     Double fault = run.injections.higher(each.start);
                     double limit = limits.applyAsDouble(each.type);
-double at = fault != null && fault <= each.end && fault - each.start <= limit ? fault : each.start;
+                    double at = fault != null && fault <= each.end && fault - each.start <= limit ? fault : each.start;
                     return at >= row.from() && (at < row.to() || row.to() == end);
                 })
                 .toList();
@@ -265,7 +267,13 @@ double at = fault != null && fault <= each.end && fault - each.start <= limit ? 
                     Options.STANDARD.withoutChecks().observing(this));
             open.values()
                     .forEach(each -> entries.add(new Entry(
-                            each.kind, each.workload, each.type, each.start, result.run().simulated(), false, true)));
+                            each.kind,
+                            each.workload,
+                            each.type,
+                            each.start,
+                            result.run().simulated(),
+                            false,
+                            true)));
             for (FaultResult fault : result.faults()) {
                 boolean responds =
                         ACTIONS.contains(fault.kind()) && fault.rto().isEmpty() && fault.rtoUnknown() == null;
@@ -312,8 +320,14 @@ double at = fault != null && fault <= each.end && fault - each.start <= limit ? 
         @Override
         public void answered(Attempt attempt, Operation operation, long from, long now) {
             if (operation == Operation.COMMIT && attempt.plan.claimsRows()) {
-                entries.add(
-                        new Entry(WorkloadInterval.COMMIT, attempt.plan.workload, attempt.plan.kind, from / 1e9, now / 1e9, false, false));
+                entries.add(new Entry(
+                        WorkloadInterval.COMMIT,
+                        attempt.plan.workload,
+                        attempt.plan.kind,
+                        from / 1e9,
+                        now / 1e9,
+                        false,
+                        false));
             }
         }
 
@@ -323,7 +337,9 @@ double at = fault != null && fault <= each.end && fault - each.start <= limit ? 
             if (aborted || attempt.outcome == Outcome.COMMITTED) {
                 entries.add(new Entry(
                         "attempt",
-                        attempt.plan.workload, attempt.plan.kind, attempt.startedAt / 1e9,
+                        attempt.plan.workload,
+                        attempt.plan.kind,
+                        attempt.startedAt / 1e9,
                         attempt.endedAt / 1e9,
                         aborted,
                         false));

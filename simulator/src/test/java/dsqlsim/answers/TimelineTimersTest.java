@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.ledger.Kind;
 import dsqlsim.ledger.Ledger;
+import dsqlsim.ledger.internal.DnsCache;
 import dsqlsim.report.OpenQuestions.PendingChange;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.SystemEvent;
@@ -14,9 +15,8 @@ import dsqlsim.report.internal.TimelineLine;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
-import dsqlsim.ledger.internal.DnsCache;
-import dsqlsim.workload.internal.JdbcClients;
 import dsqlsim.testing.Campaign;
+import dsqlsim.workload.internal.JdbcClients;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,7 +107,9 @@ class TimelineTimersTest implements AnswerProperty {
     private static boolean hasDifferentDnsCaches(String text) throws InvalidScenario {
         Scenario scenario = ScenarioReader.read("generated.yaml", text, List.of());
         return scenario.workloads().stream()
-                        .map(each -> DnsCache.nanos(scenario.settings(), JdbcClients.usesJdbc(each.client().libraries())))
+                        .map(each -> DnsCache.nanos(
+                                scenario.settings(),
+                                JdbcClients.usesJdbc(each.client().libraries())))
                         .distinct()
                         .count()
                 > 1;
