@@ -252,6 +252,11 @@ class FoundSystemsTest {
         new TableCoversRunTest().checkStored("two-limits-of-lateness");
     }
 
+    @Test
+    void aSettlingRowHasNoNeedOfConnections() throws Exception {
+        new RecordedFactsTest().checkStored("settling-row");
+    }
+
     private static CellMeasurement row(String name) {
         return ObjectiveOnlyJudgesRowTest.row(StoredSystem.read(name).system(), "rto: 10m");
     }

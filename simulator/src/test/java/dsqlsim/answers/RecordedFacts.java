@@ -252,7 +252,13 @@ final class RecordedFacts {
     /** In a row without unserved requests, the need is the mean number of connections that its own attempts use. */
     private void littlesLawHolds(int workload) {
         for (WorkloadInterval row : result.workloads().get(workload).intervals()) {
+            // The row before a settled state is not steady, so it needs no figure.
+            boolean settling = row.connections() == null
+                    && result.workloads().get(workload).periods().stream()
+                            .anyMatch(each ->
+                                    each.from() == row.to() && each.status().isSteady());
             if (row.service() == WorkloadInterval.IntervalService.SERVED
+                    && !settling
                     && row.late() != null
                     && row.failed() + row.late() == 0
                     && row.requests() >= 100
