@@ -7,9 +7,9 @@ import dsqlsim.report.internal.StudySummary;
 import dsqlsim.run.Trial;
 import dsqlsim.study.StudyRun.RunFinding;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Keeps the account of each point's worst run in one batch. An account needs a whole result, so it is made only for a run that is the
@@ -17,10 +17,9 @@ import java.util.Map;
  */
 final class WorstOfBatch {
 
-    private record WorstRun(int replication, RunRank rank, StudySummary summary) {}
+    private record RankedRun(int replication, RunRank rank, StudySummary summary) {}
 
-    /** By point. Looked up, never iterated. */
-    private final Map<Integer, WorstRun> worst = new HashMap<>();
+    private final Map<Integer, RankedRun> worst = new TreeMap<>();
 
     void offer(int point, int replication, Trial trial, String command) {
         RunRank rank = RunRank.of(trial.summary(), trial.scalars());
@@ -28,7 +27,7 @@ final class WorstOfBatch {
             RunAccount account = RunAccount.of(trial.result()).withCommand(command);
             keep(
                     point,
-                    new WorstRun(
+                    new RankedRun(
                             replication,
                             rank,
                             StudyRun.summary(replication, trial).withWorst(account)));
@@ -36,13 +35,13 @@ final class WorstOfBatch {
     }
 
     private synchronized boolean isWorst(int point, int replication, RunRank rank) {
-        WorstRun known = worst.get(point);
+        RankedRun known = worst.get(point);
         return known == null
                 || rank.isWorseThan(known.rank)
                 || (!known.rank.isWorseThan(rank) && replication < known.replication);
     }
 
-    private synchronized void keep(int point, WorstRun run) {
+    private synchronized void keep(int point, RankedRun run) {
         if (isWorst(point, run.replication, run.rank)) {
             worst.put(point, run);
         }
@@ -50,7 +49,7 @@ final class WorstOfBatch {
 
     /** Returns a run with its account, if it is the worst of its point. */
     synchronized StudyRun addTo(StudyRun run) {
-        WorstRun known = worst.get(run.point());
+        RankedRun known = worst.get(run.point());
         if (known == null || known.replication != run.replication()) {
             return run;
         }

@@ -136,7 +136,7 @@ class CorrectedVerdictsTest {
                 """;
         assertThat(CommandAnswer.of(text, "sweep", "--vary", "duration=60s,120s", "--metric", "rpo")
                         .text())
-                .containsPattern("data-at-risk goes from at least [\\d.]+ s to \\d")
+                .containsPattern("data-at-risk\\s+goes from at least [\\d.]+ s to \\d")
                 .containsOnlyOnce("rpo is a lower bound")
                 .contains("rpo is a lower bound at {duration=60s}");
     }

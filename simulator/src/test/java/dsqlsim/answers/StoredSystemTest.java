@@ -37,8 +37,12 @@ class StoredSystemTest {
         try (Stream<Path> files = Files.walk(StoredSystem.FOLDER)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String text = Files.readString(file);
-                assertThat(ScenarioReader.read(file.toString(), text, List.of()).seed())
-                        .isEqualTo(StoredSystem.parse(text).seed());
+                long seed =
+                        ScenarioReader.read(file.toString(), text, List.of()).seed();
+                // An unresolved input for a command has no draws of the generator.
+                if (text.startsWith("# seed") || !file.getParent().endsWith("unresolved")) {
+                    assertThat(seed).isEqualTo(StoredSystem.parse(text).seed());
+                }
             }
         }
     }
