@@ -10,6 +10,7 @@ import dsqlsim.run.Parallel;
 import dsqlsim.run.ProgramVersion;
 import dsqlsim.run.Reproduction;
 import dsqlsim.run.Trial;
+import dsqlsim.run.internal.BriefScenario;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Precision;
 import dsqlsim.scenario.Scenario;
@@ -298,9 +299,11 @@ public final class Study {
         requireCurrent(plan);
         long seed = Experiment.seedOf(plan.seed(), replication);
         try {
-            Trial trial = trial(point, replication, options());
+            boolean offered = worst != null && !vary.isEmpty() && point < StudySummary.POINTS_SHOWN;
+            Scenario scenario = offered && replication > 0 ? BriefScenario.of(scenario(point)) : scenario(point);
+            Trial trial = Experiment.trial(scenario, scenario.topology().design(), seed, options());
             StudyRun run = StudyRun.of(point, replication, trial, plan);
-            if (worst != null && !vary.isEmpty() && point < StudySummary.POINTS_SHOWN) {
+            if (offered) {
                 worst.offer(point, replication, trial, Reproduction.once(scenario(point), seed));
             }
             return run;

@@ -90,7 +90,7 @@ public final class StudyAnswer {
     private SweepResult read() throws IOException {
         StudyPlan plan = study.plan();
         warnings.addAll(base.caveats());
-        warnings.addAll(fixedPartners());
+        warnings.addAll(Variation.fixedPartners(base, plan.vary().keySet()));
         StudyFolder.origin(plan).warning().ifPresent(warnings::add);
         boolean all = (long) study.points() * runs.metrics(0).size() <= DISTRIBUTIONS_MAX;
         boolean any = (long) study.points() * shown.size() <= DISTRIBUTIONS_MAX;
@@ -135,23 +135,6 @@ public final class StudyAnswer {
                 points,
                 warnings,
                 reproduce());
-    }
-
-    /** Warns of each varied timer whose coupled timer stays fixed, and can therefore hide its effect. */
-    private List<String> fixedPartners() {
-        List<String> varied = study.plan().vary().keySet().stream()
-                .map(each -> each.replaceFirst("^settings[.]", ""))
-                .toList();
-        List<String> found = new ArrayList<>();
-        for (String id : varied) {
-            for (String partner : Variation.coupled(id)) {
-                if (!varied.contains(partner) && !base.settings().text(partner).equals("never")) {
-                    found.add(id + " is coupled with " + partner + ", which stays at "
-                            + base.settings().text(partner) + " and can hide its effect on the RTO. Vary both");
-                }
-            }
-        }
-        return found;
     }
 
     private SweepResult.Point point(int point, boolean all, boolean any) throws IOException {

@@ -62,6 +62,17 @@ class FrequentMissAgreesTest {
         assertThat(passes.values()).allSatisfy(each -> assertThat(each).hasSizeLessThanOrEqualTo(systems / 20));
     }
 
+    @Test
+    void bothCommandsPassAWideObjective() throws Exception {
+        String text = system(0, false) + "objectives: {rto: 2m}\n";
+        assertThat(CommandAnswer.of(text, "compare", "--architectures=aurora-multi-az")
+                        .badge())
+                .isEqualTo(PassStatus.PASS);
+        assertThat(CommandAnswer.of(text, "assess", "--only=first", "--until=matrix")
+                        .status())
+                .isZero();
+    }
+
     /** The pool of a DSQL system is only just large enough after the fault, so that the backlog sets the downtime. */
     private static String system(long seed, boolean dsql) {
         FeatureChoices choices = new FeatureChoices(seed, Map.of());

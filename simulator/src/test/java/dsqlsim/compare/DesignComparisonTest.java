@@ -128,7 +128,7 @@ class DesignComparisonTest {
                 .contains(
                         "HOLDS",
                         "not guaranteed",
-                        "commit p99",
+                        "Steady periods",
                         "runs only in us-east-1",
                         "again: dsqlsim compare tiny.yaml")
                 .contains(comparison.workloadFingerprint());

@@ -18,6 +18,7 @@ import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.run.Options;
 import dsqlsim.run.ShortRun;
 import dsqlsim.run.Shortening;
+import dsqlsim.run.internal.BriefScenario;
 import dsqlsim.run.internal.scale.CopyLimits;
 import dsqlsim.run.internal.scale.JudgedFaults;
 import dsqlsim.run.internal.scale.LoadEstimate;
@@ -75,11 +76,7 @@ public final class FailureRun {
         boolean screens = request.proof() == RunProof.SUSPECT_TYPES;
         boolean apart = model.watch().factor() >= WATCH_GAIN * factor
                 || factor > model.watch().factor();
-        this.scenario = request.databaseFigure()
-                ? form
-                : form.toBuilder()
-                        .settings(form.settings().scaled(scale.asBrief()))
-                        .build();
+        this.scenario = request.databaseFigure() ? form : BriefScenario.of(form);
         this.seed = seed;
         this.options = options;
         this.request = request;

@@ -80,6 +80,23 @@ public record Variation(Map<String, String> values) {
         return COUPLED.stream().filter(group -> group.contains(id)).findFirst().orElse(List.of(id));
     }
 
+    /** Returns a warning for each varied timer whose coupled timer stays fixed, and can therefore hide its effect. */
+    public static List<String> fixedPartners(Scenario scenario, Collection<String> paths) {
+        List<String> varied = paths.stream()
+                .map(each -> each.replaceFirst("^settings[.]", ""))
+                .toList();
+        List<String> warnings = new ArrayList<>();
+        for (String id : varied) {
+            for (String partner : coupled(id)) {
+                if (!varied.contains(partner) && applies(partner, scenario)) {
+                    warnings.add(id + " is coupled with " + partner + ", which stays at "
+                            + scenario.settings().text(partner) + " and can hide its effect on the RTO. Vary both");
+                }
+            }
+        }
+        return warnings;
+    }
+
     /** Returns the parameters behind a phase that apply to a scenario, including those that it sets. */
     public static List<String> behind(RecoveryPhase phase, Scenario scenario) {
         return phase.parameters().stream().filter(id -> applies(id, scenario)).toList();
