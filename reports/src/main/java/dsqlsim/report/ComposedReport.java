@@ -230,7 +230,7 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
                 case "figures" -> "Results";
                 case "rto" -> "RTO";
                 case "why" -> "Explanation";
-                case "steady" -> "Latency";
+                case "steady" -> "Periods";
                 case "certainty" -> "Uncertainty";
                 case "first-event" -> "First divergence";
                 default -> Story.capitalized(id.replace('-', ' '));

@@ -99,9 +99,9 @@ class RecordedFactsTest implements AnswerProperty {
         assertThat(
                         screen(
                                 45,
-                                "aurora-multi-az, regions: [us-east-2]",
+                                "aurora-multi-az, regions: [us-east-1]",
                                 "arrivals: 25/s, transactions: {reads: 3, writes: 1}, timeout: 3s",
-                                "settings: {aurora.failover-detect: 2.5s, aurora.dns-update: 6.938s}\nfaults: [{at: 10s, zone-outage: us-east-2a}]"))
+                                "settings: {aurora.failover-detect: 2.5s, aurora.dns-update: 6.938s}\nfaults: [{at: 10s, zone-outage: us-east-1a}]"))
                 .contains("client retry", "Longest phase: DNS update");
     }
 
