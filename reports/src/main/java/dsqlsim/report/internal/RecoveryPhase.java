@@ -226,9 +226,14 @@ public enum RecoveryPhase {
 
     static Map<RecoveryPhase, Double> weights(Map<String, Double> parts) {
         Map<RecoveryPhase, Double> weights = new LinkedHashMap<>();
+        // A DNS update starts only after the failover, so shorter retries do not get the time of its steps.
+        boolean merges = parallelWait(parts).isPresent() || RETRY.secondsIn(parts) > DNS.secondsIn(parts);
         parts.forEach((id, seconds) -> {
             RecoveryPhase phase = of(id).orElse(UNEXPLAINED);
-            weights.merge(phase.isShadowed(parts) ? parallelWait(parts).orElse(RETRY) : phase, seconds, Double::sum);
+            weights.merge(
+                    merges && phase.isShadowed(parts) ? parallelWait(parts).orElse(RETRY) : phase,
+                    seconds,
+                    Double::sum);
         });
         return weights;
     }
@@ -273,9 +278,7 @@ public enum RecoveryPhase {
 
     /** Returns true for a step of the database that ran during a longer wait. A faster step need not shorten the outage. */
     public boolean isShadowed(Map<String, Double> parts) {
-        // A DNS update starts only after these steps, so retries that are shorter than the update do not hide them.
-        double longestStep = Math.max(secondsIn(parts), DNS.secondsIn(parts));
         return List.of(DETECT, EVICT, ELECT).contains(this)
-                && (parallelWait(parts).isPresent() || RETRY.secondsIn(parts) > Math.max(1, longestStep));
+                && (parallelWait(parts).isPresent() || RETRY.secondsIn(parts) > Math.max(1, secondsIn(parts)));
     }
 }
