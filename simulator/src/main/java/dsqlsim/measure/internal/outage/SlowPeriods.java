@@ -17,6 +17,8 @@ final class SlowPeriods {
     /** The most that the median may move between the thirds of a period. A stall moves it by more than six seconds. */
     private static final long LEVEL_NANOS = 2_000_000_000L;
 
+    private static final int FEWEST_LEVEL = 3;
+
     private record SlowPeriod(long from, long to, long limitNanos) {}
 
     private final OperationLog log;
@@ -104,6 +106,10 @@ final class SlowPeriods {
             lowest = Math.min(lowest, median);
             highest = Math.max(highest, median);
         }
+        if (lowest == 0) {
+            lowest = levelOfAll(from, to);
+            highest = lowest;
+        }
         if (highest - lowest < Math.min(LEVEL_NANOS, lowest / 2)) {
             periods.removeIf(each -> each.to < log.start(log.first()));
             periods.add(new SlowPeriod(from, to, RULES.latencySpread() * lowest));
@@ -112,6 +118,26 @@ final class SlowPeriods {
             history.add(
                     new Period(continues ? history.remove(history.size() - 1).from() : from, to));
         }
+    }
+
+    /**
+     * Returns the median latency of a period in which all requests were about equally slow; otherwise 0. Rare requests can leave a third
+     * of a period without a late one. They must span more time than one stall could delay.
+     */
+    private long levelOfAll(long from, long to) {
+        SortedLongs all = new SortedLongs();
+        long span = 0;
+        for (long i = next; i < log.next() && log.start(i) < to; i++) {
+            if (log.succeeded(i) && !log.queued(i)) {
+                all.add(log.end(i) - log.start(i));
+                span = log.start(i) - from;
+            }
+        }
+        long shortest = all.get(0);
+        long longest = all.get(all.size() - 1);
+        boolean spread = all.size() >= FEWEST_LEVEL && span > Math.max(longest, periodNanos / 3);
+        boolean level = longest - shortest < Math.min(LEVEL_NANOS, shortest) && !windows.healedWithin(from, to);
+        return spread && level ? all.get((all.size() - 1) / 2) : 0;
     }
 
     /** The median latency of the late successes that started in an interval; 0 without any. */
