@@ -80,7 +80,10 @@ final class MetricRanges {
             case "abort-rate" -> {
                 List<Double> ends =
                         measures.abortRateInterval(of.arguments(), of.phase()).orElse(List.of(0.0, 1.0));
-                yield new MeasuredRange(ends.get(0) / ERROR, Math.min(1, ends.get(1) * STEADY_ERROR + ABORT_ERROR));
+                // A few aborts in the sample do not show that the exact run has any.
+                boolean few = count(value * offered(of, of.phase())).least() == 0;
+                yield new MeasuredRange(
+                        few ? 0 : ends.get(0) / ERROR, Math.min(1, ends.get(1) * STEADY_ERROR + ABORT_ERROR));
             }
             case "availability", "availability-time" -> {
                 MeasuredRange failed = share(1 - value, of);

@@ -154,6 +154,29 @@ class EstimateAgreementTest {
         assertThat(estimate.expectations().get(1).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
+    /** The exact run has no abort. */
+    @Test
+    @Tag("long")
+    void aFewAbortsInASampleProveNone() throws Exception {
+        String text = """
+                dsqlsim: 1
+                seed: 569
+                objectives: {rto: 2m, rpo: 0s}
+                duration: 70s
+                topology: {architecture: dsql-single-region, regions: [us-east-1]}
+                workload: [{name: api, arrivals: 991/s, transactions: {reads: 1, writes: 1}, timeout: 2s}]
+                faults: [{at: 10s, for: 30s, impair: {isolate: [us-east-1a], loss: 0.2%}}]
+                """;
+        long budget = (long) ScenarioReader.read("system.yaml", text, List.of())
+                        .settings()
+                        .number(BUDGET)
+                / TIGHT;
+        RunResult estimate =
+                run(text, "expect: [abort-rate <= 0]\n", List.of(Scenario.ESTIMATE + "=on", BUDGET + "=" + budget));
+        assertThat(estimate.expectations().get(0).value()).isPositive();
+        assertThat(estimate.expectations().get(0).verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+
     /** Unfinished waits can break a limit that the stored figure meets. The exact run then misses that probe too. */
     private static List<String> wrongProbes(String text, RunResult exact, RunResult estimate) throws InvalidScenario {
         var unexpected = estimate.expectations().stream()
