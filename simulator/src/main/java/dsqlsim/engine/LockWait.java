@@ -28,6 +28,7 @@ final class LockWait {
             instance.deadlockLane.start(deadlockCheck);
         } else if (instance.locks.deadlocked(session)) {
             instance.observer().lockWaited(instance.region, 0, instance.now());
+            since = -1;
             session.rejectForDeadlock();
             return;
         }
@@ -39,6 +40,7 @@ final class LockWait {
     /** It has come, or is given up. */
     void over() {
         instance.observer().lockWaited(instance.region, instance.now() - since, instance.now());
+        since = -1;
         stop();
     }
 
@@ -50,6 +52,9 @@ final class LockWait {
 
     /** Nobody waits any more. */
     void stop() {
+        if (since >= 0) {
+            WaitKind.LOCK.interrupt(instance.observer(), instance.region, since, instance.now());
+        }
         since = -1;
         instance.simulation().cancel(deadlockCheck);
         instance.simulation().cancel(timeout);

@@ -352,6 +352,15 @@ public final class Recorder implements Observer {
     }
 
     @Override
+    public void waitInterrupted(String metric, int region, long waitNanos, long now) {
+        for (WaitKind kind : WaitKind.values()) {
+            if (kind.label.equals(metric)) {
+                waits.record(kind, kind.regional ? region : 0, waitNanos, now);
+            }
+        }
+    }
+
+    @Override
     public void lockWaited(int region, long waitNanos, long now) {
         waits.record(WaitKind.LOCK, region, waitNanos, now);
         router.queued(WaitRecorder.LOCKS, now - waitNanos, now);

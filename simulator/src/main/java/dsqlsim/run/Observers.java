@@ -123,6 +123,12 @@ public final class Observers implements Observer {
     }
 
     @Override
+    public void waitInterrupted(String metric, int region, long waitNanos, long now) {
+        first.waitInterrupted(metric, region, waitNanos, now);
+        second.waitInterrupted(metric, region, waitNanos, now);
+    }
+
+    @Override
     public void lockWaited(int region, long waitNanos, long now) {
         first.lockWaited(region, waitNanos, now);
         second.lockWaited(region, waitNanos, now);

@@ -74,6 +74,9 @@ public interface Observer {
     /** A statement waited for row locks, in designs that have them. */
     default void lockWaited(int region, long waitNanos, long now) {}
 
+    /** A crash, a new leader or a client ended a wait inside the database. {@code metric} is a name such as {@code lock-wait}. */
+    default void waitInterrupted(String metric, int region, long waitNanos, long now) {}
+
     /** Work waits for a busy node of a role, from now on. */
     default void queued(String role, long waitNanos, long now) {}
 

@@ -257,6 +257,19 @@ class FoundSystemsTest {
         new RecordedFactsTest().checkStored("settling-row");
     }
 
+    @Test
+    @Tag("long")
+    void anOutageBeginsWhenConnectionsExpire() throws Exception {
+        new UntilRepairTest().checkStored("expiring-connections");
+    }
+
+    @Test
+    void steadySlownessIsNoOutageOfARareTransactionType() throws Exception {
+        LoggedRun run = new LoggedRun(
+                StoredSystem.read("unresolved/rare-recurrence").system().withFault());
+        assertThat(run.result.faults().get(0).downtime().seconds()).isZero();
+    }
+
     private static CellMeasurement row(String name) {
         return ObjectiveOnlyJudgesRowTest.row(StoredSystem.read(name).system(), "rto: 10m");
     }

@@ -316,6 +316,11 @@ final class MetricLog implements Observer {
     }
 
     @Override
+    public void waitInterrupted(String metric, int region, long waitNanos, long now) {
+        add(metric, now - waitNanos, region, waitNanos);
+    }
+
+    @Override
     public void lockWaited(int region, long waitNanos, long now) {
         add("lock-wait", now - waitNanos, region, waitNanos);
     }

@@ -122,6 +122,29 @@ class MetricRulesTest {
     }
 
     @Test
+    void aCommitWaitsForItsQuorumUntilTheNextLeaderServes() throws Exception {
+        requireVerdicts(
+                scenario(
+                        DSQL, WRITES.replace("10/s", "200/s"), "{at: 5s, for: 5s, disk: {role: journal, stall: true}}"),
+                "MISSED quorum-wait.max < 4s",
+                "MET quorum-wait.max < 9s");
+    }
+
+    @Test
+    void aWaitThatACrashEndsStillCounts() throws Exception {
+        for (String each : List.of("aurora-multi-az", "self-managed")) {
+            String stall = "{at: 5s, disk: {role: " + (each.startsWith("aurora") ? "storage" : "database")
+                    + ", stall: true}}, ";
+            requireVerdicts(
+                    scenario(each, WRITES + ", keys: {space: 3}", stall + OUTAGE),
+                    "MISSED quorum-wait.max < 3s",
+                    "MISSED lock-wait.max < 3s",
+                    "MET quorum-wait.max < 6s",
+                    "MET lock-wait.max < 6s");
+        }
+    }
+
+    @Test
     void aMissingLeaderIsAnOpenGap() throws Exception {
         require(
                 scenario(DSQL, WRITES, "{at: 5s, zone-outage: us-east-1a}, " + OUTAGE),

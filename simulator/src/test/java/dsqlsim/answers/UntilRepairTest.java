@@ -42,11 +42,18 @@ class UntilRepairTest implements AnswerProperty {
         if ((!down && !loses) || claimed.mistake() != null) {
             return;
         }
-        LoggedRun run = new LoggedRun(text, timer, "duration=" + LONG_SECONDS + "s");
-        double late = 0.8 * LONG_SECONDS;
+        // An outage can begin long after its fault, such as when connections expire.
+        int seconds = LONG_SECONDS
+                + (int) claimed.rto().stream()
+                        .filter(each -> each.seconds() == null && each.from() != null)
+                        .mapToDouble(each -> each.from() - claimed.at())
+                        .min()
+                        .orElse(0);
+        LoggedRun run = new LoggedRun(text, timer, "duration=" + seconds + "s");
+        double late = seconds - 0.2 * LONG_SECONDS;
         boolean served = run.badConnectionsAfter(late) == 0
                 && run.requests().stream()
-                        .allMatch(each -> each.end() < late || each.start() > LONG_SECONDS - 1 || each.isPrompt());
+                        .allMatch(each -> each.end() < late || each.start() > seconds - 1 || each.isPrompt());
 
         assertThat(down && served).as("service returned with %s", timer).isFalse();
         assertThat(loses && run.result.faults().get(0).dataLoss().is(ExtentKind.MEASURED))

@@ -1,4 +1,3 @@
-# This system violates UntilRepairTest. An outage is said to last until the repair, but service returns with engine.keepalive=11m.
 # seed: 211005785
 # features: {"application":"standby","architecture":"aurora-global","driver":"wrapper","fault":"dns","forwarding":"session","length":"permanent","loop":"closed","mix":"reads","pool":"small","reads":"writer","retry":"none","routing":"dns","timeout":"attempt","users":"home","workloads":"two"}
 # draws: ["engine.keepalive"]

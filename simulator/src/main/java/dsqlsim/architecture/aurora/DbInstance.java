@@ -23,6 +23,7 @@ import dsqlsim.txn.internal.WaitKind;
 import dsqlsim.world.Message;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 
 /** An instance of a cluster: it writes, or reads what another writes, from the storage that all instances of its region share. */
@@ -53,6 +54,9 @@ final class DbInstance extends Instance implements LogWriter.Owner {
     private final AuroraConfig aurora;
     private final LogWriter log;
     private final Readers readers;
+    /** The commits that this instance has appended and not yet installed. Only the measures use them. */
+    private final ArrayDeque<Redo> unconfirmed = new ArrayDeque<>();
+
     private final Forwarding forwarding;
     private final TimerLane forwardedLane;
     private final Timer beat;
@@ -291,8 +295,14 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         }
     }
 
-    private void stopWriting() {
+    private void stopLog() {
         log.stop();
+        unconfirmed.forEach(each -> WaitKind.QUORUM.interrupt(world.observer(), region, each.appendedAt, world.now()));
+        unconfirmed.clear();
+    }
+
+    private void stopWriting() {
+        stopLog();
         abandonTransactions();
         state = InstanceState.READER;
         ordered = false;
@@ -326,12 +336,12 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         if (state == InstanceState.WRITER) {
             world.observer().happened(EventTypes.LEADER_LOST, id, 0, epoch, world.now());
         }
+        readers.clear();
         super.onCrash();
         if (serverless != null) {
             serverless.clear(world.now());
         }
-        log.stop();
-        readers.clear();
+        stopLog();
         whenDrained = null;
         ordered = false;
         if (cluster.global != null) {
@@ -498,6 +508,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
 
     @Override
     protected void append(Redo redo) {
+        unconfirmed.add(redo);
         log.append(redo);
     }
 
@@ -516,12 +527,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
     public void reportWaits(OpenWaits waits) {
         super.reportWaits(waits);
         readers.reportWaits(waits);
-        if (state == InstanceState.WRITER && cluster.control.writer() == this) {
-            cluster.volume
-                    .log
-                    .between(cluster.volume.installed(), lastLsn)
-                    .forEach(each -> waits.inDatabase(WaitKind.QUORUM, region, each.appendedAt));
-        }
+        unconfirmed.forEach(each -> waits.inDatabase(WaitKind.QUORUM, region, each.appendedAt));
     }
 
     /** A commit that was held back is let go. */
@@ -531,6 +537,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
 
     @Override
     protected void installed(Redo redo) {
+        unconfirmed.remove(redo);
         cluster.volume.installed(redo);
         cluster.maintenance.committed(cluster, redo);
         latest = redo.timestamp;

@@ -125,6 +125,9 @@ final class Readers {
     }
 
     void clear() {
+        waiting.stream()
+                .filter(each -> each.session.turn() == each.turn)
+                .forEach(each -> WaitKind.READ.interrupt(self.world().observer(), self.region, each.since, self.now()));
         waiting.clear();
     }
 

@@ -303,7 +303,7 @@ final class DsqlDeployment implements Deployment, WaitSource, Survivors, Deadlin
         }
         for (int shard = 0; shard < layout.adjudicators.length; shard++) {
             Arrays.stream(layout.adjudicators[shard])
-                    .map(each -> each.leader() == null ? each.lastTerm : each.leader())
+                    .map(each -> each.lastTerm)
                     .filter(each -> each != null)
                     .max(Comparator.comparingLong(each -> each.epoch()))
                     .ifPresent(each -> each.acknowledgements().reportWaits(waits));

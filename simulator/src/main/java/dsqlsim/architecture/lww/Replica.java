@@ -314,6 +314,7 @@ final class Replica extends Node {
         }
 
         void clear() {
+            pending.forEach(each -> WaitKind.QUORUM.interrupt(at.world().observer(), at.region, each.since, at.now()));
             pending.clear();
         }
     }

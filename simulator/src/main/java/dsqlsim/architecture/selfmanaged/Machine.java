@@ -59,6 +59,8 @@ final class Machine extends Instance {
     long connectsAtNanos;
 
     private long diskFreeAt;
+    /** The waits of commits up to this time have been reported as interrupted. */
+    private long interruptedAtNanos = -1;
 
     private boolean acknowledged;
 
@@ -127,6 +129,7 @@ final class Machine extends Instance {
         state = MachineUse.PRIMARY;
         timeline = ofTimeline;
         lastLsn = onDisk;
+        interruptCommits();
         logged.clear();
         running = true;
         acknowledged = false;
@@ -165,6 +168,7 @@ final class Machine extends Instance {
         shownLsn = lsn;
         shown = timestamp;
         lastTimestamp = Math.max(lastTimestamp, timestamp);
+        interruptCommits();
         logged.clear();
         running = true;
     }
@@ -279,7 +283,16 @@ final class Machine extends Instance {
     @Override
     public void reportWaits(OpenWaits waits) {
         super.reportWaits(waits);
-        logged.forEach(each -> waits.inDatabase(WaitKind.QUORUM, region, each.appendedAt));
+        logged.stream()
+                .filter(each -> each.appendedAt > interruptedAtNanos)
+                .forEach(each -> waits.inDatabase(WaitKind.QUORUM, region, each.appendedAt));
+    }
+
+    private void interruptCommits() {
+        logged.stream()
+                .filter(each -> each.appendedAt > interruptedAtNanos)
+                .forEach(each -> WaitKind.QUORUM.interrupt(world.observer(), region, each.appendedAt, world.now()));
+        interruptedAtNanos = world.now();
     }
 
     @Override
@@ -341,6 +354,7 @@ final class Machine extends Instance {
             world.observer().happened(EventTypes.LEADER_LOST_CRASH, id, 0, timeline + 1L, world.now());
         }
         diskFreeAt = 0;
+        interruptCommits();
         logged.removeIf(each -> each.lsn > onDisk);
         lastLsn = onDisk;
     }

@@ -219,8 +219,10 @@ final class SelfManagedDeployment implements Deployment, WaitSource, DeadlineSou
 
     @Override
     public void reportWaits(OpenWaits waits) {
-        if (site.primary.up()) {
-            site.primary.reportWaits(waits);
+        for (Node node : world.nodes()) {
+            if (node instanceof Machine machine && machine.up()) {
+                machine.reportWaits(waits);
+            }
         }
     }
 

@@ -1,5 +1,7 @@
 package dsqlsim.txn.internal;
 
+import dsqlsim.txn.Observer;
+
 /** The kinds of wait inside a database, in the order of results. */
 public enum WaitKind {
     READ("read-wait", true),
@@ -14,5 +16,10 @@ public enum WaitKind {
     WaitKind(String label, boolean regional) {
         this.label = label;
         this.regional = regional;
+    }
+
+    /** Reports a wait of this kind that ends now without its result. */
+    public void interrupt(Observer observer, int region, long sinceNanos, long now) {
+        observer.waitInterrupted(label, region, now - sinceNanos, now);
     }
 }

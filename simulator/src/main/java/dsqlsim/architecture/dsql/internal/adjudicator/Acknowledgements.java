@@ -41,10 +41,38 @@ public final class Acknowledgements {
     /** The leader serves under a new epoch: its next answer is the first. */
     void begin() {
         any = false;
+        // A quorum has adopted this leader's log, which decides the commits that earlier leaders left waiting.
+        for (Adjudicator each : self.layout().adjudicators[self.shard]) {
+            if (each.lastTerm != null && each.lastTerm.epoch() < leader.epoch()) {
+                each.lastTerm.acknowledgements().interrupt();
+                each.lastTerm = null;
+            }
+        }
+        self.lastTerm = leader;
+    }
+
+    private void interrupt() {
+        undecided.stream()
+                .filter(each -> !each.entry.isSplit())
+                .forEach(
+                        each -> WaitKind.QUORUM.interrupt(world.observer(), self.region, each.appendedAt, world.now()));
+        interruptCommitWaits();
+    }
+
+    private void interruptCommitWaits() {
+        for (Pending each : awaitingClock) {
+            if (!each.entry.isSplit()) {
+                WaitKind.QUORUM.interrupt(world.observer(), self.region, each.appendedAt, each.durableAt);
+                WaitKind.COMMIT.interrupt(world.observer(), self.region, each.durableAt, world.now());
+            }
+        }
     }
 
     void stop() {
-        self.lastTerm = leader;
+        if (self.lastTerm == leader) {
+            interruptCommitWaits();
+        }
+        awaitingClock.clear();
         clockTimer.cancel();
     }
 

@@ -94,7 +94,7 @@ public final class Adjudicator extends DsqlNode implements Subscriber {
     private int askedElsewhere;
     private Leader leader;
 
-    /** The last term that has ended; null without one. Only the measures read it, for the commits that it left unanswered. */
+    /** The last term that served; null once a later leader serves. Only the measures read it, for the commits that it left unanswered. */
     public Leader lastTerm;
 
     private Leadership leadership = Leadership.FOLLOWS;

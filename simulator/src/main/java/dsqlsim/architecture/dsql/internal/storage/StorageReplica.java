@@ -343,6 +343,9 @@ public final class StorageReplica extends DsqlNode implements Subscriber, MapHol
     @Override
     protected void onCrash() {
         became(state(), "down", "crashed");
+        parked.stream()
+                .filter(each -> each.read.session.awaits(each.read))
+                .forEach(each -> WaitKind.READ.interrupt(world.observer(), region, each.arrivedAt, world.now()));
         parked.clear();
         station.clear(world.now());
     }
