@@ -47,7 +47,7 @@ class UntilRepairTest implements AnswerProperty {
                 + (int) claimed.rto().stream()
                         .filter(each -> each.seconds() == null && each.from() != null)
                         .mapToDouble(each -> each.from() - claimed.at())
-                        .min()
+                        .max()
                         .orElse(0);
         LoggedRun run = new LoggedRun(text, timer, "duration=" + seconds + "s");
         double late = seconds - 0.2 * LONG_SECONDS;
