@@ -313,13 +313,14 @@ public final class DiffReport {
 
     private ReportTable table(List<JudgedChange> rows, String title) {
         boolean repeated = isRepeated();
+        String paired = diff.a().replications() == diff.b().replications() ? "" : " of paired runs";
         return new TableOf<>(rows.stream()
                         .filter(each -> !each.name().equals("verdict"))
                         .toList())
                 .name(repeated ? "mean of the runs" : "whole run", JudgedChange::name)
                 .figure("a", JudgedChange::a)
                 .figure("b", JudgedChange::b)
-                .figure(repeated ? "b - a (95 %)" : "b - a", this::difference)
+                .figure(repeated ? "b - a" + paired + " (95 %)" : "b - a", this::difference)
                 .column(CellKind.NAME, "", each -> judgement(each.name()))
                 .table(title);
     }

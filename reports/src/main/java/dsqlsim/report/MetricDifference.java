@@ -13,7 +13,7 @@ import dsqlsim.report.Replications.Interval;
  * @param name as in expectations
  * @param unit {@code s}, {@code share}, {@code count}, {@code 1/s} or {@code USD}
  * @param a null without a sample; the mean with replications
- * @param difference {@code b - a}; null if either is
+ * @param difference the mean of {@code b - a} over the replications that both have; null if either is
  * @param interval 95 % confidence interval of the mean paired difference; its ends are null without replications
  */
 @JsonPropertyOrder({"architecture", "against", "name", "unit", "a", "b", "difference", "interval"})
