@@ -226,7 +226,7 @@ public abstract class Instance extends Node implements LockingDatabase {
 
     /** Reports the unfinished waits of this instance. This is not meant for users. */
     public void reportWaits(OpenWaits waits) {
-        sessions.forEach(each -> each.lockWait.report(waits));
+        sessions.forEach(each -> each.reportWaits(waits));
     }
 
     /** Takes a connection in; null if it does not. */

@@ -15,6 +15,8 @@ import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
 import dsqlsim.txn.RowMode;
 import dsqlsim.txn.Version;
+import dsqlsim.txn.internal.OpenWaits;
+import dsqlsim.txn.internal.WaitKind;
 import dsqlsim.world.Node;
 import java.util.function.IntPredicate;
 
@@ -37,7 +39,10 @@ public final class SqlSession extends Locker implements ServerEnd {
 
     private final EngineConfig config;
     private final Execute execute = new Execute(this);
-    final LockWait lockWait;
+    private final LockWait lockWait;
+    /** The time since which the running statement waits for storage or replication; -1 if it does not wait. */
+    private long unreadableSince = -1;
+
     private final LockRules rules;
     private final IdleCheck keepAlive = new IdleCheck(this);
     private Attempt attempt;
@@ -244,8 +249,16 @@ public final class SqlSession extends Locker implements ServerEnd {
 
     /** Goes on with the running statement: when its work is done, or a lock has come. */
     private void execute() {
-        if (dead || start < 0 || !instance.readable(this)) {
+        if (dead || start < 0) {
             return;
+        }
+        if (!instance.readable(this)) {
+            unreadableSince = unreadableSince < 0 ? instance.now() : unreadableSince;
+            return;
+        }
+        if (unreadableSince >= 0) {
+            instance.observer().readWaited(instance.region, instance.now() - unreadableSince, instance.now());
+            unreadableSince = -1;
         }
         if (snapshot < 0) {
             snapshot = statementSnapshot();
@@ -441,7 +454,18 @@ public final class SqlSession extends Locker implements ServerEnd {
         readOnly = false;
     }
 
+    void reportWaits(OpenWaits waits) {
+        lockWait.report(waits);
+        if (unreadableSince >= 0) {
+            waits.inDatabase(WaitKind.READ, instance.region, unreadableSince);
+        }
+    }
+
     private void stopTimers() {
+        if (unreadableSince >= 0) {
+            WaitKind.READ.interrupt(instance.observer(), instance.region, unreadableSince, instance.now());
+            unreadableSince = -1;
+        }
         instance.tableLocks.leave(this);
         lockWait.stop();
         instance.simulation().cancel(keepAlive);

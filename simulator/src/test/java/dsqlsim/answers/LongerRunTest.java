@@ -26,15 +26,36 @@ class LongerRunTest implements AnswerProperty {
 
     @Override
     public void check(UserSystem system) throws Exception {
-        String text = system.withFault() + UserSystem.objectives("rto: 30s, rpo: 10s");
+        String text = system.withFault() + UserSystem.objectives("rto: 30s, rpo: 10s")
+                + "expect: [read-wait.max < 1s, lock-wait.max < 1s, quorum-wait.max < 1s, commit-wait.max < 1s]\n";
         List<FaultResult> faults = new LoggedRun(text).result.faults();
         LoggedRun run = new LoggedRun(text, "duration=" + (DURATION + 80) + "s");
-        List<FaultResult> cut = new LoggedRun(text, "duration=" + system.choices.between(60, 85) + "s").result.faults();
+        LoggedRun shorter = new LoggedRun(text, "duration=" + system.choices.between(60, 85) + "s");
+        List<FaultResult> cut = shorter.result.faults();
+        requireSameMisses(shorter, run);
+        if (run.scenario.faults().size() == 1
+                && run.scenario.faults().get(0).count() == 1
+                && run.scenario.around().operations().isEmpty()) {
+            requireSameMisses(
+                    new LoggedRun(
+                            text, "duration=" + (run.scenario.faults().get(0).atNanos() / 1_000_000 + 1_800) + "ms"),
+                    run);
+        }
         if (cut.size() == 1 && run.result.faults().size() == 1) {
             requireLowerBound(cut.get(0).downtime(), run.result.faults().get(0).downtime());
         }
         for (int i = 0; i < faults.size(); i++) {
             requireSettled(faults.get(i), run.result.faults().get(i), run);
+        }
+    }
+
+    /** A wait that is open at the end of a short run must count in a longer run, however it ends. */
+    private static void requireSameMisses(LoggedRun shorter, LoggedRun longer) {
+        for (int i = 0; i < shorter.result.expectations().size(); i++) {
+            var limit = longer.result.expectations().get(i);
+            if (shorter.result.expectations().get(i).verdict() == Verdict.MISSED) {
+                assertThat(limit.verdict()).as(limit.text()).isEqualTo(Verdict.MISSED);
+            }
         }
     }
 

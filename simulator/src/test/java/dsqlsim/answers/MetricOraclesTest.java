@@ -18,6 +18,8 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.testing.Campaign;
+import dsqlsim.txn.Outcome;
+import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -125,6 +127,7 @@ class MetricOraclesTest implements AnswerProperty {
             }
         }
         assertThat(wrong.values()).isEmpty();
+        requireWaitsWithinAttempts(log);
         assertThat(result.metrics())
                 .as("the figures of a run with limits, and without a log")
                 .isEqualTo(log.result.metrics());
@@ -135,6 +138,26 @@ class MetricOraclesTest implements AnswerProperty {
                     .as("a run in which nothing fails or hangs")
                     .containsEntry("availability", 1.0)
                     .containsEntry("availability-time", 1.0);
+        }
+    }
+
+    /** A server waits on after a client has left only if it does not learn that. Probes wait too, but are not in the log. */
+    private static void requireWaitsWithinAttempts(MetricLog log) {
+        if (!log.scenario.around().monitors().isEmpty()
+                || log.scenario.workloads().stream()
+                        .anyMatch(each -> each.hosted() || each.routing().by() != RoutingSpec.By.CLIENT)
+                || log.attempts()
+                        .anyMatch(each ->
+                                each.endedAt >= 0 && each.outcome != Outcome.COMMITTED && !each.outcome.aborted())) {
+            return;
+        }
+        long longest = log.attempts()
+                .mapToLong(each -> (each.endedAt < 0 ? log.end : each.endedAt) - each.startedAt)
+                .reduce(0, Math::max);
+        for (String wait : List.of("read-wait", "lock-wait")) {
+            assertThat(log.facts(wait).stream().mapToLong(each -> each.value()).reduce(0, Math::max))
+                    .as(wait)
+                    .isLessThanOrEqualTo(longest);
         }
     }
 

@@ -145,6 +145,29 @@ class MetricRulesTest {
     }
 
     @Test
+    void aReadWaitsUntilAnyReplicaAnswersOrItsClientLeaves() throws Exception {
+        String reads = WRITES.replace("writes", "reads") + ", timeout: 2s";
+        requireVerdicts(
+                scenario(DSQL, reads, "{at: 5s, for: 9s, pause: {role: crossbar, zone: us-east-1a}}"),
+                "MET read-wait.max < 1s");
+        requireVerdicts(
+                scenario(DSQL, reads, "{at: 5s, pause: {role: crossbar}}, " + OUTAGE),
+                "MISSED read-wait.max < 1s",
+                "MET read-wait.max < 3s");
+    }
+
+    @Test
+    void aGloballyConsistentReadWaitsForThePrimary() throws Exception {
+        String load =
+                "region: us-east-2, arrivals: 5/s, transactions: {reads: 1}, timeout: 2s, routing: {reads: reader}";
+        requireVerdicts(
+                scenario("aurora-global", load, "{at: 5s, partition: {between: [[us-east-1], [us-east-2]]}}")
+                        + "settings: {aurora-global.write-forwarding: global}\n",
+                "MISSED read-wait.max < 1s",
+                "MET read-wait.p50 < 3s");
+    }
+
+    @Test
     void aMissingLeaderIsAnOpenGap() throws Exception {
         require(
                 scenario(DSQL, WRITES, "{at: 5s, zone-outage: us-east-1a}, " + OUTAGE),

@@ -61,7 +61,7 @@ class VerdictPropertiesTest {
     private record CommandOutput(int status, String text) {
         PassStatus badge() {
             return Stream.of(PassStatus.values())
-                    .filter(each -> text.startsWith(each.label()))
+                    .filter(each -> text.startsWith(each.text()))
                     .findFirst()
                     .orElseThrow(() -> new AssertionError(text));
         }

@@ -336,12 +336,12 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         if (state == InstanceState.WRITER) {
             world.observer().happened(EventTypes.LEADER_LOST, id, 0, epoch, world.now());
         }
-        readers.clear();
         super.onCrash();
         if (serverless != null) {
             serverless.clear(world.now());
         }
         stopLog();
+        readers.clear();
         whenDrained = null;
         ordered = false;
         if (cluster.global != null) {
@@ -526,7 +526,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
     @Override
     public void reportWaits(OpenWaits waits) {
         super.reportWaits(waits);
-        readers.reportWaits(waits);
+
         unconfirmed.forEach(each -> waits.inDatabase(WaitKind.QUORUM, region, each.appendedAt));
     }
 

@@ -4,8 +4,6 @@ import dsqlsim.architecture.aurora.ClusterMessages.VisibleLog;
 import dsqlsim.engine.Redo;
 import dsqlsim.engine.SqlSession;
 import dsqlsim.kernel.internal.OrderedLag;
-import dsqlsim.txn.internal.OpenWaits;
-import dsqlsim.txn.internal.WaitKind;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,7 +15,7 @@ final class Readers {
     private static final long READ_AGAIN = 100_000_000L;
 
     /** A statement that waits for a place. */
-    private record WaitingRead(SqlSession session, int turn, long lsn, long since) {}
+    private record WaitingRead(SqlSession session, int turn, long lsn) {}
 
     private final DbInstance self;
     private final Volume volume;
@@ -84,7 +82,7 @@ final class Readers {
             WaitingRead each = waiting.get(i);
             if (each.lsn <= lsn) {
                 waiting.remove(i--);
-                self.world().observer().readWaited(self.region, self.now() - each.since, self.now());
+
                 each.session.goOn(each.turn);
             }
         }
@@ -115,19 +113,10 @@ final class Readers {
 
     /** A statement goes on when a place is shown. */
     void await(SqlSession session, long lsn) {
-        waiting.add(new WaitingRead(session, session.turn(), lsn, self.now()));
-    }
-
-    void reportWaits(OpenWaits waits) {
-        waiting.stream()
-                .filter(each -> each.session.turn() == each.turn)
-                .forEach(each -> waits.inDatabase(WaitKind.READ, self.region, each.since));
+        waiting.add(new WaitingRead(session, session.turn(), lsn));
     }
 
     void clear() {
-        waiting.stream()
-                .filter(each -> each.session.turn() == each.turn)
-                .forEach(each -> WaitKind.READ.interrupt(self.world().observer(), self.region, each.since, self.now()));
         waiting.clear();
     }
 

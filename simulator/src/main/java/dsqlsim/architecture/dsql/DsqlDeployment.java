@@ -297,8 +297,8 @@ final class DsqlDeployment implements Deployment, WaitSource, Survivors, Deadlin
     @Override
     public void reportWaits(OpenWaits waits) {
         for (Node node : world.nodes()) {
-            if (node instanceof StorageReplica replica) {
-                replica.reportWaits(waits);
+            if (node instanceof QueryProcessor host) {
+                host.reportWaits(waits);
             }
         }
         for (int shard = 0; shard < layout.adjudicators.length; shard++) {

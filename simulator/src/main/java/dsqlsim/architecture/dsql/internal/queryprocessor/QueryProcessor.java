@@ -14,6 +14,8 @@ import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.Station;
 import dsqlsim.kernel.TimerLane;
 import dsqlsim.txn.Outcome;
+import dsqlsim.txn.internal.OpenWaits;
+import dsqlsim.txn.internal.WaitKind;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
 import java.util.ArrayList;
@@ -93,6 +95,11 @@ public final class QueryProcessor extends DsqlNode implements MapHolder {
 
     public int sessions() {
         return sessions.size();
+    }
+
+    /** Reports the reads of its sessions that wait at storage. */
+    public void reportWaits(OpenWaits waits) {
+        sessions.forEach(each -> each.readWaits.forEachOpen(since -> waits.inDatabase(WaitKind.READ, region, since)));
     }
 
     /** Whether a transaction runs on any of its query processors. */

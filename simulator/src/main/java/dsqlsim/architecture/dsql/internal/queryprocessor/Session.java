@@ -37,6 +37,7 @@ public final class Session implements ServerEnd {
     final Connection connection;
     final ClientSite site;
     public final SessionCatalog catalog;
+    public final ReadWaits readWaits = new ReadWaits(this);
     final ServiceMeter.WaitClock waits;
 
     private final Config config;
@@ -168,6 +169,7 @@ public final class Session implements ServerEnd {
     }
 
     private void cancelTimers() {
+        readWaits.interrupt();
         world.simulation().cancel(readTimeout);
         commit.stop();
         waits.onEnd();
@@ -284,6 +286,7 @@ public final class Session implements ServerEnd {
                 answered[i] = false;
                 missing++;
                 host.resendBudget.onFirstRead();
+                readWaits.onFirstRequest(i);
                 ask(i);
             }
         }
@@ -370,7 +373,7 @@ public final class Session implements ServerEnd {
     }
 
     /** Returns true if this session still needs the answer to a read. */
-    public boolean awaits(Read read) {
+    boolean awaits(Read read) {
         return read.serial == serial && !dead && !answered[read.index];
     }
 

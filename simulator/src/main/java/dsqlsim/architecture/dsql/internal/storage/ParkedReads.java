@@ -3,7 +3,6 @@ package dsqlsim.architecture.dsql.internal.storage;
 import dsqlsim.architecture.dsql.internal.storage.PartitionMessages.Read;
 import dsqlsim.kernel.LongObjectMap;
 import java.util.PriorityQueue;
-import java.util.stream.Stream;
 
 /** Reads that wait at a storage replica until its watermark reaches their start timestamp, in order of start and then of arrival. */
 final class ParkedReads {
@@ -18,13 +17,13 @@ final class ParkedReads {
     /** Start timestamp of the first read in the queue. Every release of the stream asks for it. */
     private long firstStart = Long.MAX_VALUE;
 
-    void add(Read read, long now) {
+    void add(Read read) {
         ParkedRead parked = byIdentity.get(read.identity());
         if (parked == null || parked.read != read) {
             parked = new ParkedRead(read);
             byIdentity.put(read.identity(), parked);
         }
-        parked.arrivedAt = now;
+
         parked.order = arrivals++;
         queue.add(parked);
         firstStart = Math.min(firstStart, read.start);
@@ -42,10 +41,6 @@ final class ParkedReads {
         return first;
     }
 
-    Stream<ParkedRead> stream() {
-        return queue.stream();
-    }
-
     void clear() {
         queue.clear();
         firstStart = Long.MAX_VALUE;
@@ -55,7 +50,7 @@ final class ParkedReads {
     /** A waiting read and its arrival. */
     static final class ParkedRead {
         final Read read;
-        long arrivedAt;
+
         private long order;
 
         private ParkedRead(Read read) {

@@ -19,8 +19,6 @@ import dsqlsim.kernel.Station;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.txn.Survivors;
 import dsqlsim.txn.Version;
-import dsqlsim.txn.internal.OpenWaits;
-import dsqlsim.txn.internal.WaitKind;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
 import dsqlsim.world.internal.ReplicaLag;
@@ -233,15 +231,15 @@ public final class StorageReplica extends DsqlNode implements Subscriber, MapHol
         if (ownedRows.redirects(m)) {
             return;
         }
-        long now = world.now();
         if (!serving || leftBehind()) {
-            answer(m, now, null, true);
+            answer(m, null, true);
         } else if (tooOld(m)) {
-            answer(m, now, null, false);
+            answer(m, null, false);
         } else if (m.start <= readable() || config.bug(PlantedBug.SERVE_BELOW_WATERMARK)) {
-            answer(m, now, read(m), false);
+            answer(m, read(m), false);
         } else {
-            parked.add(m, now);
+            parked.add(m);
+            m.session.readWaits.onParked(m, world.now());
         }
     }
 
@@ -264,31 +262,25 @@ public final class StorageReplica extends DsqlNode implements Subscriber, MapHol
         return owned ? rows.asOf(m.row, Math.min(m.start, watermark)) : null;
     }
 
-    /** Reports the parked reads, except those that were answered elsewhere or given up. */
-    public void reportWaits(OpenWaits waits) {
-        parked.stream()
-                .filter(each -> each.read.session.awaits(each.read))
-                .forEach(each -> waits.inDatabase(WaitKind.READ, region, each.arrivedAt));
-    }
-
     private void wake() {
         while (parked.anyReady(readable())) {
             ParkedRead next = parked.removeFirst();
             if (!ownedRows.redirects(next.read)) {
-                answer(next.read, next.arrivedAt, read(next.read), false);
+                answer(next.read, read(next.read), false);
             }
         }
     }
 
-    private void answer(Read m, long arrivedAt, Version version, boolean elsewhere) {
+    private void answer(Read m, Version version, boolean elsewhere) {
         if (config.eviction && !membership.counts(m.session.host.region) && !config.bug(PlantedBug.TWO_WRITERS)) {
             return; // A region that was voted out reads nothing, even if its query processors have not heard of that
             // yet.
         }
         long now = world.now();
         long waits = elsewhere || m.start <= watermark || sparse == null ? 0 : sparse.waitNanos(m.start, now);
-        if (!elsewhere) {
-            world.observer().readWaited(region, now + waits - arrivedAt, now);
+        long waited = elsewhere ? -1 : m.session.readWaits.onAnswer(m, now);
+        if (waited >= 0) {
+            world.observer().readWaited(region, waited + waits, now);
         }
         rule(membership.counts(m.session.host.region) || !config.eviction, "answers-members");
         boolean tooOld = !elsewhere && tooOld(m);
@@ -343,9 +335,6 @@ public final class StorageReplica extends DsqlNode implements Subscriber, MapHol
     @Override
     protected void onCrash() {
         became(state(), "down", "crashed");
-        parked.stream()
-                .filter(each -> each.read.session.awaits(each.read))
-                .forEach(each -> WaitKind.READ.interrupt(world.observer(), region, each.arrivedAt, world.now()));
         parked.clear();
         station.clear(world.now());
     }
