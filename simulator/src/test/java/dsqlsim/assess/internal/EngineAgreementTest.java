@@ -1,6 +1,7 @@
 package dsqlsim.assess.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architectures;
@@ -21,12 +22,14 @@ import dsqlsim.risk.RiskStudy;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.Campaign;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.assertj.core.data.Offset;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -171,9 +174,10 @@ class EngineAgreementTest {
 
     @Test
     @Tag("campaign")
-    void compareAndAssessAgreeOnGeneratedSystems() throws InterruptedException {
+    void compareAndAssessAgreeOnGeneratedSystems() {
         List<Architecture> all = Architectures.all();
         Random random = new Random(54);
+        List<Executable> cases = new ArrayList<>();
         for (int i : Campaign.seeds(Campaign.size(2, 8 * all.size()))) {
             String region = pick(random, "us-east-1", "us-east-2");
             String routing =
@@ -192,8 +196,12 @@ class EngineAgreementTest {
                             "backup.copy-to: us-east-2"),
                     pick(random, "2s", "30s", "5m", "4d"),
                     pick(random, "0s", "1m", "3d"));
-            assertAgreement(text, all.get(i % all.size()));
+            cases.add(() -> {
+                Campaign.running(text);
+                assertAgreement(text, all.get(i % all.size()));
+            });
         }
+        assertAll(cases);
     }
 
     private static String pick(Random random, String... choices) {

@@ -59,18 +59,18 @@ class PlantedFlawsTest {
 
     @Test
     @Tag("long")
-    void aMissingStandbyIsOneFindingForDowntimeAndDataLoss() {
+    void aStandbyFixesBothDowntimeAndDataLoss() {
         assertThat(findings("instance", """
                 dsqlsim: 1
                 topology: {architecture: self-managed, regions: [eu-west-1]}
                 workload: [{arrivals: 2/s, timeout: 2s, transactions: {writes: 1}}]
                 objectives: {infrastructure: {rto: 5m, rpo: 1m}}
-                """)).singleElement().satisfies(each -> {
-            assertThat(each.title()).contains("has no standby");
-            assertThat(each.mechanism())
-                    .contains("the data at risk falls", "service is back")
-                    .doesNotContain("other cases");
-        });
+                """))
+                .satisfiesExactly(
+                        loss -> assertThat(loss.mechanism()).contains("archive the log", "the data at risk falls"),
+                        downtime -> assertThat(downtime.mechanism()).contains("standby", "service is back"))
+                .allSatisfy(each -> assertThat(each.remedies())
+                        .anyMatch(remedy -> remedy.fixes() && remedy.change().contains("standby")));
     }
 
     @Test
@@ -85,7 +85,9 @@ class PlantedFlawsTest {
                 settings: {routing.dns-ttl: 10m}
                 objectives: {failures: {app-outage: {rto: 4m}}}
                 """)).hasSize(2).allSatisfy(each -> {
-            assertThat(each.mechanism()).startsWith("If you").contains("Without the first change");
+            assertThat(each.mechanism())
+                    .matches(
+                            "(This cause shows once the longest wait is shorter\\. )?If you.*Without the first change.*");
             assertThat(each.remedies())
                     .filteredOn(remedy -> remedy.fixes() && !remedy.change().startsWith("Migrate"))
                     .hasSize(1);
