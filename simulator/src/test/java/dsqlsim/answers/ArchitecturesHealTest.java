@@ -3,11 +3,13 @@ package dsqlsim.answers;
 import static dsqlsim.answers.UserSystem.FAULT_AT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ObjectArrays;
 import dsqlsim.answers.LoggedRun.LoggedRequest;
 import dsqlsim.kernel.DistributionParser;
 import dsqlsim.ledger.Settings;
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.testing.Campaign;
+import dsqlsim.txn.Outcome;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -37,12 +39,20 @@ class ArchitecturesHealTest implements AnswerProperty {
             repairedAt = Math.max(repairedAt, at + seconds);
         }
         int healedAt = repairedAt + boundSeconds(system);
-        LoggedRun run = LoggedRun.withSpareConnections(
-                text.toString(),
-                "duration=" + (healedAt + 25) + "s",
-                "workload.app.timeout=2s",
-                "workload.app.connections.wait=2s",
-                "workload.app.connections.on-read-only=reconnect");
+        String[] overrides = {
+            "duration=" + (healedAt + 25) + "s",
+            "workload.app.timeout=2s",
+            "workload.app.connections.wait=2s",
+            "workload.app.connections.on-read-only=reconnect"
+        };
+        LoggedRun run = LoggedRun.withSpareConnections(text.toString(), overrides);
+        // A pool that is divided among zones can be too small even without a fault.
+        if (lacksConnections(run, healedAt)
+                && lacksConnections(LoggedRun.withSpareConnections(system.withoutFaults(), overrides), FAULT_AT)) {
+            int pool = run.scenario.workloads().get(0).connections().pool();
+            run = new LoggedRun(
+                    text.toString(), ObjectArrays.concat(overrides, "workload.app.connections.pool=" + 3 * pool));
+        }
 
         List<LoggedRequest> later = run.requests().stream()
                 .filter(each -> each.start() > healedAt && each.start() < healedAt + 20)
@@ -53,6 +63,13 @@ class ArchitecturesHealTest implements AnswerProperty {
                         .count())
                 .as("failures of %d requests after %d s in %s", later.size(), healedAt, text)
                 .isZero();
+    }
+
+    private static boolean lacksConnections(LoggedRun run, int fromSeconds) {
+        return run.attempts.stream()
+                .anyMatch(each -> each.outcome == Outcome.FAILED_CONNECTION
+                        && each.beganAt < 0
+                        && each.startedAt > fromSeconds * 1e9);
     }
 
     /** The time to replace a broken connection, to recover the database, and to move the traffic back. */

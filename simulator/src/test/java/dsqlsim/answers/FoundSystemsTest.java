@@ -270,6 +270,12 @@ class FoundSystemsTest {
         assertThat(run.result.faults().get(0).downtime().seconds()).isZero();
     }
 
+    @Test
+    @Tag("long")
+    void aPoolIsTooSmallForItsZones() throws Exception {
+        new ArchitecturesHealTest().checkStored("divided-pool");
+    }
+
     private static CellMeasurement row(String name) {
         return ObjectiveOnlyJudgesRowTest.row(StoredSystem.read(name).system(), "rto: 10m");
     }
