@@ -12,9 +12,12 @@ record OperatorActions(MeasurePlan plan, FaultWindows windows, LongPredicate cli
     /**
      * The index of the plan's entry under which an order is measured; -1 if it is harmless or responds to a fault.
      *
-     * @param step the key of the operation that gives the order; empty without one
+     * @param step the key of the operation or monitor that gives the order; empty for the order of a fault, which has its own entry
      */
     int disruption(String step, String order, long now) {
+        if (step.isEmpty()) {
+            return -1;
+        }
         for (String key : List.of(step, order)) {
             for (int i = 0; i < plan.faults().size(); i++) {
                 MeasurePlan.FaultEntry entry = plan.faults().get(i);

@@ -72,17 +72,20 @@ final class Runbook implements Observer {
 
     private void perform(ScheduledOrder step) {
         performedAtNanos.put(step, world.now());
-        Runnable operation = () -> perform(step.id(), step.order());
+        measured(MeasuredOperations.key(step), () -> perform(step.id(), step.order()));
+    }
+
+    private void measured(String key, Runnable operation) {
         if (recorder == null) {
             operation.run();
         } else {
-            recorder.operate(MeasuredOperations.key(step), operation);
+            recorder.operate(key, operation);
         }
     }
 
     /** Performs the action of a monitor now. */
     void respond(MonitorSpec monitor) {
-        perform(monitor.name(), monitor.order());
+        measured(monitor.order().toString(), () -> perform(monitor.name(), monitor.order()));
         Boolean stays = operators.stayed.get(new Operators.GivenOrder(monitor.order(), world.now()));
         if (stays != null) {
             responsesStayed.merge(monitor, stays, Boolean::logicalAnd);

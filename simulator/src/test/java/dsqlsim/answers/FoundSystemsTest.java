@@ -276,6 +276,16 @@ class FoundSystemsTest {
         new ArchitecturesHealTest().checkStored("divided-pool");
     }
 
+    @Test
+    void anIdleMonitorHasTheActionOfAFault() throws Exception {
+        new HarmlessFaultTest().checkStored("order-of-an-idle-monitor");
+        assertThat(new LoggedRun(StoredSystem.read("order-of-an-idle-monitor")
+                                .system()
+                                .withFault())
+                        .result.faults())
+                .hasSize(1);
+    }
+
     private static CellMeasurement row(String name) {
         return ObjectiveOnlyJudgesRowTest.row(StoredSystem.read(name).system(), "rto: 10m");
     }
