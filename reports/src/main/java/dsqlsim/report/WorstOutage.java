@@ -149,7 +149,7 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
             return Optional.empty();
         }
         ServiceReturn all = ServiceReturn.worst(List.of(own, ServiceReturn.of(fault)));
-        return Optional.of(all.after() == null ? own : all);
+        return Optional.of(all.after() == null || all.degradation() == null ? own : all);
     }
 
     /** Returns the cause of the outage as a sentence; empty if it is not known. */

@@ -253,6 +253,11 @@ class FoundSystemsTest {
     }
 
     @Test
+    void aDegradationEndsWithinAnotherOutage() throws Exception {
+        new TimelineRecordsTest().checkStored("degradation-within-an-outage");
+    }
+
+    @Test
     void aSettlingRowHasNoNeedOfConnections() throws Exception {
         new RecordedFactsTest().checkStored("settling-row");
     }
