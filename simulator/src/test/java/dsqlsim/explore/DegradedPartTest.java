@@ -96,6 +96,14 @@ class DegradedPartTest {
     }
 
     @Test
+    void uniformTroubleDoesNotDrainAPartThatHasJustReturned() throws Exception {
+        String text =
+                Files.readString(Path.of("src/test/resources/dsqlsim/mechanisms/returned-during-uniform-trouble.yaml"));
+        assertThat(CheckedRun.run(text, Budget.ANY).violations())
+                .allMatch(each -> each.check().equals(Violation.STUCK));
+    }
+
+    @Test
     void aZoneThatTheQuorumNeedsIsNotDrained() throws Exception {
         Log log = run(
                 1,

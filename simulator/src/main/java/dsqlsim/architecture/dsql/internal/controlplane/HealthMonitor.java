@@ -240,10 +240,18 @@ public final class HealthMonitor {
         TakeoverCheck rest = new TakeoverCheck(self, diagnosis);
         List<Suspicion> before = drained();
         before.forEach(each -> rest.exclude(each.part));
-        List<Suspect> suspects = diagnosis.findings.stream()
-                .filter(each -> suspicionOf(each.part()).drained || !(rest.isUniform(each) || rest.isChance(each)))
-                .toList();
-        suspects.forEach(each -> suspicionOf(each.part()).add(each));
+        List<Suspect> suspects = new ArrayList<>();
+        for (Suspect each : diagnosis.findings) {
+            Suspicion suspicion = suspicionOf(each.part());
+            // Unspecific trouble delays the return of a drained part, but cannot drain that part again.
+            boolean unspecific = rest.isUniform(each) || rest.isChance(each);
+            if (suspicion.drained || !unspecific) {
+                suspicion.add(each);
+            }
+            if (!unspecific) {
+                suspects.add(each);
+            }
+        }
         before.forEach(each -> considerReturn(each, rest));
         suspects.forEach(each -> considerRemoval(each, rest));
         if (now() < rules.falseSuspicionsUntil()) {
