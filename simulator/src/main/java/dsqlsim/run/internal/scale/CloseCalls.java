@@ -274,8 +274,9 @@ public final class CloseCalls {
                     sampled != null && gaps.skippedChange() && stated.metric().endsWith("rto");
             return mayHaveRecovered ? Judge.closeCall(found) : found;
         }
-        if (dependsOnNewConnections(stated)) {
-            reasons.add(BY_CHANCE);
+        String unstable = whyUnstable(stated);
+        if (unstable != null) {
+            reasons.add(unstable);
             return Judge.closeCall(found);
         }
         MeasuredRange range = ranges.range(stated, sampled);
@@ -298,14 +299,23 @@ public final class CloseCalls {
     }
 
     /**
-     * An estimate and the exact run open connections at different times. If a connection is refused, requests fail, wait or move to
-     * another region. The metric {@code rto} has its own test, which also considers the length of the fault.
+     * Returns the reason why no margin bounds a metric of the requests; null without one. The metric {@code rto} has its own tests.
+     *
+     * <p>An estimate and the exact run open connections at different times. That decides which ones are refused, and when a cached DNS
+     * answer expires. In an almost full pool, a small difference in capacity decides how many requests fail.
      */
-    private boolean dependsOnNewConnections(Expectation stated) {
-        return weight > 1
-                && !stated.phase().equals("before")
-                && !stated.metric().matches("rto|violations|rpo|lost|unavailable|overwritten")
-                && sample.faults().stream().anyMatch(this::sparesOpenConnections);
+    private @Nullable String whyUnstable(Expectation stated) {
+        if (weight == 1
+                || stated.phase().equals("before")
+                || stated.metric().matches("rto|violations|rpo|lost|unavailable|overwritten")) {
+            return null;
+        }
+        if (sample.faults().stream().anyMatch(each -> sparesOpenConnections(each) || ranges.cacheExceedsMargin(each))) {
+            return BY_CHANCE;
+        }
+        return !limits.isReal() && limits.hasAlmostFullPool() && limits.poolUse() <= MetricRanges.STEADY_ERROR
+                ? FULL_POOL
+                : null;
     }
 
     private static boolean isClose(MeasuredRange range, Expectation stated, ExpectationResult found) {

@@ -5,6 +5,7 @@ import dsqlsim.measure.Metric;
 import dsqlsim.measure.Metric.Unit;
 import dsqlsim.measure.MetricCatalog;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.MeasuredRange;
 import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult;
@@ -230,11 +231,47 @@ final class MetricRanges {
                 Math.min(range.most(), downtime(seconds - waited + whole, whole).most()));
     }
 
+    /** The age of a cached DNS answer depends on when a pool opened a connection. The exact run can wait for none or all of its TTL. */
+    private MeasuredRange rto(List<FaultResult> faults, double seconds, double stated) {
+        MeasuredRange range = rtoByLoad(faults, seconds, stated);
+        double least = range.least();
+        double most = range.most();
+        for (FaultResult fault : faults) {
+            for (RecoveryTime time : fault.rto()) {
+                double cached = Math.min(RecoveryPhase.DNS.secondsIn(Outages.parts(time)), dnsCacheSeconds());
+                if (cached > 0) {
+                    // A backlog grows in proportion to the wait before it.
+                    double growth = totalSeconds(time) / secondsBeforeBacklog(time);
+                    least = Math.min(least, Math.max(0, seconds - growth * cached));
+                    most = Math.max(most, Math.min(seconds, totalSeconds(time)) + growth * dnsCacheSeconds());
+                }
+            }
+        }
+        return new MeasuredRange(least, most);
+    }
+
+    /** Returns true if the age of a cached DNS answer can change an outage by more than the usual margin. */
+    boolean cacheExceedsMargin(FaultResult fault) {
+        return fault.rto().stream()
+                .anyMatch(each -> RecoveryPhase.DNS.secondsIn(Outages.parts(each)) > 0
+                        && dnsCacheSeconds() > (ERROR - 1) * secondsBeforeBacklog(each));
+    }
+
+    private static double totalSeconds(RecoveryTime time) {
+        return Outages.parts(time).values().stream()
+                .mapToDouble(Double::doubleValue)
+                .sum();
+    }
+
+    private static double secondsBeforeBacklog(RecoveryTime time) {
+        return totalSeconds(time) - MeasuredOutage.backlogSeconds(Outages.parts(time));
+    }
+
     /**
      * The real load has the timers of the exact run. Only the part of its downtime that depends on the load keeps the wide margin. That
      * includes the wait for a cached DNS answer, because skipped time changes its age.
      */
-    private MeasuredRange rto(List<FaultResult> faults, double seconds, double stated) {
+    private MeasuredRange rtoByLoad(List<FaultResult> faults, double seconds, double stated) {
         if (!limits.isReal()) {
             return downtime(seconds, stated);
         }

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -151,6 +152,16 @@ class EstimateAgreementTest {
                 Path.of("src/test/resources/dsqlsim/found-systems/unresolved/refusals-after-failover.yaml"));
         RunResult estimate = run(text, "  - rto < 1620s\n", List.of(Scenario.ESTIMATE + "=on"));
 
+        assertThat(estimate.expectations().get(1).verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+
+    /** The first system has an almost full pool. The second waits for a DNS cache, which expires 35 s later in its exact run. */
+    @ParameterizedTest
+    @CsvSource({"29, gave-up <= 6481", "35, availability > 84%", "35, throughput > 953/s"})
+    @Tag("long")
+    void anUnstableFigureGetsNoVerdict(int number, String limit) throws Exception {
+        RunResult estimate = run(
+                system(613, number), "  - " + limit + "\n", List.of(Scenario.ESTIMATE + "=on", BUDGET + "=2500000"));
         assertThat(estimate.expectations().get(1).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
