@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.ledger.Kind;
 import dsqlsim.ledger.Ledger;
+import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.internal.DnsCache;
 import dsqlsim.report.OpenQuestions.PendingChange;
 import dsqlsim.report.RunResult;
@@ -20,6 +21,7 @@ import dsqlsim.workload.internal.JdbcClients;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -37,6 +39,17 @@ class TimelineTimersTest implements AnswerProperty {
     private static final Pattern AMOUNT =
             Pattern.compile("(?<![\\w.])\\d+(\\.\\d+)?(?![\\d%])|(?<=^x|\\.\\.)\\d+(\\.\\d+)?");
     private static final List<Kind> RATES = List.of(Kind.FACTOR, Kind.RATE, Kind.SIZE);
+
+    /** Stating a general timer also replaces the default of its special case, so the test states both. */
+    private static final Map<String, String> GENERAL_TIMERS = Map.of(
+            "aurora.demotion-time",
+            "aurora.restart-time",
+            "aurora.planned-dns-update",
+            "aurora.dns-update",
+            "self-managed.agent-restart-time",
+            "self-managed.restart-time",
+            "self-managed.agent-promote-time",
+            "self-managed.promote-time");
 
     private final List<String> misses = new ArrayList<>();
     private int systemsWithTimers;
@@ -81,6 +94,16 @@ class TimelineTimersTest implements AnswerProperty {
             return Optional.empty();
         }
         systemsWithTimers++;
+        Settings settings =
+                ScenarioReader.read("generated.yaml", text, List.of()).settings();
+        for (var each : settings.all()) {
+            String general = GENERAL_TIMERS.get(each.assumption().id());
+            if (general != null
+                    && !settings.overridden(general)
+                    && printed.stream().anyMatch(set -> set.startsWith(general + "="))) {
+                printed.add(0, each.assumption().id() + "=" + each.text());
+            }
+        }
         assertThat(new LoggedRun(text, printed.toArray(String[]::new))
                         .result
                         .run()

@@ -64,7 +64,7 @@ class LocalKnowledgeTest {
                             "Suspicion",
                             "StorageCoordinator",
                             "MembershipReports"),
-            "QueryProcessor", List.of("Session", "Commit", "ReadRouting", "ResendBudget"),
+            "QueryProcessor", List.of("Session", "Commit", "ReadRouting", "ReadWaits", "ResendBudget"),
             "StorageReplica", List.of("OwnedRows"));
 
     /** Who builds a deployment, or looks at it from outside. */
