@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class ModelId {
     /** Digest of the reference runs. {@code ModelIdTest} rewrites this line when it runs with {@code -Ddsqlsim.update=true}. */
-    static final String REFERENCE_RUNS = "495d291e85be017b";
+    static final String REFERENCE_RUNS = "bc8f3ca77b664720";
 
     private static final String CURRENT = of(REFERENCE_RUNS, parameters());
 
