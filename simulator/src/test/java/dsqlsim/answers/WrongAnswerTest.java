@@ -34,15 +34,15 @@ public class WrongAnswerTest {
                 .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> {
                     List<String> lines = lines(file);
                     try (URLClassLoader loader = patch(lines).load(folder.resolve(file.getFileName()))) {
-                        String found = (String) loader.loadClass(getClass().getName())
+                        long seed = (long) loader.loadClass(getClass().getName())
                                 .getMethod("find", String.class)
                                 .invoke(null, lines.get(0));
-                        assertThat(found)
+                        assertThat(seed)
                                 .as("the system on which %s fails", lines.get(0))
-                                .isNotEmpty();
-                        System.out.println(file.getFileName() + " was found on system " + found);
+                                .isNotNegative();
+                        System.out.println(file.getFileName() + " was found on system " + seed);
                         // The mutant must be the reason.
-                        property(lines.get(0)).check(system(found));
+                        property(lines.get(0)).check(new UserSystem(seed, Map.of()));
                     }
                 }));
     }
@@ -55,24 +55,18 @@ public class WrongAnswerTest {
         }
     }
 
-    /** Returns the seed or name of a system on which a property fails; empty without one. It runs in the mutated program. */
-    public static String find(String line) throws Exception {
-        String recorded = line.contains(" ") ? line.split(" ", -1)[1] : "0";
-        if (fails(line, system(recorded))) {
+    /** Returns the seed of a system on which a property fails, or -1. It runs in the mutated program. */
+    public static long find(String line) throws Exception {
+        long recorded = line.contains(" ") ? Long.parseLong(line.split(" ", -1)[1]) : 0;
+        if (fails(line, new UserSystem(recorded, Map.of()))) {
             return recorded;
         }
         for (UserSystem each : UserSystem.sequence(1000)) {
             if (fails(line, each)) {
-                return Long.toString(each.seed);
+                return each.seed;
             }
         }
-        return "";
-    }
-
-    private static UserSystem system(String seedOrName) throws Exception {
-        return seedOrName.matches("\\d+")
-                ? new UserSystem(Long.parseLong(seedOrName), Map.of())
-                : StoredSystem.read(seedOrName).system();
+        return -1;
     }
 
     private static boolean fails(String line, UserSystem system) throws Exception {
@@ -102,7 +96,7 @@ public class WrongAnswerTest {
         }
     }
 
-    /** A file has comments, the class of the property, and a patch. The class can be followed by a seed or stored system to try first. */
+    /** A file has comments, the class of the property, and a patch. The class can be followed by a seed to try first. */
     private static List<String> lines(Path file) throws IOException {
         return Files.readAllLines(file).stream()
                 .filter(each -> !each.startsWith("#"))
