@@ -5,17 +5,13 @@ import dsqlsim.measure.Metric;
 import dsqlsim.measure.Metric.Unit;
 import dsqlsim.measure.MetricCatalog;
 import dsqlsim.report.FaultResult;
-import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.MeasuredRange;
 import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.internal.Outages;
-import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.run.internal.MeasuredOutage;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
-import dsqlsim.workload.RoutingSpec;
-import dsqlsim.workload.WorkloadSpec;
 import java.util.List;
 import java.util.Objects;
 
@@ -40,6 +36,7 @@ final class MetricRanges {
     private final RunResult sample;
     private final Measures measures;
     private final double weight;
+    private final DnsCacheMargin cache;
 
     MetricRanges(CopyLimits limits, Measures measures, double weight) {
         this.limits = limits;
@@ -47,6 +44,7 @@ final class MetricRanges {
         this.sample = limits.result();
         this.measures = measures;
         this.weight = weight;
+        this.cache = new DnsCacheMargin(scenario, sample);
     }
 
     /** Returns the values that a metric can have in the exact run. */
@@ -215,10 +213,16 @@ final class MetricRanges {
         return new MeasuredRange(Math.max(0, value / ERROR - noise), value * ERROR + noise + DEVIATIONS * weight);
     }
 
-    /** An outage that began late could have begun sooner, but not before the only fault. */
     MeasuredRange downtime(FaultResult fault) {
         double seconds = fault.downtime().seconds();
-        MeasuredRange range = rto(List.of(fault), seconds, statedSeconds(fault));
+        return cache.widened(
+                fromFaultStart(fault, rtoByLoad(List.of(fault), seconds, statedSeconds(fault))),
+                List.of(fault),
+                seconds);
+    }
+
+    /** An outage that began late could have begun sooner, but not before the only fault. */
+    private MeasuredRange fromFaultStart(FaultResult fault, MeasuredRange range) {
         double waited = Outages.longest(fault)
                 .map(each -> MeasuredOutage.of(each).waitedSeconds())
                 .orElse(0.0);
@@ -228,57 +232,29 @@ final class MetricRanges {
         double whole = Math.max(waited, fault.healed() - fault.at());
         return new MeasuredRange(
                 range.least(),
-                Math.min(range.most(), downtime(seconds - waited + whole, whole).most()));
+                Math.min(
+                        range.most(),
+                        downtime(fault.downtime().seconds() - waited + whole, whole)
+                                .most()));
     }
 
-    /** The age of a cached DNS answer depends on when a pool opened a connection. The exact run can wait for none or all of its TTL. */
     private MeasuredRange rto(List<FaultResult> faults, double seconds, double stated) {
-        MeasuredRange range = rtoByLoad(faults, seconds, stated);
-        double least = range.least();
-        double most = range.most();
-        for (FaultResult fault : faults) {
-            for (RecoveryTime time : fault.rto()) {
-                double cached = Math.min(RecoveryPhase.DNS.secondsIn(Outages.parts(time)), dnsCacheSeconds());
-                if (cached > 0) {
-                    // A backlog grows in proportion to the wait before it.
-                    double growth = totalSeconds(time) / secondsBeforeBacklog(time);
-                    least = Math.min(least, Math.max(0, seconds - growth * cached));
-                    most = Math.max(most, Math.min(seconds, totalSeconds(time)) + growth * dnsCacheSeconds());
-                }
-            }
-        }
-        return new MeasuredRange(least, most);
+        return cache.widened(rtoByLoad(faults, seconds, stated), faults, seconds);
     }
 
     /** Returns true if the age of a cached DNS answer can change an outage by more than the usual margin. */
     boolean cacheExceedsMargin(FaultResult fault) {
-        return fault.rto().stream()
-                .anyMatch(each -> RecoveryPhase.DNS.secondsIn(Outages.parts(each)) > 0
-                        && dnsCacheSeconds() > (ERROR - 1) * secondsBeforeBacklog(each));
+        return cache.exceeds(fault, ERROR - 1);
     }
 
-    private static double totalSeconds(RecoveryTime time) {
-        return Outages.parts(time).values().stream()
-                .mapToDouble(Double::doubleValue)
-                .sum();
-    }
-
-    private static double secondsBeforeBacklog(RecoveryTime time) {
-        return totalSeconds(time) - MeasuredOutage.backlogSeconds(Outages.parts(time));
-    }
-
-    /**
-     * The real load has the timers of the exact run. Only the part of its downtime that depends on the load keeps the wide margin. That
-     * includes the wait for a cached DNS answer, because skipped time changes its age.
-     */
+    /** The real load has the timers of the exact run. Only its backlog keeps the wide margin. */
     private MeasuredRange rtoByLoad(List<FaultResult> faults, double seconds, double stated) {
         if (!limits.isReal()) {
             return downtime(seconds, stated);
         }
         double backlog = faults.stream()
                 .flatMap(each -> each.rto().stream())
-                .mapToDouble(each -> MeasuredOutage.backlogSeconds(each.parts())
-                        + Math.min(RecoveryPhase.DNS.secondsIn(each.parts()), dnsCacheSeconds()))
+                .mapToDouble(each -> MeasuredOutage.backlogSeconds(each.parts()))
                 .reduce(0, Math::max);
         MeasuredRange queued = around(Math.min(backlog, seconds - stated), ERROR, 0);
         MeasuredRange timed = around(
@@ -286,16 +262,6 @@ final class MetricRanges {
                 ScaleModel.CLOSE_AT_REAL_LOAD,
                 ScaleModel.SPARSE_ERROR_SECONDS);
         return new MeasuredRange(stated + queued.least() + timed.least(), stated + queued.most() + timed.most());
-    }
-
-    private double dnsCacheSeconds() {
-        return scenario.workloads().stream()
-                        .map(WorkloadSpec::routing)
-                        .filter(each ->
-                                each.by() != RoutingSpec.By.CLIENT || each.policy() == RoutingSpec.Policy.WEIGHTED)
-                        .mapToLong(RoutingSpec::dnsTtlNanos)
-                        .reduce(scenario.settings().nanos("aurora.dns-ttl"), Math::max)
-                / 1e9;
     }
 
     /** The stated length of a fault is the same in every run, so only the rest of a downtime has a margin. */

@@ -144,6 +144,27 @@ class EstimateAgreementTest {
         assertThat(wrongProbes).isZero();
     }
 
+    /** A smaller pool looks up its address at other times, so its cached answer has another age when the endpoint moves. */
+    @Test
+    @FullOnly
+    void noVerdictDependsOnTheAgeOfADnsCache() throws Exception {
+        long seed = Long.getLong("dsqlsim.estimates.seed", 1);
+        List<String> failures = new ArrayList<>();
+        for (int number = 0; number < Campaign.size(0, 24, 400); number++) {
+            String text = cachingSystem(new SplittableRandom(seed * 1_000_003 + number));
+            Campaign.running(text);
+            RunResult exact = exact(text);
+            RunResult estimate = run(text, probes(exact), List.of(Scenario.ESTIMATE + "=on", BUDGET + "=1000000"));
+            assertThat(estimate.run().estimate().scale()).isGreaterThan(1);
+            System.out.println(row(exact, estimate));
+            List<String> wrong = wrongProbes(text, exact, estimate);
+            if (!wrong.isEmpty()) {
+                failures.add(text + wrong);
+            }
+        }
+        assertThat(failures).isEmpty();
+    }
+
     /** The exact run recovers after 1,619 s. */
     @Test
     @Tag("long")
@@ -339,6 +360,39 @@ class EstimateAgreementTest {
                 system,
                 "  - availability-time > " + oneOf(random, "80%", "95%", "99%"),
                 "  - latency.transaction.p99 < " + oneOf(random, "100ms", "500ms", "2s"),
+                "");
+    }
+
+    private static String cachingSystem(SplittableRandom random) {
+        boolean global = random.nextBoolean();
+        int at = random.nextInt(10, 40);
+        return String.join(
+                "\n",
+                "dsqlsim: 1",
+                "seed: " + random.nextInt(1_000),
+                "duration: 150s",
+                "topology: {architecture: "
+                        + (global
+                                ? "aurora-global, regions: [us-east-1, us-east-2]}"
+                                : "aurora-multi-az, regions: [us-east-1]}"),
+                "settings: {aurora.dns-ttl: " + oneOf(random, "15s", "30s", "60s")
+                        + (global ? ", aurora-global" : ", aurora") + ".dns-update: " + oneOf(random, "0s}", "5s}"),
+                "workload:",
+                "  - name: api",
+                "    region: us-east-1",
+                "    arrivals: 700/s",
+                "    transactions: {reads: 1, writes: 1}",
+                "    timeout: " + oneOf(random, "1s", "5s", "20s"),
+                "    connections: {pool: 60, max-age: " + oneOf(random, "20s}", "60s}", "30m}"),
+                "faults: [{at: " + at + "s, " + oneOf(random, "", "for: " + random.nextInt(5, 45) + "s, ")
+                        + (global
+                                ? "region-outage: us-east-1"
+                                : oneOf(random, "zone-outage: us-east-1a", "crash: {role: writer}"))
+                        + "}]",
+                global ? "operations: [{at: " + (at + 2) + "s, failover: {to: us-east-2}}]" : "",
+                "objectives: {rto: 1m, rpo: 1m}",
+                "expect:",
+                "  - availability > 90%",
                 "");
     }
 
