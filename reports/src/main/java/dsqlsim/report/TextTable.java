@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A table of text with aligned columns, two spaces apart; colours in its cells take no room. */
 final class TextTable {
@@ -112,7 +113,7 @@ final class TextTable {
         }
         List<String> lines = new ArrayList<>();
         String line = "";
-        for (String word : keepUnits ? GAP.split(cell, -1) : cell.split(" ", -1)) {
+        for (String word : keepUnits ? units(cell, width) : List.of(cell.split(" ", -1))) {
             if (!line.isEmpty() && width(line) + 1 + width(word) > width) {
                 lines.add(line);
                 line = word;
@@ -122,6 +123,13 @@ final class TextTable {
         }
         lines.add(line);
         return lines;
+    }
+
+    /** Splits a cell where it can wrap. A bracket that is wider than the column also wraps after its commas. */
+    private static List<String> units(String cell, int width) {
+        return Arrays.stream(GAP.split(cell, -1))
+                .flatMap(each -> width(each) > width ? Arrays.stream(each.split("(?<=,) ", -1)) : Stream.of(each))
+                .toList();
     }
 
     /** As many columns as fit, then the first column again with others. */

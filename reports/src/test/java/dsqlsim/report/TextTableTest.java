@@ -21,6 +21,13 @@ class TextTableTest {
     }
 
     @Test
+    void aBracketWrapsOnlyIfItIsWiderThanItsColumn() {
+        TextTable table = new TextTable("rl").inOnePiece().row("1 s", "promoted [promotion-time = 2s, assumed]");
+        assertThat(table.lines("", 40)).containsExactly("1 s  promoted", "     [promotion-time = 2s, assumed]");
+        assertThat(table.lines("", 30)).containsExactly("1 s  promoted", "     [promotion-time = 2s,", "     assumed]");
+    }
+
+    @Test
     void headsAreStackedInTheirColour() {
         TextTable table =
                 new TextTable("lr").row("who", "\u001b[1mcommit p50\u001b[0m").row("orders", "12 ms");
