@@ -8,7 +8,6 @@ import dsqlsim.assess.internal.AssessmentRequest;
 import dsqlsim.assess.internal.FailureCell;
 import dsqlsim.explore.internal.GeneratedFailure.SystemFailures;
 import dsqlsim.explore.internal.generator.Draft;
-import dsqlsim.explore.internal.generator.FaultKinds;
 import dsqlsim.explore.internal.generator.KeyedRandom;
 import dsqlsim.explore.internal.shrink.FaultReductions;
 import dsqlsim.explore.internal.shrink.Reductions;
@@ -245,7 +244,8 @@ final class FailureGenerator implements SystemFailures {
         String name = crash.label().replace(" crashed", "");
         Architecture design = system.topology().design();
         add("pause", name, crash, false, dice -> Map.of("pause", node));
-        if (FaultKinds.disks(design).contains((String) node.get("role"))) {
+        // DSQL's storage has a disk too, but its speed is not modelled.
+        if (design.roleWithDisk().equals(node.get("role"))) {
             add("disk", name, crash, false, dice -> Map.of("disk", plus(node, "slow", severe(dice, "slow", 0, 3))));
         }
         if (design.family() == Family.DSQL) {

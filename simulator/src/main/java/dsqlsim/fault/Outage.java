@@ -28,7 +28,7 @@ public record Outage(List<Target> targets) implements Action {
                     Outage::region)
             .dsql(
                     "Unavailable until the region recovers.",
-                    "Reads and commits stall in every region until the failed region is evicted. The other two regions then continue. Losing a witness evicts no peer. If it was near a peer, commits can become slower in one region and faster in the other (`journal.peer-confirmation`, inferred).")
+                    "Reads and commits can stall in every region until the failed region is evicted. The other two regions then continue. Losing a witness evicts no peer. If it was near a peer, commits can become slower in one region and faster in the other (`journal.peer-confirmation`, inferred).")
             .aurora(
                     "Unavailable until the region recovers.",
                     "Primary region: unavailable until an operator fails over, and unreplicated commits are lost. Secondary region: the primary is unaffected.")
