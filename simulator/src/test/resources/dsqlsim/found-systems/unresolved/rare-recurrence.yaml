@@ -1,4 +1,4 @@
-# This system violates ObjectiveOnlyJudgesRowTest. One request in 2,000 times out, and counts as a brief outage. The short run of a strict RTO sees none.
+# One request in 2,000 times out, and counts as a brief outage. An RTO of 11 s passes with this duration, and fails with 50 minutes.
 # seed: 211000677
 # features: {"application":"hosted","architecture":"aurora-global","driver":"proxy","fault":"disk","forwarding":"off","length":"permanent","loop":"closed","mix":"mixed","pool":"small","reads":"writer","retry":"default","routing":"own","timeout":"attempt","users":"home","workloads":"two"}
 # draws: ["11"]
