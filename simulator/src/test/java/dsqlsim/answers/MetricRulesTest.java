@@ -131,6 +131,17 @@ class MetricRulesTest {
     }
 
     @Test
+    void aPausedLeaderAddsNoWaitAfterItWasReplaced() throws Exception {
+        requireVerdicts("""
+                dsqlsim: 1
+                duration: 8s
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2, shards: 1}
+                workload: [{name: app, region: us-east-1, arrivals: 500/s, transactions: {writes: 1}}]
+                faults: [{at: 2s, for: 4s, pause: {role: adjudicator-leader}}]
+                """, "MET quorum-wait.max < 1s", "MET commit-wait.max < 1s", "MISSED quorum-wait.max < 100ms");
+    }
+
+    @Test
     void aWaitThatACrashEndsStillCounts() throws Exception {
         for (String each : List.of("aurora-multi-az", "self-managed")) {
             String stall = "{at: 5s, disk: {role: " + (each.startsWith("aurora") ? "storage" : "database")

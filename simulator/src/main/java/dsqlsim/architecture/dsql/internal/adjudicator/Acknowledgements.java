@@ -117,7 +117,8 @@ public final class Acknowledgements {
             long now = world.now();
             self.rule(self.clock.usable(), "acknowledges-by-a-usable-clock");
 
-            if (!next.entry.isSplit()) {
+            // The waits of a replaced leader were recorded when its successor began to serve.
+            if (!next.entry.isSplit() && self.lastTerm == leader) {
                 world.observer().commitWaited(self.shard, next.durableAt - next.appendedAt, now - next.durableAt, now);
             }
             answer(next);
