@@ -50,15 +50,15 @@ public final class ExpectationEvaluator {
             return result(expected, null, Verdict.UNKNOWN, reason);
         }
         boolean isFinal = value != null && range.least() == value && range.most() == value;
-        return result(
-                expected,
-                value,
-                expected.judge(range),
-                isFinal ? null : describe(range, MetricCatalog.unit(expected.metric())));
+        return result(expected, value, expected.judge(range), isFinal ? null : describe(range, expected.metric()));
     }
 
-    private static String describe(MeasuredRange range, String unit) {
+    private static String describe(MeasuredRange range, String metric) {
+        String unit = MetricCatalog.unit(metric);
         String least = Figures.value(range.least(), unit);
+        if (metric.endsWith("rto")) {
+            return "at least " + least + ", without a confirmed recovery";
+        }
         if (unit.equals(Metric.Unit.SHARE.symbol()) && Double.isFinite(range.most())) {
             return least + " to " + Figures.value(range.most(), unit) + ", with requests still waiting";
         }

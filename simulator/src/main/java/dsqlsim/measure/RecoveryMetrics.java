@@ -47,6 +47,7 @@ final class RecoveryMetrics {
                             Unit.DURATION,
                             "downtime of the worst fault, or of overlapping faults, for any workload of a client region",
                             RecoveryMetrics::rto)
+                    .bounded(part -> unconfirmed(part, true, rto(part)))
                     .by(Argument.REGION, Argument.OPERATION)
                     .restrictedTo(Restriction.FAULTS)
                     .compared("RTO", Topic.RECOVERY),
@@ -54,7 +55,8 @@ final class RecoveryMetrics {
                             "endpoint-rto",
                             Unit.DURATION,
                             "downtime that a fault caused at a region's endpoint",
-                            part -> worst(part, times -> times.ofEndpoints))
+                            RecoveryMetrics::endpointRto)
+                    .bounded(part -> unconfirmed(part, false, endpointRto(part)))
                     .by(Argument.REGION, Argument.OPERATION)
                     .restrictedTo(Restriction.FAULTS),
             Metric.of(
@@ -126,6 +128,19 @@ final class RecoveryMetrics {
             }
         }
         return worst;
+    }
+
+    private static Double endpointRto(RunPart part) {
+        return worst(part, times -> times.ofEndpoints);
+    }
+
+    /** Returns a lower bound if a longer run could add to a downtime; otherwise null. */
+    private static MeasuredRange unconfirmed(RunPart part, boolean ofClients, Double seconds) {
+        boolean open = part.faults().stream()
+                .flatMap(fault -> part.recorder.recoveries.of(fault).times().unconfirmed.stream())
+                .anyMatch(each -> each.ofClients() == ofClients
+                        && isAsked(part, part.recorder.plan.regions().get(each.place()), each.operation()));
+        return open && seconds != null ? MeasuredRange.atLeast(seconds) : null;
     }
 
     private static Double worst(RunPart part, Function<RecoveryTimes, List<RecoveryTime>> times) {

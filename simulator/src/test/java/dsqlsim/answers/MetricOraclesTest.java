@@ -12,6 +12,7 @@ import dsqlsim.measure.MetricCatalog;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.internal.Outages;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
@@ -127,6 +128,7 @@ class MetricOraclesTest implements AnswerProperty {
             }
         }
         assertThat(wrong.values()).isEmpty();
+        requireNoPassOfOpenOutages(result);
         requireWaitsWithinAttempts(log);
         assertThat(result.metrics())
                 .as("the figures of a run with limits, and without a log")
@@ -139,6 +141,19 @@ class MetricOraclesTest implements AnswerProperty {
                     .containsEntry("availability", 1.0)
                     .containsEntry("availability-time", 1.0);
         }
+    }
+
+    /** An outage that the report gives as a lower bound meets no upper limit. */
+    private static void requireNoPassOfOpenOutages(RunResult result) {
+        List<String> open = result.faults().stream()
+                .flatMap(each -> each.rto().stream())
+                .filter(each -> each.downtime() != null && Outages.isOpen(each))
+                .map(each -> "rto(" + each.region() + ", " + each.operation() + ") <=")
+                .toList();
+        assertThat(result.expectations())
+                .filteredOn(each ->
+                        !each.text().contains(" during ") && open.stream().anyMatch(each.text()::startsWith))
+                .noneMatch(each -> each.verdict() == Verdict.MET);
     }
 
     /** A server waits on after a client has left only if it does not learn that. Probes wait too, but are not in the log. */

@@ -64,6 +64,19 @@ class MetricRulesTest {
     }
 
     @Test
+    void anUnconfirmedRecoveryIsALowerBound() throws Exception {
+        String text =
+                scenario("aurora-multi-az", WRITES + ", timeout: 1s, retry: none", "{at: 5s, zone-outage: us-east-1a}")
+                        + "settings: {aurora.failover-detect: 20s}\n";
+        require(
+                text.replace("duration: 20s", "duration: 50s"),
+                "MISSED rto < 40s",
+                "UNKNOWN rto < 5m",
+                "MET rto > 40s");
+        requireVerdicts(text.replace("duration: 20s", "duration: 60s"), "MET rto < 5m");
+    }
+
+    @Test
     void anEstimateKeepsTheBound() throws Exception {
         requireVerdicts(
                 scenario(DSQL, WRITES.replace("10/s", "2000/s"), OUTAGE)

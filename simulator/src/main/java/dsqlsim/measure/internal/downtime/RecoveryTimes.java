@@ -14,6 +14,7 @@ import dsqlsim.report.ServiceReturn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The recovery times that a fault's result lists. Each region and workload is represented by its worst series. No verdict reads them. */
 public final class RecoveryTimes {
@@ -29,6 +30,9 @@ public final class RecoveryTimes {
 
     /** The entries of {@link #ofRegions} whose outage began too late in the run to be judged. No metric counts them. */
     public final List<RecoveryTime> cutShort = new ArrayList<>();
+
+    /** The series of clients and endpoints whose measured downtime is only a lower bound. */
+    public final List<SeriesId> unconfirmed = new ArrayList<>();
 
     private final RunOutages run;
     private final FaultEntry entry;
@@ -64,6 +68,10 @@ public final class RecoveryTimes {
                         each.counted(), each.mayResume(), null, details.service(each.counted(), List.of())));
             }
         }
+        Stream.concat(clients.stream(), endpoints.stream())
+                .filter(each ->
+                        each.hasOutage() && (each.mayResume() || !each.doubts().isEmpty()))
+                .forEach(each -> unconfirmed.add(each.series()));
         if (!undetermined.isEmpty()) {
             ofRegions.removeIf(each -> each.operation().equals("connect") && isHarmless(each));
             ofEndpoints.removeIf(this::isHarmless);
