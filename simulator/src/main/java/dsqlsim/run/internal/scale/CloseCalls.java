@@ -116,8 +116,8 @@ public final class CloseCalls {
         }
         String rto = null;
         if (objective.rto() != null && objective.rtoVerdict() != Verdict.UNKNOWN) {
-            boolean close = Double.isFinite(LongestOutage.downtimeSeconds(fault))
-                    && Judge.limit(objective.rto(), ranges.downtime(fault)) == Verdict.UNKNOWN;
+            boolean close =
+                    !staysOpen(fault) && Judge.limit(objective.rto(), ranges.downtime(fault)) == Verdict.UNKNOWN;
             rto = close ? "the RTO is close to its limit" : doubt(fault, objective.rtoVerdict(), objective.rto());
             if (rto == null && !holds(objective.rtoVerdict(), other -> rtoVerdict(other, fault))) {
                 rto = "the verdict depends on the pools and quotas of the smaller copy";
@@ -133,6 +133,30 @@ public final class CloseCalls {
             reasons.add(unbounded ? SampleGaps.SKIPPED_BACKLOG : "the RPO is close to its limit");
         }
         return Judge.closeCall(fault, rto != null, rpo || unbounded);
+    }
+
+    /** Returns true if an outage has no end, and waiting cannot end it. Any other open outage can end sooner in the exact run. */
+    private boolean staysOpen(FaultResult fault) {
+        return Double.isInfinite(LongestOutage.downtimeSeconds(fault))
+                && LongestOutage.of(sample, fault).isPersistent(fault);
+    }
+
+    /** Returns true if the exact run can end the open outages of a sample, and then meet an expectation on the downtime. */
+    private boolean mayRecoverInTime(Expectation stated, ExpectationResult found) {
+        List<FaultResult> open = sample.faults().stream()
+                .filter(each -> stated.phase().equals(Expectation.WHOLE)
+                        || stated.phase().equals(each.id()))
+                .filter(each -> Double.isInfinite(LongestOutage.downtimeSeconds(each)))
+                .toList();
+        // The downtime of a fault bounds only the expectations that cover all its clients.
+        double least = open.stream()
+                .filter(each ->
+                        stated.metric().equals("rto") && stated.arguments().isEmpty())
+                .mapToDouble(each -> ranges.downtime(each).least())
+                .reduce(0, Math::max);
+        return open.stream().noneMatch(this::staysOpen)
+                && (isClose(MeasuredRange.atLeast(least), stated, found)
+                        || open.stream().anyMatch(each -> doubt(each, Verdict.MISSED, stated.value()) != null));
     }
 
     private boolean holds(Verdict verdict, Function<Trial.Judgements, Verdict> read) {
@@ -270,8 +294,9 @@ public final class CloseCalls {
                 ? null
                 : measures.range(stated.metric(), stated.arguments(), stated.phase());
         if (sampled == null || Double.isInfinite(sampled.least())) {
-            boolean mayHaveRecovered =
-                    sampled != null && gaps.skippedChange() && stated.metric().endsWith("rto");
+            boolean mayHaveRecovered = sampled != null
+                    && stated.metric().endsWith("rto")
+                    && (gaps.skippedChange() || mayRecoverInTime(stated, found));
             return mayHaveRecovered ? Judge.closeCall(found) : found;
         }
         String unstable = whyUnstable(stated);

@@ -176,6 +176,31 @@ class EstimateAgreementTest {
         assertThat(estimate.expectations().get(1).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
+    /** The outage of the exact run ends after 104 s. That of the estimate is still open after 113 s. */
+    @Test
+    @Tag("long")
+    void anOpenOutageNearItsLimitIsNoMiss() throws Exception {
+        String text = """
+                dsqlsim: 1
+                seed: 642
+                duration: 150s
+                topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+                settings: {aurora.dns-ttl: 15s, aurora-global.dns-update: 5s}
+                workload:
+                  - {name: api, region: us-east-1, arrivals: 700/s, transactions: {reads: 1, writes: 1}, timeout: 20s,
+                     connections: {pool: 60, max-age: 20s}}
+                faults: [{at: 37s, region-outage: us-east-1}]
+                operations: [{at: 39s, failover: {to: us-east-2}}]
+                objectives: {rto: 110s}
+                """;
+        RunResult estimate =
+                run(text, "expect: [rto <= 110s]\n", List.of(Scenario.ESTIMATE + "=on", BUDGET + "=1000000"));
+
+        assertThat(estimate.expectations().get(0).found()).startsWith("not recovered");
+        assertThat(estimate.expectations().get(0).verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(estimate.faults().get(0).objective().rtoVerdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+
     /** The first system has an almost full pool. The second waits for a DNS cache, which expires 35 s later in its exact run. */
     @ParameterizedTest
     @CsvSource({"29, gave-up <= 6481", "35, availability > 84%", "35, throughput > 953/s"})
