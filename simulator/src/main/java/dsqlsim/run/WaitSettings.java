@@ -11,6 +11,7 @@ import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.ParameterWait;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.internal.ConnectionLimit;
+import dsqlsim.report.internal.OutageSpan;
 import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.scenario.Scenario;
@@ -148,7 +149,7 @@ record WaitSettings(
 
     /** Users first wait for the switch, then for their cached answers, and then for the end of their connections. */
     private String trafficTimer(String timer) {
-        double end = time.from() + (time.seconds() == null ? time.downtime().total() : time.seconds());
+        double end = time.seconds() == null ? endSeconds() : time.from() + time.seconds();
         double started = times(EventTypes.TRAFFIC_SWITCH_STARTED).findFirst().orElse(end);
         SwitchKind kind = workload.hosted() ? workload.application().switchKind() : SwitchKind.DNS;
         double cached = kind == SwitchKind.ACCELERATOR ? 0 : workload.routing().dnsTtlNanos() / 1e9;
@@ -180,14 +181,22 @@ record WaitSettings(
                     ? null
                     : last(EventTypes.ENDPOINT_UNHEALTHY).isPresent() ? TTL : "route53.interval";
         }
-        double cached = last(EventTypes.DNS_CACHE_EXPIRED)
-                        .orElse(time.from() + time.downtime().total())
+        double cached = last(EventTypes.DNS_CACHE_EXPIRED).orElse(endSeconds())
                 - last(EventTypes.REROUTED).orElse(Double.MAX_VALUE);
         double update = RecoveryPhase.DNS.secondsIn(Outages.parts(time)) - Math.max(0, cached);
         double ttl = timer.endsWith("dns-update") ? dnsCacheNanos() / 1e9 : 0;
         // The cache runs during the update, so the longer of the two decides if clients waited for both.
         boolean waited = cached > (time.seconds() == null ? 0 : Math.min(1, Math.max(0, update)));
         return waited && ttl > Math.max(0, update) ? DnsCache.SETTING : timer;
+    }
+
+    /** Returns the end of the longest outage, or of the run if that outage is open. Other outages add nothing to its waits. */
+    private double endSeconds() {
+        return time.downtime().outages().stream()
+                .filter(each -> each.from() == time.from())
+                .mapToDouble(OutageSpan::to)
+                .findFirst()
+                .orElse(time.from() + time.downtime().total());
     }
 
     private long dnsCacheNanos() {

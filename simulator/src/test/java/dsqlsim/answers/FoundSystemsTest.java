@@ -40,6 +40,11 @@ class FoundSystemsTest {
     }
 
     @Test
+    void anEarlierOutageIsNoWaitForADnsCache() throws Exception {
+        new LongestPhaseTest().checkStored("repeated-dns-update");
+    }
+
+    @Test
     void aPoolThatFillsOnDemandBacksOff() throws Exception {
         new ClientPartitionEndsTest().checkStored("connect-backoff");
     }
