@@ -72,6 +72,15 @@ class IdleStandbyTest implements AnswerProperty {
         assertThat(PassStatus.of(run(load, at, pause))).isEqualTo(PassStatus.FAIL);
     }
 
+    /** The latency rises from 1.3 s before the fault to 4 s, as it does without the fault. */
+    @Test
+    void aQueueThatStillFillsAtAnEarlyFaultIsNoOutage() throws InvalidScenario {
+        String load = "clients: {count: 25, think: exponential(1s)}, retry: none, timeout: 2s, connections: {pool: 1}";
+        RunResult result = new LoggedRun(HotterKeysTest.SYSTEM.formatted(727000714, load, 3, CRASH)).result;
+        assertThat(PassStatus.of(result)).as(Gist.of(result)).isEqualTo(PassStatus.UNKNOWN);
+        assertThat(FailingLoad.of(result).orElseThrow().queueGrows()).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 2, 20})
     void theWorkOfAClientMakesNoRequestLate(int at) throws InvalidScenario {

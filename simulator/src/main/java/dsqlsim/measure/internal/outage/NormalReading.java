@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 
 /** Decides whether a run needs the run without faults, and reads that run once for all seeds and faults of a system. */
 final class NormalReading {
@@ -66,6 +67,15 @@ final class NormalReading {
 
     /** Returns the service without faults, by the index of the fault whose rules judge it, and then by series. */
     static List<List<NormalService>> of(NormalRun normal, List<RunOutages> own) {
+        List<List<NormalService>> shared = shared(normal, own);
+        return IntStream.range(0, own.size())
+                .mapToObj(fault -> own.get(fault).series().stream()
+                        .map(each -> shared.get(fault).get(each.id().index()).forRun(each, own.get(fault)))
+                        .toList())
+                .toList();
+    }
+
+    private static List<List<NormalService>> shared(NormalRun normal, List<RunOutages> own) {
         RunOutages main = own.get(0);
         long firstFault = main.injections().get(0).at();
         if (firstFault >= TREND_NANOS

@@ -16,6 +16,7 @@ import java.util.Arrays;
  * @param conflicts see {@link WaitLog#conflicts}
  * @param queues true if its unserved requests waited for the pool for a lasting time in total
  * @param waits what its unserved requests met; null without a run that shows it
+ * @param limitNanos the {@link MeasuredSeries#limitNanos} of the run without faults; 0 without that run
  */
 public record NormalService(
         Sample sample,
@@ -24,13 +25,17 @@ public record NormalService(
         double burst,
         double conflicts,
         boolean queues,
-        WaitSlice waits) {
+        WaitSlice waits,
+        long limitNanos) {
+
+    /** A queue was still filling if the limit of lateness is this many times higher without faults. */
+    private static final int FILLING_RATIO = 2;
 
     /** Reads the requests before the first fault. Failures that ended before the {@code latest} of them belong to the start of the run. */
     static NormalService before(Sample all, Sample latest, double tolerated) {
         boolean lasts = latest.requests() == 0 || latest.share() > tolerated;
         return new NormalService(
-                all, all.mostlyUnserved() || (all.exceeds(tolerated) && lasts), false, 1, 0, false, null);
+                all, all.mostlyUnserved() || (all.exceeds(tolerated) && lasts), false, 1, 0, false, null, 0);
     }
 
     /** Reads a series of the run without faults. */
@@ -46,7 +51,8 @@ public record NormalService(
                 series.grid().burst(judged),
                 series.waits().conflicts(judged),
                 series.waits().seconds(WaitState.POOL, judged) > RULES.lastingNanos() / 1e9,
-                run.evidence().mainWait(series.waits(), judged));
+                run.evidence().mainWait(series.waits(), judged),
+                series.limitNanos());
     }
 
     /** Reads a series of a run whose queue already grew before its first fault. */
@@ -60,8 +66,23 @@ public record NormalService(
                         1,
                         0,
                         true,
-                        run.evidence().mainWait(series.waits(), rest))
+                        run.evidence().mainWait(series.waits(), rest),
+                        0)
                 : series.normal();
+    }
+
+    /**
+     * Returns this reading for a series of a run with faults. An early fault can begin while a closed loop still fills its queue. The
+     * latency before that fault is then too low a baseline, and the full queue looks like an outage.
+     */
+    NormalService forRun(MeasuredSeries series, RunOutages run) {
+        boolean filling = limitNanos > FILLING_RATIO * series.limitNanos()
+                && series.outages().stream()
+                        .filter(each -> each.to() > run.runEnd() - RULES.lastingNanos())
+                        .map(each -> run.evidence()
+                                .mainWait(series.waits(), each.period().until(run.runEnd())))
+                        .anyMatch(each -> each.state() == WaitState.POOL);
+        return filling ? new NormalService(sample, true, true, burst, conflicts, true, waits, limitNanos) : this;
     }
 
     /** All requests of a workload wait in one queue. */
