@@ -72,8 +72,21 @@ class MetricRulesTest {
                 text.replace("duration: 20s", "duration: 50s"),
                 "MISSED rto < 40s",
                 "UNKNOWN rto < 5m",
+                "UNKNOWN endpoint-rto < 5m",
                 "MET rto > 40s");
         requireVerdicts(text.replace("duration: 20s", "duration: 60s"), "MET rto < 5m");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{at: 3s, for: 3s, every: 15s, count: 2, %s}", "{at: 3s, for: 3s, %1$s}, {at: 18s, %1$s}"})
+    void anEarlierOutageProvesNoPassOfAnOpenOne(String faults) throws Exception {
+        String text =
+                scenario(DSQL, WRITES + ", timeout: 1s, retry: none", faults.formatted("region-outage: us-east-1"));
+        require(text, "UNKNOWN rto < 30s", "UNKNOWN endpoint-rto < 30s", "MISSED endpoint-rto < 2s");
+        assertThat(run(text + "objectives: {rto: 30s}", Options.STANDARD).faults())
+                .last()
+                .extracting(each -> each.objective().rtoVerdict())
+                .isEqualTo(Verdict.UNKNOWN);
     }
 
     @Test

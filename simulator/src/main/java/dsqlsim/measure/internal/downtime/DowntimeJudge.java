@@ -133,7 +133,10 @@ final class DowntimeJudge {
         for (List<Charge> occurrence : proving.occurrences()) {
             provenNanos = Math.max(provenNanos, prove(occurrence, doubts));
         }
-        if (open != null && !likeEarlier && (cutShort || briefRelapse || allows(observedNanos(open)))) {
+        // The last occurrence of a repeating fault can outlast the earlier ones, so they prove no pass.
+        if (likeEarlier
+                ? allows(provenNanos)
+                : open != null && (cutShort || briefRelapse || allows(observedNanos(open)))) {
             doubts.add(aboutEnd(open));
         } else if (open == null && series.carriesTransactions()) {
             aboutAbsence(counted).ifPresent(doubts::add);

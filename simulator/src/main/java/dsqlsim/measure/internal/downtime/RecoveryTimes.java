@@ -14,7 +14,6 @@ import dsqlsim.report.ServiceReturn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** The recovery times that a fault's result lists. Each region and workload is represented by its worst series. No verdict reads them. */
 public final class RecoveryTimes {
@@ -68,14 +67,25 @@ public final class RecoveryTimes {
                         each.counted(), each.mayResume(), null, details.service(each.counted(), List.of())));
             }
         }
-        Stream.concat(clients.stream(), endpoints.stream())
-                .filter(each ->
-                        each.hasOutage() && (each.mayResume() || !each.doubts().isEmpty()))
+        clients.stream().filter(RecoveryTimes::isUnconfirmed).forEach(each -> unconfirmed.add(each.series()));
+        // An endpoint has no test of a relapse, so it takes that of the clients.
+        boolean mayResume = clients.stream().anyMatch(SeriesDowntime::mayResume);
+        endpoints.stream()
+                .filter(each -> isUnconfirmed(each) || (mayResume && each.hasOutage()))
                 .forEach(each -> unconfirmed.add(each.series()));
         if (!undetermined.isEmpty()) {
             ofRegions.removeIf(each -> each.operation().equals("connect") && isHarmless(each));
             ofEndpoints.removeIf(this::isHarmless);
         }
+    }
+
+    /** A pool's last attempt to connect can be under way when the run ends, so that alone leaves no doubt. */
+    private static boolean isUnconfirmed(SeriesDowntime series) {
+        return series.hasOutage()
+                ? series.mayResume()
+                        || series.unfinished() != null
+                        || !series.doubts().isEmpty()
+                : series.unfinished() != null && !series.series().operation().equals("connect");
     }
 
     /** Without evidence from transactions, a short recovery time of connections or endpoints would be false comfort. */

@@ -53,6 +53,12 @@ class DowntimeJudgeTest {
                         .outage(100, 115)
                         .again(188)
                         .outage(188, OPEN)
+                        .isAtLeast(15, "the run ended 12 s after the fault, before service recovered"),
+                new Row("an open outage like an earlier one that misses")
+                        .rto(14)
+                        .outage(100, 115)
+                        .again(188)
+                        .outage(188, OPEN)
                         .isExactly(15),
                 new Row("a short run after a recovery").end(105).recovered().isExactly(0),
                 new Row("a short run after a repair").end(105).healed(101).isExactly(0),

@@ -1,0 +1,7 @@
+# Give this file to 'run'. A harmless fault fails, because the usual latency comes from the first second. At 60 s, it passes.
+dsqlsim: 1
+duration: 120s
+topology: {architecture: dsql-single-region}
+workload: [{name: app, clients: {count: 30, think: exponential(2s)}, retry: none, connections: {pool: 1}, transactions: {writes: 1, work: 80ms}}]
+faults: [{at: 1s, crash: {role: adjudicator-standby}}]
+objectives: {rto: 5s}
