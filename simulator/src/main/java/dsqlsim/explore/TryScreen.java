@@ -106,10 +106,14 @@ final class TryScreen {
         return Optional.ofNullable(last);
     }
 
-    /** Even at the real load, the timing of a copy can decide whether clients fail over and have to fill another pool. */
+    /**
+     * Even at the real load, the timing of a copy can decide whether clients fail over and have to fill another pool. It also decides which
+     * connections an exhausted quota refuses.
+     */
     private static boolean doubtsPass(ScaledFailure copy, FailureOutcome outcome) {
         CopyLimits limits = new CopyLimits(copy.scenario, outcome.last().trial());
         return CloseCalls.doubtsPass(limits, copy.factor)
+                || limits.quotas().number() >= 1
                 || limits.result().faults().stream()
                         .filter(each ->
                                 each.objective() != null && each.objective().rto() != null)

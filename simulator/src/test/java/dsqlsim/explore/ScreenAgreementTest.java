@@ -121,6 +121,24 @@ class ScreenAgreementTest {
         assertThat(failure.screened(List.of("objectives.zone.rto=8s"))).isEmpty();
     }
 
+    /** The quota refuses health checks by chance, and the users then move. The exact try has an outage of 21.7 s. */
+    @Test
+    @Tag("long")
+    void anExhaustedConnectionQuotaIsNotScreened() throws InvalidScenario {
+        String text = """
+                dsqlsim: 1
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
+                settings: {measure.estimate: on, compare.decision-time: 20s, application.zonal-shift: 10s, application.keep-alive: 10s,
+                  routing.dns-ttl: 5s, router.max-connections: 49}
+                workload: [{name: api, region: us-east-1, arrivals: 185/s, timeout: 2s, transactions: {reads: 1, writes: 1, work: 200ms},
+                  connections: {pool: 185}, keys: {space: 1000000}, application: {standby: us-east-2, switch: dns}}]
+                objectives: {infrastructure: {rto: 99s}, zone: {rto: 99s, rpo: 0s}, region: {rto: 198s, rpo: 5s}}
+                """;
+        VariedFailure failure = new FailureGenerator(CheckedRun.read(text), List.of()).generate(732, 25);
+
+        assertThat(failure.screened(List.of("objectives.zone.rto=21s"))).isEmpty();
+    }
+
     /** A random RTO rarely lies between the two downtimes, so this puts it just below the exact one. */
     private static void requireNoPassBelow(VariedFailure failure, FailureTry exact) {
         for (var fault : exact.result().faults()) {
