@@ -338,6 +338,11 @@ public final class CloseCalls {
         if (sample.faults().stream().anyMatch(each -> sparesOpenConnections(each) || ranges.cacheExceedsMargin(each))) {
             return BY_CHANCE;
         }
+        if (!limits.isReal()
+                && stated.metric().startsWith("latency.")
+                && ScaleModel.untrustedFault(scenario).isPresent()) {
+            return "slow requests can fail at the real load, and then have no latency";
+        }
         return !limits.isReal() && limits.hasAlmostFullPool() && limits.poolUse() <= MetricRanges.STEADY_ERROR
                 ? FULL_POOL
                 : null;

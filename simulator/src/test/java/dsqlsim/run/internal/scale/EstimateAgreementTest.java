@@ -211,6 +211,18 @@ class EstimateAgreementTest {
         assertThat(estimate.expectations().get(1).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
+    /** The exact run is down during the packet loss, so its median is that of the time before. */
+    @Test
+    @Tag("long")
+    void slowCommitsOfASampleProveNoneAtTheRealLoad() throws Exception {
+        RunResult estimate = run(
+                hidingSystem(727, 6),
+                "  - latency.commit.p50 <= 31ms\n",
+                List.of(Scenario.ESTIMATE + "=on", BUDGET + "=2500000"));
+        assertThat(estimate.expectations().get(2).value()).isGreaterThan(0.1);
+        assertThat(estimate.expectations().get(2).verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+
     /** The exact run has no abort. */
     @Test
     @Tag("long")
