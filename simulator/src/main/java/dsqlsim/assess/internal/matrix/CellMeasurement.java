@@ -300,7 +300,12 @@ public record CellMeasurement(
 
     /** Returns the unserved share over the whole time since the failure, which includes the pauses between outages. */
     double meanUnserved() {
-        return evidence.unserved() * effect.downtime().seconds() / effect.observed();
+        return evidence.unserved() * downtimeShare();
+    }
+
+    /** Returns the share of the time since the failure that counts as downtime. */
+    double downtimeShare() {
+        return effect.downtime().seconds() / effect.observed();
     }
 
     private double openHarm() {

@@ -108,8 +108,11 @@ public record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) 
     public boolean isHalvedIn(CellMeasurement after) {
         CellMeasurement before = trial.measured();
         boolean bothDegraded = !losesData() && before.staysDegraded() && after.staysDegraded();
+        // A smaller share of failures is no improvement if it lasts far longer.
         return 2 * after.possibleHarm(part) < harm()
-                && (!bothDegraded || 2 * after.meanUnserved() < before.meanUnserved());
+                && (!bothDegraded
+                        || (2 * after.meanUnserved() < before.meanUnserved()
+                                && after.downtimeShare() < 2 * before.downtimeShare()));
     }
 
     public boolean followsMistake() {
