@@ -209,6 +209,9 @@ public final class Story {
             return "at " + first;
         }
         String times = fault.windows().size() > 1 ? fault.windows().size() + " times " : "";
+        if (fault.healed() == null && fault.windows().stream().anyMatch(each -> each.healed() != null)) {
+            return times + "from " + first + " until the run ends";
+        }
         return times
                 + (fault.healed() == null
                         ? "at " + first + ", permanent"
