@@ -1,0 +1,25 @@
+# This system violates RecordedFactsTest. Its clients send in bursts, and a row needs 3.1 connections where the log shows 2.6.
+# seed: 727014435
+# features: {"application":"standby","architecture":"dsql-multi-region","fault":"dns","length":"permanent","loop":"crowd","mix":"mixed","pool":"hikaricp","retry":"default","routing":"own","timeout":"none","users":"remote","workloads":"one"}
+# draws: ["  - {id: first, at: 20000ms, for: 21s, region-outage: us-east-1}\n","  - {id: second, at: 40s, for: 20s, zone-outage: us-east-1c}\n"]
+dsqlsim: 1
+duration: 120s
+warmup: 8s
+seed: 727014435
+isolation: snapshot
+topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], shards: 1, partitions: 2}
+settings: {backup.start-window: 1h, adjudicator.promise-interval: 200ms, membership.stable-time: 10s, lifecycle.peer-time: 0s, routing.dns-ttl: 10s,
+  route53.interval: 10s, application.accelerator-delay: 30s,
+  aurora.instance-creation: 5s, aurora.blue-green-time: 4s, aurora-global.blue-green-time: 4s,
+  aurora-global.failover-time: 5s, aurora-global.switchover-time: 2s, aurora-global.rebuild-time: 5s, aurora-global.repoint: 3s,
+  backup.duration: 1s, backup.restore-time: 2s, backup.repoint: 1s, backup.copy-time: 0s,
+  self-managed.backup-phase: 0s, self-managed.backup-duration: 1s, self-managed.backup-failure: 0%,
+  self-managed.check-every: 1s, self-managed.detect: 10s, self-managed.decide: 5s, self-managed.provision: 1s,
+  self-managed.promote-time: 1s, self-managed.validate: 1s, self-managed.repoint: 1s,
+  backup.data-size: 1MB}
+tables: {orders: {key: [1..2000]}, audit: {}}
+workload:
+  - {name: app, region: us-east-2, clients: {count: 71, think: 10s}, transactions: [{name: browse, weight: 2, reads: 2, work: 300ms}, {name: order, weight: 2, reads: 1, for-update: 1, writes: 1, statements: 2, work: 300ms}], keys: {table: orders, space: 2000}, connections: {pool: 4}, client: [dsql-jdbc, hikaricp], application: {standby: us-east-1, switch: accelerator, probe: deep}}
+# fault:
+faults:
+  - {id: first, at: 20000ms, dns: {what: stale, target: us-east-1}}
