@@ -2,7 +2,6 @@
 .dsqlsim:
   image: maven:3.9-eclipse-temurin-17
   before_script:
-    - if [ "$GATE_UNCHANGED" = true ]; then exit 0; fi
     - git clone "$DSQLSIM_REPOSITORY" .dsqlsim-source
     - git -C .dsqlsim-source checkout "$DSQLSIM_REF"
     - mvn -f .dsqlsim-source -q -Dquick -DskipTests install
@@ -12,17 +11,12 @@
     paths: [target/dsqlsim]
     reports: {junit: target/surefire-reports/TEST-*.xml}
 
-# The property has a fixed seed, so only these files and DSQLSIM_REF determine its verdict.
-# In a merge request pipeline, 'changes' covers the whole request. Only that pipeline guards the merge, so run your other jobs in it too.
+# Only the merge request pipeline guards the merge, so run your other jobs in it too.
 gate:
   extends: .dsqlsim
   timeout: 45m
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
-      changes: ['src/test/resources/*.yaml', src/test/java/ResilienceTest.java, pom.xml, .gitlab-ci.yml]
-    # Otherwise the job passes at once, because a request without a pipeline cannot be merged.
-    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
-      variables: {GATE_UNCHANGED: 'true'}
   script:
     - timeout 30m mvn -B test
 
