@@ -365,7 +365,7 @@ meth public java.util.List<dsqlsim.report.AssessmentResult$TransactionType> tran
 meth public java.util.List<java.lang.String> changes()
 meth public java.util.List<java.lang.String> regions()
 supr java.lang.Record
-hfds annualDowntime,changes,clients,commitP50,cost,design,facts,name,regions,transactions,verdict,witness
+hfds annualDowntime,changes,clients,commitP50,cost,design,facts,inputs,name,regions,transactions,verdict,witness
 
 CLSS public final static dsqlsim.report.AssessmentResult$AssessmentCover
  outer dsqlsim.report.AssessmentResult
@@ -383,7 +383,9 @@ CLSS public final static dsqlsim.report.AssessmentResult$AssessmentFinding
 cons public init(int,java.lang.String,java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect,java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy>)
 cons public init(int,java.lang.String,java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect,java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy>,java.lang.String)
 cons public init(int,java.lang.String,java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect,java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy>,java.lang.String,java.lang.String)
+cons public init(int,java.lang.String,java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect,java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy>,java.lang.String,java.lang.String,dsqlsim.report.OutageEvidence$DecidingWait)
 meth public dsqlsim.report.AssessmentResult$FailureEffect effect()
+meth public dsqlsim.report.OutageEvidence$DecidingWait waitedFor()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -399,7 +401,7 @@ meth public java.lang.String title()
 meth public java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy> remedies()
 meth public java.util.List<java.lang.String> failures()
 supr java.lang.Record
-hfds architecture,cause,effect,evidence,failures,kind,mechanism,number,objective,remedies,target,title
+hfds architecture,cause,effect,evidence,failures,kind,mechanism,number,objective,remedies,target,title,waitedFor
 
 CLSS public final static dsqlsim.report.AssessmentResult$ClientGroup
  outer dsqlsim.report.AssessmentResult
@@ -423,7 +425,9 @@ CLSS public final static dsqlsim.report.AssessmentResult$DecidingFact
  outer dsqlsim.report.AssessmentResult
 cons public init(java.lang.String,boolean,java.lang.String,java.util.List<java.lang.String>)
 cons public init(java.lang.String,boolean,java.lang.String,java.util.List<java.lang.String>,boolean,java.lang.String)
+cons public init(java.lang.String,boolean,java.lang.String,java.util.List<java.lang.String>,boolean,java.lang.String,boolean)
 meth public boolean imported()
+meth public boolean published()
 meth public boolean stated()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -433,7 +437,7 @@ meth public java.lang.String parameter()
 meth public java.lang.String value()
 meth public java.util.List<java.lang.String> failures()
 supr java.lang.Record
-hfds failures,imported,name,parameter,stated,value
+hfds failures,imported,name,parameter,published,stated,value
 
 CLSS public final static dsqlsim.report.AssessmentResult$DesignPart
  outer dsqlsim.report.AssessmentResult
@@ -655,7 +659,7 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public static dsqlsim.report.CaseFindings of(java.util.List<dsqlsim.report.FaultResult>)
 supr java.lang.Record
-hfds dataLoss,downtime,exposure,service,settled,share
+hfds dataLoss,downtime,exposure,run,service,settled,share
 
 CLSS public final dsqlsim.report.CellDrill
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.Double,java.lang.Double,dsqlsim.report.CellDrill$DrillOutcome)
@@ -861,7 +865,7 @@ meth public static dsqlsim.report.ComposedReport certainty(dsqlsim.report.Compar
 meth public static dsqlsim.report.ComposedReport headline(dsqlsim.report.Comparison)
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Comparison)
 supr java.lang.Object
-hfds SCREEN_COLUMNS,SCREEN_LINES,columns,comparison,designs,repeated,summary
+hfds NOTES_SHOWN,columns,comparison,designs,repeated,rows,summary
 hcls DesignError
 
 CLSS public final dsqlsim.report.ComparisonSummary
@@ -1385,7 +1389,7 @@ hfds attempts,causes,outcome,seconds
 CLSS public final dsqlsim.report.DiffReport
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Diff)
 supr java.lang.Object
-hfds METRICS_NAMED,METRICS_SHOWN,TRANSACTIONS_SHOWN,diff,outcome
+hfds METRICS_NAMED,METRICS_SHOWN,MIXED,TRANSACTIONS_SHOWN,diff,outcome,runs,summaries
 
 CLSS public final dsqlsim.report.Downtime
 cons public init(java.lang.String,int,double,double,double,double,int,int,java.util.List<java.lang.String>,java.util.Map<java.lang.String,java.lang.String>)
@@ -1409,7 +1413,7 @@ meth public java.lang.String transaction()
 meth public java.util.List<java.lang.String> sharedWith()
 meth public java.util.Map<java.lang.String,java.lang.String> timers()
 supr java.lang.Record
-hfds NEARLY_ALL,clients,count,evidence,failed,first,hungClients,longest,service,sharedWith,timers,total,transaction,unserved
+hfds NEARLY_ALL,clients,count,evidence,failed,first,hungClients,longest,outages,service,sharedWith,timers,total,transaction,unserved
 
 CLSS public final dsqlsim.report.DrillFacts
 cons public init(boolean,double,boolean,double,dsqlsim.report.DrillFacts$CommitAudit)
@@ -1829,6 +1833,8 @@ CLSS public final static dsqlsim.report.FaultResult$RecoveryRange
 cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>)
 cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.Integer)
 cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.Integer,dsqlsim.report.WaitMargin)
+cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.Integer,dsqlsim.report.WaitMargin,boolean,java.util.Map<java.lang.String,java.lang.String>)
+meth public boolean orLess()
 meth public dsqlsim.report.WaitMargin margin()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -1840,8 +1846,9 @@ meth public java.lang.String coverage()
 meth public java.lang.String text()
 meth public java.util.List<java.lang.String> restsOn()
 meth public java.util.List<java.lang.String> varied()
+meth public java.util.Map<java.lang.String,java.lang.String> slowEnd()
 supr java.lang.Record
-hfds high,low,margin,restsOn,seeds,varied
+hfds high,low,margin,orLess,restsOn,seeds,slowEnd,varied
 
 CLSS public final static dsqlsim.report.FaultResult$RecoveryTime
  outer dsqlsim.report.FaultResult
@@ -2306,6 +2313,7 @@ fld public final static dsqlsim.report.PassStatus PASS
 fld public final static dsqlsim.report.PassStatus UNKNOWN
 meth public dsqlsim.report.ComposedReport$Tone tone()
 meth public java.lang.String label()
+meth public java.lang.String text()
 meth public static dsqlsim.report.PassStatus of(dsqlsim.report.Comparison)
 meth public static dsqlsim.report.PassStatus of(dsqlsim.report.RunResult)
 meth public static dsqlsim.report.PassStatus of(dsqlsim.report.Verdict)
@@ -2518,14 +2526,16 @@ hfds importance,kind,title
 
 CLSS public final dsqlsim.report.Requirement
 cons public init(java.lang.String,java.util.List<java.lang.String>)
+cons public init(java.lang.String,java.util.List<java.lang.String>,boolean)
 meth public boolean isMet()
+meth public boolean judgesSystem()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String name()
 meth public java.util.List<java.lang.String> unmet()
 supr java.lang.Record
-hfds name,unmet
+hfds judgesSystem,name,unmet
 
 CLSS public final dsqlsim.report.ResultJson
 fld public final static java.util.List<java.lang.String> FORMATS
@@ -2603,7 +2613,7 @@ meth public java.util.List<dsqlsim.report.RiskResult$RiskOfDesign> designs()
 meth public java.util.List<java.lang.String> warnings()
 meth public long seed()
 supr java.lang.Record
-hfds YEAR_MINUTES,designs,failures,format,leftOut,primary,reproduce,scenario,seed,version,warnings
+hfds YEAR_MINUTES,designs,failures,format,inputs,leftOut,primary,reproduce,scenario,seed,version,warnings
 
 CLSS public final static dsqlsim.report.RiskResult$BoundedFigure
  outer dsqlsim.report.RiskResult
@@ -2843,7 +2853,7 @@ CLSS public final dsqlsim.report.RunReport
 meth public static dsqlsim.report.ComposedReport brief(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
 supr java.lang.Object
-hfds EVENTS_MAX,EVIDENCE_SHOWN,EXPECTATIONS_SHOWN,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,result,summary
+hfds BY_TIME,EVENTS_MAX,EVIDENCE_SHOWN,EXPECTATIONS_SHOWN,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,result,summary
 
 CLSS public final dsqlsim.report.RunResult
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<dsqlsim.report.RunResult$HotKey>,java.util.List<dsqlsim.report.RunResult$PhaseResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.RunResult$FailoverGap>,java.util.List<dsqlsim.report.RunResult$SystemEvent>,java.util.List<dsqlsim.report.SafetyResult>,java.util.List<dsqlsim.report.ExpectationResult>,dsqlsim.report.Timeline,dsqlsim.report.CostEstimate,java.util.List<dsqlsim.report.RunResult$AssumptionUse>,dsqlsim.report.Replications,dsqlsim.report.Diff,java.util.List<java.lang.String>)
@@ -3427,7 +3437,7 @@ fld public final static java.util.List<java.lang.String> USUAL
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.SweepResult,java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>)
 meth public static java.lang.String csv(dsqlsim.report.SweepResult)
 supr java.lang.Object
-hfds DRAWN_SHOWN,FLAT,NAMED,NOTABLE,POINTS_SHOWN,asked,brief,hasFaults,metrics,pictures,sweep,units
+hfds DRAWN_SHOWN,FLAT,NAMED,NOTABLE,asked,brief,hasFaults,metrics,pictures,rows,sweep,units
 
 CLSS public final dsqlsim.report.SweepResult
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,java.lang.String,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.SweepResult$PathEffect>,java.util.List<dsqlsim.report.SweepResult$Point>,java.util.List<java.lang.String>,java.lang.String)
@@ -3522,7 +3532,7 @@ hfds kind,samples,serialVersionUID
 CLSS public final dsqlsim.report.TerminalReport
 meth public static java.lang.String render(dsqlsim.report.ComposedReport,boolean,int)
 supr java.lang.Object
-hfds BESIDE,CURVE,CURVE_NAME,LABEL_INDENT,LATE_NOTE,MORE,ink,label,screen,sparkline
+hfds BESIDE,CURVE,CURVE_NAME,LABEL_WIDTH,LATE_NOTE,MORE,ink,label,screen,sparkline
 hcls Sparkline
 
 CLSS public final dsqlsim.report.Timeline
@@ -3572,6 +3582,7 @@ fld public final static java.lang.String LATENCY_P50 = "latency-p50"
 fld public final static java.lang.String LATENCY_P90 = "latency-p90"
 fld public final static java.lang.String LATENCY_P99 = "latency-p99"
 fld public final static java.lang.String OFFERED = "offered"
+fld public final static java.lang.String REPLICA_LAG = "replica-lag"
 fld public final static java.lang.String WATERMARK_LAG = "watermark-lag"
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -3597,7 +3608,7 @@ meth public java.util.List<dsqlsim.report.Timeline$SystemMap$Part> parts()
 meth public java.util.List<dsqlsim.report.Timeline$SystemMap$PlacedRegion> regions()
 meth public java.util.List<dsqlsim.report.Timeline$SystemMap$State> states()
 supr java.lang.Record
-hfds parts,regions,routes,states
+hfds parts,regions,replicas,routes,states
 
 CLSS public final static dsqlsim.report.Timeline$SystemMap$Part
  outer dsqlsim.report.Timeline$SystemMap
@@ -3739,6 +3750,7 @@ hfds limit,reversed,settings,step
 
 CLSS public final dsqlsim.report.WorkloadInterval
 cons public init(double,double,dsqlsim.report.WorkloadInterval$IntervalService,long,long,java.lang.Long,long,java.lang.Double,java.util.List<java.lang.Double>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>)
+cons public init(double,double,dsqlsim.report.WorkloadInterval$IntervalService,long,long,java.lang.Long,long,java.lang.Double,java.util.List<java.lang.Double>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.lang.Double)
 fld public final static java.lang.String COMMIT = "commit"
 fld public final static java.lang.String READ = "read-transaction"
 fld public final static java.lang.String WRITE = "write-transaction"
@@ -3750,6 +3762,7 @@ meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.Double abortRate()
+meth public java.lang.Double connections()
 meth public java.lang.Long late()
 meth public java.util.List<java.lang.Double> abortRateInterval()
 meth public java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats> latency()
@@ -3757,7 +3770,7 @@ meth public long attempts()
 meth public long failed()
 meth public long requests()
 supr java.lang.Record
-hfds abortRate,abortRateInterval,attempts,failed,from,late,latency,requests,service,to
+hfds abortRate,abortRateInterval,attempts,connections,failed,from,late,latency,requests,service,to
 
 CLSS public final static !enum dsqlsim.report.WorkloadInterval$IntervalService
  outer dsqlsim.report.WorkloadInterval
@@ -3916,9 +3929,11 @@ CLSS public final static dsqlsim.report.WorkloadResult$Transactions
  outer dsqlsim.report.WorkloadResult
 cons public init(long,long,long,long,long)
 cons public init(long,long,long,long,long,java.lang.Long)
+cons public init(long,long,long,long,long,java.lang.Long,java.lang.Double)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.Double slowest()
 meth public java.lang.Long late()
 meth public long duplicates()
 meth public long gaveUp()
@@ -3926,7 +3941,7 @@ meth public long offered()
 meth public long open()
 meth public long succeeded()
 supr java.lang.Record
-hfds duplicates,gaveUp,late,offered,open,succeeded
+hfds duplicates,gaveUp,late,offered,open,slowest,succeeded
 
 CLSS public final dsqlsim.report.WorstCase
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.lang.Long,java.lang.Long,java.lang.Boolean,java.lang.Double,java.lang.Double,java.lang.Boolean,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Long,java.util.Map<java.lang.String,java.lang.Double>,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Double,java.lang.Double,dsqlsim.report.FaultResult$RecoveryRange,java.lang.String)

@@ -231,6 +231,7 @@ fld public boolean ofProxy
 fld public boolean refusedWrite
 fld public boolean retired
 fld public boolean silent
+fld public boolean usesJava
 fld public dsqlsim.architecture.ClientSites$ClientSite instance
 fld public dsqlsim.txn.Attempt attempt
 fld public final boolean readers
@@ -244,6 +245,7 @@ fld public int servingRegion
 fld public int siteRegion
 fld public java.lang.Object front
 fld public java.lang.Object server
+fld public java.util.List<java.lang.String> failoverRegions
 fld public java.util.function.BooleanSupplier reachesHost
 fld public java.util.function.IntToDoubleFunction offeredRate
 fld public long deadAfterNanos
@@ -291,6 +293,7 @@ meth public java.util.Optional<dsqlsim.architecture.Outlook$BackupAge> restoredB
 meth public java.util.Optional<java.lang.String> leaderRegion(int)
 meth public java.util.Optional<java.lang.String> operate(java.lang.String,java.util.Map<java.lang.String,java.lang.String>)
 meth public java.util.Optional<java.lang.String> waitsUntil(dsqlsim.world.Node,dsqlsim.txn.Attempt)
+meth public java.util.OptionalInt primaryRegion()
 meth public java.util.OptionalLong volumeLostAtNanos()
 meth public long backlogLimitNanos()
 meth public long takeovers()
@@ -826,7 +829,7 @@ cons public init()
 intf java.util.concurrent.Callable<java.lang.Integer>
 meth public java.lang.Integer call() throws dsqlsim.report.FileOutput$UnwritableOutputException,dsqlsim.scenario.InvalidScenario,java.lang.InterruptedException
 supr java.lang.Object
-hfds MISSED,NOT_DETERMINISTIC,SEVERITY,VIOLATED,again,arguments,baseline,estimate,files,governing,history,link,noChecks,quiet,ranges,repeat,spec,standard,studies,threads,traces,transactions,verbose,verify,without
+hfds MISSED,NOT_DETERMINISTIC,SEVERITY,VIOLATED,again,arguments,baseline,compared,estimate,files,governing,history,link,noChecks,quiet,ranges,repeat,spec,standard,studies,threads,traces,transactions,verbose,verify,without
 
 CLSS public final dsqlsim.cli.SampleCommand
 cons public init()
@@ -932,6 +935,7 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String reason()
 meth public java.util.List<java.lang.String> changes()
+meth public java.util.Optional<dsqlsim.scenario.Scenario> failing(java.lang.String)
 meth public static dsqlsim.compare.Fit of(dsqlsim.scenario.Scenario,dsqlsim.architecture.Architecture)
 meth public static java.util.List<dsqlsim.compare.Fit> all(dsqlsim.scenario.Scenario)
 supr java.lang.Record
@@ -1131,6 +1135,8 @@ CLSS public abstract interface static dsqlsim.engine.SqlGateway$Directory
  outer dsqlsim.engine.SqlGateway
 meth public abstract dsqlsim.engine.Instance forConnection(dsqlsim.architecture.Connection,dsqlsim.architecture.ClientSites$ClientSite)
 meth public abstract dsqlsim.engine.Instance forReading(dsqlsim.architecture.Connection,dsqlsim.architecture.ClientSites$ClientSite)
+meth public boolean isRebuilding(dsqlsim.engine.Instance)
+meth public boolean movesToPrimary(dsqlsim.architecture.Connection)
 meth public boolean needsReader()
 meth public long retryAfterNanos(dsqlsim.engine.Instance,int)
 
@@ -1168,7 +1174,7 @@ meth public void brokeOff()
 meth public void goOn(int)
 meth public void reject(dsqlsim.txn.Outcome)
 supr dsqlsim.engine.RowLocks$Locker
-hfds REFUSED_AFTER,access,attempt,committing,config,dead,execute,hasSnapshot,holds,keepAlive,lockWait,plan,readOnly,repeatableRead,rules,snapshot,start,statement,tracked,turn,usedAccesses,usedPlan
+hfds REFUSED_AFTER,access,attempt,committing,config,dead,execute,hasSnapshot,holds,keepAlive,lockWait,plan,readOnly,repeatableRead,rules,snapshot,start,statement,tracked,turn,unreadableSince,usedAccesses,usedPlan
 hcls Execute,IdleCheck,SessionEvent
 
 CLSS abstract interface dsqlsim.engine.package-info
@@ -2013,7 +2019,9 @@ hfds BAD_WRITE,DROP_TABLE,dropsTable,table
 
 CLSS public final dsqlsim.fault.Operate
 cons public init(java.lang.String,dsqlsim.fault.Target,long)
+cons public init(java.lang.String,dsqlsim.fault.Target,long,boolean)
 intf dsqlsim.fault.Action
+meth public boolean derivesType()
 meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
 meth public dsqlsim.fault.Action$FaultEffect effect()
 meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
@@ -2026,7 +2034,7 @@ meth public java.lang.String what()
 meth public java.util.List<dsqlsim.fault.Target> targets()
 meth public long decisionNanos()
 supr java.lang.Record
-hfds FAILOVER,SWITCHOVER,decisionNanos,to,what
+hfds FAILOVER,SWITCHOVER,decisionNanos,derivesType,to,what
 
 CLSS public final dsqlsim.fault.Outage
 cons public init(java.util.List<dsqlsim.fault.Target>)
@@ -3148,7 +3156,9 @@ hfds measures
 CLSS public final static dsqlsim.measure.ExpectationEvaluator$Expected
  outer dsqlsim.measure.ExpectationEvaluator
 cons public init(java.lang.String,java.lang.String,java.util.List<java.lang.String>,java.util.function.DoublePredicate,java.lang.String,boolean,java.lang.String,int)
+cons public init(java.lang.String,java.lang.String,java.util.List<java.lang.String>,java.util.function.DoublePredicate,java.lang.String,boolean,java.lang.String,int,double)
 meth public boolean equal()
+meth public double limit()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -3160,7 +3170,7 @@ meth public java.lang.String verdict()
 meth public java.util.List<java.lang.String> arguments()
 meth public java.util.function.DoublePredicate bound()
 supr java.lang.Record
-hfds arguments,bound,equal,line,metric,phase,text,verdict
+hfds arguments,bound,equal,limit,line,metric,phase,text,verdict
 
 CLSS public final dsqlsim.measure.MeasurePlan
 cons public init(long,long,long,java.util.List<java.lang.String>,java.util.List<dsqlsim.measure.MeasurePlan$MeasuredWorkload>,java.util.List<dsqlsim.measure.MeasurePlan$FaultEntry>)
@@ -3252,6 +3262,7 @@ cons public init(dsqlsim.measure.Recorder,java.util.List<dsqlsim.report.SafetyRe
 meth public boolean reachedConnectionLimit()
 meth public boolean reachedConnectionRate()
 meth public dsqlsim.measure.Measures withTails(double)
+meth public dsqlsim.report.MeasuredRange range(java.lang.String,java.util.List<java.lang.String>,java.lang.String)
 meth public java.lang.Double value(java.lang.String)
 meth public java.lang.Double value(java.lang.String,java.util.List<java.lang.String>,java.lang.String)
 meth public java.lang.String verdict(java.lang.String)
@@ -3279,7 +3290,7 @@ meth public java.lang.String title()
 meth public java.lang.String usage()
 meth public java.util.List<dsqlsim.measure.Metric$Argument> arguments()
 supr java.lang.Object
-hfds arguments,better,description,name,restriction,title,topic,unit,value
+hfds arguments,better,bounds,description,name,restriction,title,topic,unit,value
 
 CLSS public final static !enum dsqlsim.measure.Metric$Argument
  outer dsqlsim.measure.Metric
@@ -3369,6 +3380,7 @@ meth public long outageTrigger(long)
 meth public void abandoned(long,int,long)
 meth public void acknowledged(int,long,long)
 meth public void answered(dsqlsim.txn.Attempt,dsqlsim.txn.Operation,long,long)
+meth public void applied(long,long)
 meth public void became(java.lang.String,java.lang.String,java.lang.String,java.lang.String,int,long)
 meth public void blameOn(dsqlsim.measure.ContentionSubjects)
 meth public void cacheRead(int,boolean,long)
@@ -3393,6 +3405,7 @@ meth public void lockWaited(int,long,long)
 meth public void measureSettledPhases()
 meth public void noted(java.lang.String,java.lang.String,java.lang.String,long)
 meth public void offered(int,int,long,dsqlsim.txn.Plan,long)
+meth public void onAttempt(java.util.function.Consumer<dsqlsim.txn.Attempt>)
 meth public void onCommit(java.util.function.Consumer<dsqlsim.txn.Attempt>)
 meth public void operate(java.lang.String,java.lang.Runnable)
 meth public void places(java.util.function.IntUnaryOperator)
@@ -3404,9 +3417,11 @@ meth public void saturated(java.lang.String,int,long,long)
 meth public void sent(dsqlsim.txn.Attempt)
 meth public void started(dsqlsim.txn.Attempt)
 meth public void turnedAway(long)
+meth public void waitInterrupted(java.lang.String,int,long,long)
+meth public void watchReplicaLag(java.util.function.IntToDoubleFunction)
 meth public void watchSize(dsqlsim.report.ScalingResult)
 supr java.lang.Object
-hfds HIT,MISS,actions,audit,blockers,cacheReads,clients,contention,endNanos,growth,hotKeys,incidents,leaders,ledShards,marks,normal,onCommit,ordered,orderedAt,overwrites,phases,plan,poolWaits,recoveries,refusedConnections,regionOfNode,rejectedAt,router,runner,scale,step,timeline,traits,unserved,waits,weights,windows,withoutFaults
+hfds HIT,MISS,actions,audit,blockers,cacheReads,clientWaits,clients,contention,database,endNanos,growth,hotKeys,incidents,leaders,ledShards,marks,normal,onAttempt,onCommit,ordered,orderedAt,overwrites,phases,plan,poolWaits,recoveries,refusedConnections,regionOfNode,rejectedAt,router,runner,scale,step,timeline,traits,unserved,usageBefore,usageWhole,waits,weights,windows,withoutFaults
 hcls Unserved
 
 CLSS public final dsqlsim.measure.ReplicationScalars
@@ -3948,7 +3963,7 @@ meth public java.util.List<dsqlsim.report.AssessmentResult$TransactionType> tran
 meth public java.util.List<java.lang.String> changes()
 meth public java.util.List<java.lang.String> regions()
 supr java.lang.Record
-hfds annualDowntime,changes,clients,commitP50,cost,design,facts,name,regions,transactions,verdict,witness
+hfds annualDowntime,changes,clients,commitP50,cost,design,facts,inputs,name,regions,transactions,verdict,witness
 
 CLSS public final static dsqlsim.report.AssessmentResult$AssessmentCover
  outer dsqlsim.report.AssessmentResult
@@ -3966,7 +3981,9 @@ CLSS public final static dsqlsim.report.AssessmentResult$AssessmentFinding
 cons public init(int,java.lang.String,java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect,java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy>)
 cons public init(int,java.lang.String,java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect,java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy>,java.lang.String)
 cons public init(int,java.lang.String,java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect,java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy>,java.lang.String,java.lang.String)
+cons public init(int,java.lang.String,java.util.List<java.lang.String>,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.lang.String,dsqlsim.report.AssessmentResult$FailureEffect,java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy>,java.lang.String,java.lang.String,dsqlsim.report.OutageEvidence$DecidingWait)
 meth public dsqlsim.report.AssessmentResult$FailureEffect effect()
+meth public dsqlsim.report.OutageEvidence$DecidingWait waitedFor()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
@@ -3982,7 +3999,7 @@ meth public java.lang.String title()
 meth public java.util.List<dsqlsim.report.AssessmentResult$TestedRemedy> remedies()
 meth public java.util.List<java.lang.String> failures()
 supr java.lang.Record
-hfds architecture,cause,effect,evidence,failures,kind,mechanism,number,objective,remedies,target,title
+hfds architecture,cause,effect,evidence,failures,kind,mechanism,number,objective,remedies,target,title,waitedFor
 
 CLSS public final static dsqlsim.report.AssessmentResult$ClientGroup
  outer dsqlsim.report.AssessmentResult
@@ -4006,7 +4023,9 @@ CLSS public final static dsqlsim.report.AssessmentResult$DecidingFact
  outer dsqlsim.report.AssessmentResult
 cons public init(java.lang.String,boolean,java.lang.String,java.util.List<java.lang.String>)
 cons public init(java.lang.String,boolean,java.lang.String,java.util.List<java.lang.String>,boolean,java.lang.String)
+cons public init(java.lang.String,boolean,java.lang.String,java.util.List<java.lang.String>,boolean,java.lang.String,boolean)
 meth public boolean imported()
+meth public boolean published()
 meth public boolean stated()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -4016,7 +4035,7 @@ meth public java.lang.String parameter()
 meth public java.lang.String value()
 meth public java.util.List<java.lang.String> failures()
 supr java.lang.Record
-hfds failures,imported,name,parameter,stated,value
+hfds failures,imported,name,parameter,published,stated,value
 
 CLSS public final static dsqlsim.report.AssessmentResult$DesignPart
  outer dsqlsim.report.AssessmentResult
@@ -4238,7 +4257,7 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public static dsqlsim.report.CaseFindings of(java.util.List<dsqlsim.report.FaultResult>)
 supr java.lang.Record
-hfds dataLoss,downtime,exposure,service,settled,share
+hfds dataLoss,downtime,exposure,run,service,settled,share
 
 CLSS public final dsqlsim.report.CellDrill
 cons public init(java.lang.String,java.lang.String,java.lang.String,java.lang.Double,java.lang.Double,dsqlsim.report.CellDrill$DrillOutcome)
@@ -4444,7 +4463,7 @@ meth public static dsqlsim.report.ComposedReport certainty(dsqlsim.report.Compar
 meth public static dsqlsim.report.ComposedReport headline(dsqlsim.report.Comparison)
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Comparison)
 supr java.lang.Object
-hfds SCREEN_COLUMNS,SCREEN_LINES,columns,comparison,designs,repeated,summary
+hfds NOTES_SHOWN,columns,comparison,designs,repeated,rows,summary
 hcls DesignError
 
 CLSS public final dsqlsim.report.ComparisonSummary
@@ -4968,7 +4987,7 @@ hfds attempts,causes,outcome,seconds
 CLSS public final dsqlsim.report.DiffReport
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Diff)
 supr java.lang.Object
-hfds METRICS_NAMED,METRICS_SHOWN,TRANSACTIONS_SHOWN,diff,outcome
+hfds METRICS_NAMED,METRICS_SHOWN,MIXED,TRANSACTIONS_SHOWN,diff,outcome,runs,summaries
 
 CLSS public final dsqlsim.report.Downtime
 cons public init(java.lang.String,int,double,double,double,double,int,int,java.util.List<java.lang.String>,java.util.Map<java.lang.String,java.lang.String>)
@@ -4992,7 +5011,7 @@ meth public java.lang.String transaction()
 meth public java.util.List<java.lang.String> sharedWith()
 meth public java.util.Map<java.lang.String,java.lang.String> timers()
 supr java.lang.Record
-hfds NEARLY_ALL,clients,count,evidence,failed,first,hungClients,longest,service,sharedWith,timers,total,transaction,unserved
+hfds NEARLY_ALL,clients,count,evidence,failed,first,hungClients,longest,outages,service,sharedWith,timers,total,transaction,unserved
 
 CLSS public final dsqlsim.report.DrillFacts
 cons public init(boolean,double,boolean,double,dsqlsim.report.DrillFacts$CommitAudit)
@@ -5412,6 +5431,8 @@ CLSS public final static dsqlsim.report.FaultResult$RecoveryRange
 cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>)
 cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.Integer)
 cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.Integer,dsqlsim.report.WaitMargin)
+cons public init(java.lang.Double,java.lang.Double,java.util.List<java.lang.String>,java.util.List<java.lang.String>,java.lang.Integer,dsqlsim.report.WaitMargin,boolean,java.util.Map<java.lang.String,java.lang.String>)
+meth public boolean orLess()
 meth public dsqlsim.report.WaitMargin margin()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -5423,8 +5444,9 @@ meth public java.lang.String coverage()
 meth public java.lang.String text()
 meth public java.util.List<java.lang.String> restsOn()
 meth public java.util.List<java.lang.String> varied()
+meth public java.util.Map<java.lang.String,java.lang.String> slowEnd()
 supr java.lang.Record
-hfds high,low,margin,restsOn,seeds,varied
+hfds high,low,margin,orLess,restsOn,seeds,slowEnd,varied
 
 CLSS public final static dsqlsim.report.FaultResult$RecoveryTime
  outer dsqlsim.report.FaultResult
@@ -5889,6 +5911,7 @@ fld public final static dsqlsim.report.PassStatus PASS
 fld public final static dsqlsim.report.PassStatus UNKNOWN
 meth public dsqlsim.report.ComposedReport$Tone tone()
 meth public java.lang.String label()
+meth public java.lang.String text()
 meth public static dsqlsim.report.PassStatus of(dsqlsim.report.Comparison)
 meth public static dsqlsim.report.PassStatus of(dsqlsim.report.RunResult)
 meth public static dsqlsim.report.PassStatus of(dsqlsim.report.Verdict)
@@ -6101,14 +6124,16 @@ hfds importance,kind,title
 
 CLSS public final dsqlsim.report.Requirement
 cons public init(java.lang.String,java.util.List<java.lang.String>)
+cons public init(java.lang.String,java.util.List<java.lang.String>,boolean)
 meth public boolean isMet()
+meth public boolean judgesSystem()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String name()
 meth public java.util.List<java.lang.String> unmet()
 supr java.lang.Record
-hfds name,unmet
+hfds judgesSystem,name,unmet
 
 CLSS public final dsqlsim.report.ResultJson
 fld public final static java.util.List<java.lang.String> FORMATS
@@ -6186,7 +6211,7 @@ meth public java.util.List<dsqlsim.report.RiskResult$RiskOfDesign> designs()
 meth public java.util.List<java.lang.String> warnings()
 meth public long seed()
 supr java.lang.Record
-hfds YEAR_MINUTES,designs,failures,format,leftOut,primary,reproduce,scenario,seed,version,warnings
+hfds YEAR_MINUTES,designs,failures,format,inputs,leftOut,primary,reproduce,scenario,seed,version,warnings
 
 CLSS public final static dsqlsim.report.RiskResult$BoundedFigure
  outer dsqlsim.report.RiskResult
@@ -6426,7 +6451,7 @@ CLSS public final dsqlsim.report.RunReport
 meth public static dsqlsim.report.ComposedReport brief(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
 supr java.lang.Object
-hfds EVENTS_MAX,EVIDENCE_SHOWN,EXPECTATIONS_SHOWN,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,result,summary
+hfds BY_TIME,EVENTS_MAX,EVIDENCE_SHOWN,EXPECTATIONS_SHOWN,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,result,summary
 
 CLSS public final dsqlsim.report.RunResult
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<dsqlsim.report.RunResult$HotKey>,java.util.List<dsqlsim.report.RunResult$PhaseResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.RunResult$FailoverGap>,java.util.List<dsqlsim.report.RunResult$SystemEvent>,java.util.List<dsqlsim.report.SafetyResult>,java.util.List<dsqlsim.report.ExpectationResult>,dsqlsim.report.Timeline,dsqlsim.report.CostEstimate,java.util.List<dsqlsim.report.RunResult$AssumptionUse>,dsqlsim.report.Replications,dsqlsim.report.Diff,java.util.List<java.lang.String>)
@@ -7010,7 +7035,7 @@ fld public final static java.util.List<java.lang.String> USUAL
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.SweepResult,java.util.Map<java.lang.String,java.lang.String>,java.util.List<java.lang.String>)
 meth public static java.lang.String csv(dsqlsim.report.SweepResult)
 supr java.lang.Object
-hfds DRAWN_SHOWN,FLAT,NAMED,NOTABLE,POINTS_SHOWN,asked,brief,hasFaults,metrics,pictures,sweep,units
+hfds DRAWN_SHOWN,FLAT,NAMED,NOTABLE,asked,brief,hasFaults,metrics,pictures,rows,sweep,units
 
 CLSS public final dsqlsim.report.SweepResult
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,java.lang.String,long,java.lang.String,java.lang.String,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.SweepResult$PathEffect>,java.util.List<dsqlsim.report.SweepResult$Point>,java.util.List<java.lang.String>,java.lang.String)
@@ -7105,7 +7130,7 @@ hfds kind,samples,serialVersionUID
 CLSS public final dsqlsim.report.TerminalReport
 meth public static java.lang.String render(dsqlsim.report.ComposedReport,boolean,int)
 supr java.lang.Object
-hfds BESIDE,CURVE,CURVE_NAME,LABEL_INDENT,LATE_NOTE,MORE,ink,label,screen,sparkline
+hfds BESIDE,CURVE,CURVE_NAME,LABEL_WIDTH,LATE_NOTE,MORE,ink,label,screen,sparkline
 hcls Sparkline
 
 CLSS public final dsqlsim.report.Timeline
@@ -7155,6 +7180,7 @@ fld public final static java.lang.String LATENCY_P50 = "latency-p50"
 fld public final static java.lang.String LATENCY_P90 = "latency-p90"
 fld public final static java.lang.String LATENCY_P99 = "latency-p99"
 fld public final static java.lang.String OFFERED = "offered"
+fld public final static java.lang.String REPLICA_LAG = "replica-lag"
 fld public final static java.lang.String WATERMARK_LAG = "watermark-lag"
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
@@ -7180,7 +7206,7 @@ meth public java.util.List<dsqlsim.report.Timeline$SystemMap$Part> parts()
 meth public java.util.List<dsqlsim.report.Timeline$SystemMap$PlacedRegion> regions()
 meth public java.util.List<dsqlsim.report.Timeline$SystemMap$State> states()
 supr java.lang.Record
-hfds parts,regions,routes,states
+hfds parts,regions,replicas,routes,states
 
 CLSS public final static dsqlsim.report.Timeline$SystemMap$Part
  outer dsqlsim.report.Timeline$SystemMap
@@ -7322,6 +7348,7 @@ hfds limit,reversed,settings,step
 
 CLSS public final dsqlsim.report.WorkloadInterval
 cons public init(double,double,dsqlsim.report.WorkloadInterval$IntervalService,long,long,java.lang.Long,long,java.lang.Double,java.util.List<java.lang.Double>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>)
+cons public init(double,double,dsqlsim.report.WorkloadInterval$IntervalService,long,long,java.lang.Long,long,java.lang.Double,java.util.List<java.lang.Double>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.lang.Double)
 fld public final static java.lang.String COMMIT = "commit"
 fld public final static java.lang.String READ = "read-transaction"
 fld public final static java.lang.String WRITE = "write-transaction"
@@ -7333,6 +7360,7 @@ meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.Double abortRate()
+meth public java.lang.Double connections()
 meth public java.lang.Long late()
 meth public java.util.List<java.lang.Double> abortRateInterval()
 meth public java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats> latency()
@@ -7340,7 +7368,7 @@ meth public long attempts()
 meth public long failed()
 meth public long requests()
 supr java.lang.Record
-hfds abortRate,abortRateInterval,attempts,failed,from,late,latency,requests,service,to
+hfds abortRate,abortRateInterval,attempts,connections,failed,from,late,latency,requests,service,to
 
 CLSS public final static !enum dsqlsim.report.WorkloadInterval$IntervalService
  outer dsqlsim.report.WorkloadInterval
@@ -7499,9 +7527,11 @@ CLSS public final static dsqlsim.report.WorkloadResult$Transactions
  outer dsqlsim.report.WorkloadResult
 cons public init(long,long,long,long,long)
 cons public init(long,long,long,long,long,java.lang.Long)
+cons public init(long,long,long,long,long,java.lang.Long,java.lang.Double)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.Double slowest()
 meth public java.lang.Long late()
 meth public long duplicates()
 meth public long gaveUp()
@@ -7509,7 +7539,7 @@ meth public long offered()
 meth public long open()
 meth public long succeeded()
 supr java.lang.Record
-hfds duplicates,gaveUp,late,offered,open,succeeded
+hfds duplicates,gaveUp,late,offered,open,slowest,succeeded
 
 CLSS public final dsqlsim.report.WorstCase
 cons public init(java.lang.String,java.lang.String,dsqlsim.report.Verdict,java.lang.Long,java.lang.Long,java.lang.Boolean,java.lang.Double,java.lang.Double,java.lang.Boolean,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Long,java.util.Map<java.lang.String,java.lang.Double>,java.util.Map<java.lang.String,java.lang.Double>,java.lang.Double,java.lang.Double,dsqlsim.report.FaultResult$RecoveryRange,java.lang.String)
@@ -7804,7 +7834,7 @@ CLSS abstract interface dsqlsim.risk.package-info
 CLSS public final dsqlsim.run.Bill
 meth public static dsqlsim.report.CostEstimate of(dsqlsim.architecture.Deployment$Footprint,dsqlsim.measure.Usage,long,dsqlsim.ledger.Settings)
 supr java.lang.Object
-hfds GB,HOUR,IO_BYTES,LEAST_GLOBAL,MAX_RETENTION_NANOS,PROVISIONED_PRICE,PROXY_LEAST_ACU,PROXY_LEAST_VCPU,data,footprint,items,month,planned,prices,rds,readsOnReaders,server,settings,times,usage
+hfds EXAMPLES,EXAMPLE_ROWS,GB,HOUR,IO_BYTES,LEAST_GLOBAL,MAX_RETENTION_NANOS,PROVISIONED_PRICE,PROXY_LEAST_ACU,PROXY_LEAST_VCPU,data,footprint,items,month,planned,prices,rds,readsOnReaders,server,settings,times,usage
 
 CLSS public final dsqlsim.run.Experiment
 innr public abstract interface static EarlyEnd
@@ -7818,7 +7848,7 @@ meth public static dsqlsim.run.Trial trial(dsqlsim.scenario.Scenario,dsqlsim.arc
 meth public static long finalDurationNanos(dsqlsim.scenario.Scenario,long)
 meth public static long seedOf(long,int)
 supr java.lang.Object
-hfds MAX_SLICE_NANOS,SLICES,architecture,clients,controlEvents,deployment,driven,estimate,faults,followed,keyspace,knownChanges,listeners,obstacles,operators,options,pending,places,plan,reducedLoad,restores,sampled,scenario,setup,simulation,skippedChanges,stopped,surroundings,world
+hfds MAX_SLICE_NANOS,SLICES,architecture,blockers,clients,controlEvents,deployment,driven,estimate,faults,followed,keyspace,knownChanges,listeners,obstacles,operators,options,pending,places,plan,reducedLoad,rehearsal,restores,runbook,sampled,scenario,setup,simulation,skippedChanges,stopped,surroundings,world
 
 CLSS public abstract interface static dsqlsim.run.Experiment$EarlyEnd
  outer dsqlsim.run.Experiment
@@ -7893,6 +7923,7 @@ meth public void abandoned(long,int,long)
 meth public void acknowledged(int,long,long)
 meth public void answered(dsqlsim.txn.Attempt,dsqlsim.txn.Operation,long,long)
 meth public void appended(int,long,long,long,long,int[],long)
+meth public void applied(long,long)
 meth public void became(java.lang.String,java.lang.String,java.lang.String,java.lang.String,int,long)
 meth public void broke(java.lang.String,java.lang.String,long,long,long)
 meth public void cacheRead(int,boolean,long)
@@ -7930,6 +7961,7 @@ meth public void sent(dsqlsim.txn.Attempt)
 meth public void started(dsqlsim.txn.Attempt)
 meth public void stored(int,int,long,long,long)
 meth public void turnedAway(long)
+meth public void waitInterrupted(java.lang.String,int,long,long)
 supr java.lang.Object
 hfds first,second
 
@@ -8031,6 +8063,7 @@ meth public static java.lang.String here(java.lang.String,java.lang.String,dsqls
 meth public static java.lang.String line(dsqlsim.scenario.Scenario,long,boolean)
 meth public static java.lang.String line(java.lang.String,dsqlsim.scenario.Scenario,long,boolean)
 meth public static java.lang.String of(java.lang.String,dsqlsim.scenario.Scenario,long)
+meth public static java.lang.String once(dsqlsim.scenario.Scenario,long)
 meth public static java.lang.String path(dsqlsim.scenario.Scenario)
 meth public static java.lang.String piped(dsqlsim.scenario.Scenario,long)
 meth public static java.lang.String piped(java.lang.String,dsqlsim.scenario.Scenario,long)
@@ -9168,15 +9201,14 @@ meth public void healed(int,long)
 meth public void injected(int,long)
 meth public void sent(dsqlsim.world.Message<?>,long)
 supr java.lang.Object
-hfds about,attempts,faults,faulty,from,full,happenings,hops,lastAt,to
-hcls FaultPeriod,NodeEvent
+hfds about,attempts,faults,faulty,from,full,happenings,hops,lastAt,moments,to
+hcls FaultPeriod,HopMoment,NodeEvent
 
 CLSS public final dsqlsim.trace.ShiVizLog
 fld public final static java.lang.String PATTERN
 meth public static void write(dsqlsim.trace.Recording,java.io.OutputStream) throws java.io.IOException
 supr java.lang.Object
 hfds carried,clocks
-hcls HopMoment
 
 CLSS public abstract interface dsqlsim.trace.Tracer
 innr public final static Labels
@@ -9222,6 +9254,7 @@ fld public boolean abortInjected
 fld public boolean autocommit
 fld public boolean beginsWithStatement
 fld public boolean gotBrokenConnection
+fld public boolean overCapacity
 fld public boolean refusedAsReadOnly
 fld public boolean validation
 fld public boolean waitedForReader
@@ -9274,6 +9307,7 @@ meth public void abandoned(long,int,long)
 meth public void acknowledged(int,long,long)
 meth public void answered(dsqlsim.txn.Attempt,dsqlsim.txn.Operation,long,long)
 meth public void appended(int,long,long,long,long,int[],long)
+meth public void applied(long,long)
 meth public void became(java.lang.String,java.lang.String,java.lang.String,java.lang.String,int,long)
 meth public void broke(java.lang.String,java.lang.String,long,long,long)
 meth public void cacheRead(int,boolean,long)
@@ -9311,6 +9345,7 @@ meth public void sent(dsqlsim.txn.Attempt)
 meth public void started(dsqlsim.txn.Attempt)
 meth public void stored(int,int,long,long,long)
 meth public void turnedAway(long)
+meth public void waitInterrupted(java.lang.String,int,long,long)
 
 CLSS public final !enum dsqlsim.txn.Operation
 fld public final static dsqlsim.txn.Operation BEGIN
@@ -10231,7 +10266,7 @@ meth public void regainSync()
 meth public void step(long)
 meth public void undisrupt()
 supr java.lang.Object
-hfds bound,disruptHolds,disruption,extraDriftFrom,extraDriftOffset,extraDriftPpm,frozenSync,lie,lostHolds,offset,phase,readAt,setting,simulation,stepAt,stepOffset,synchronizedAt
+hfds bound,disruptHolds,disruption,extraDriftFrom,extraDriftOffset,extraDriftPpm,frozenSync,lie,lostAt,lostHolds,offset,phase,readAt,setting,simulation,stepAt,stepOffset,synchronizedAt
 
 CLSS public final static dsqlsim.world.Clock$ClockSetting
  outer dsqlsim.world.Clock
@@ -10344,7 +10379,7 @@ meth public final dsqlsim.world.Node sender()
 meth public final void retain()
  anno 0 java.lang.Deprecated(boolean forRemoval=false, java.lang.String since="")
 supr dsqlsim.kernel.Event
-hfds departAt,fromDrops,link,recycler,retransmitted,toIncarnation
+hfds departAt,fromDrops,link,recycler,resentAt,retransmitted,toIncarnation,traceNote
 hcls Duplicate
 
 CLSS public abstract interface dsqlsim.world.NetworkLatency

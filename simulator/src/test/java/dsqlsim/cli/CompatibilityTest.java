@@ -71,6 +71,9 @@ class CompatibilityTest {
     /** {@link Release090Test} checks the results, folders and program of this sample, which adds no flag. */
     private static Release v090;
 
+    /** {@link Release0100Test} does the same for this sample, which adds no setting. */
+    private static Release v0100;
+
     @BeforeAll
     static void unpack() throws IOException {
         session = new CommandSession();
@@ -87,6 +90,7 @@ class CompatibilityTest {
         v070 = new Release(Release.V0_7_0, folder);
         v080 = new Release(Release.V0_8_0, folder);
         v090 = new Release(Release.V0_9_0, folder);
+        v0100 = new Release(Release.V0_10_0, folder);
         for (Release each : releases()) {
             assertThat(each.file("scenario.yaml")).hasSameBinaryContentAs(v040.file("scenario.yaml"));
         }
@@ -144,13 +148,14 @@ class CompatibilityTest {
 
     @Test
     void addedFlagsAndSettingsExist() throws IOException {
-        for (Release release : List.of(v070, v080)) {
+        for (Release release : List.of(v070, v080, v0100)) {
             commandsAndFlagsExist(release.lines("flags.txt"));
         }
         for (Release release : List.of(v070, v080, v090)) {
             assertThat(Ledger.ids()).containsAll(release.lines("settings.txt"));
             keysAddedToResultsAreOptional(release);
         }
+        keysAddedToResultsAreOptional(v0100);
     }
 
     /** Each line names a command and its flags. */
@@ -282,7 +287,7 @@ class CompatibilityTest {
             })
     void schemasKeepEveryListedValue(String format) throws IOException {
         String file = "schemas/" + format + ".schema.json";
-        Release latest = Stream.of(v090, v080, v070, v060, v050)
+        Release latest = Stream.of(v0100, v090, v080, v070, v060, v050)
                 .filter(each -> Files.exists(each.file(file)))
                 .findFirst()
                 .orElseThrow();

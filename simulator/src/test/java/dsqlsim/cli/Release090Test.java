@@ -26,10 +26,6 @@ class Release090Test extends ReleaseSample {
         assertThat(columns("now-returns/timeline.csv")).containsAll(columns("returns-columns.csv"));
     }
 
-    private List<String> columns(String file) throws IOException {
-        return List.of(release.lines(file).get(0).split(",", -1));
-    }
-
     @Test
     void aRollingRestartAcceptsItsResultAsBaseline() throws IOException {
         repeatsRun("rolling", " --baseline rolling-result.json", 0);

@@ -89,6 +89,10 @@ abstract class ReleaseSample {
         return means;
     }
 
+    final List<String> columns(String file) throws IOException {
+        return List.of(release.lines(file).get(0).split(",", -1));
+    }
+
     final List<String> junitCases(String file) throws IOException {
         List<String> cases = Pattern.compile("<testcase classname=\"[^\"]*\" name=\"[^\"]*\"")
                 .matcher(Files.readString(release.file(file)))
