@@ -98,7 +98,7 @@ final class AnswerCanvas {
     }
 
     void foot(boolean measured, String text) {
-        String origin = FontOutlines.REGULAR.clipped(ReportFormat.origin(measured) + text, 14, RIGHT - LEFT);
+        String origin = FontOutlines.REGULAR.clipped(Words.origin(measured) + text, 14, RIGHT - LEFT);
         text(FontOutlines.REGULAR, "soft", origin, LEFT, HEIGHT - 20, 14);
     }
 

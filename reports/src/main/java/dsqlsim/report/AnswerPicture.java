@@ -110,7 +110,7 @@ final class AnswerPicture {
     private void name(CoarseTimeline coarse, double left, double y) {
         result.faults().stream().findFirst().ifPresent(fault -> {
             int others = result.faults().size() - 1;
-            String label = Story.capitalized(Story.what(fault)) + (others == 0 ? "" : ", and " + others + " more");
+            String label = Words.capitalized(Story.what(fault)) + (others == 0 ? "" : ", and " + others + " more");
             String shown = FontOutlines.REGULAR.clipped(label, 15, RIGHT - LEFT - 300);
             double x = Math.min(x(coarse, fault.at(), left), RIGHT - FontOutlines.REGULAR.width(shown, 15));
             poster.text(FontOutlines.REGULAR, "unsure", shown, Math.max(x, LEFT + 290), y, 15);

@@ -113,7 +113,7 @@ final class AssessmentPictures {
         return switch (part.kind()) {
             case "standby" -> "Standby application";
             case "switch" -> "Traffic switch";
-            default -> Story.capitalized(part.kind());
+            default -> Words.capitalized(part.kind());
         };
     }
 

@@ -16,7 +16,6 @@ import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.ReportTable.CellKind;
-import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.RiskResult.BoundedFigure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -83,8 +82,7 @@ final class AssessmentSections {
                 .filter(each -> each.annualDowntime() != null)
                 .forEach(each ->
                         end.add(new ReportText("Annual downtime on " + DatabaseName.of(each) + ": " + downtime(each))));
-        StateReport.normalAborts(result.column(result.own().name()))
-                .ifPresent(each -> end.add(0, new ReportText(each)));
+        CellStates.normalAborts(result.column(result.own().name())).ifPresent(each -> end.add(0, new ReportText(each)));
         end.add(new CommandToRepeat(result.reproduce()));
         ComposedReport report = new ComposedReport(
                 head(DatabaseName.of(result.own())),

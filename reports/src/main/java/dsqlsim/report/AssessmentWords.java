@@ -468,7 +468,7 @@ final class AssessmentWords {
         return all.values().stream()
                 .filter(spared)
                 .reduce(Extent::worse)
-                .map(rest -> "workload " + Story.listed(names) + (withOthers ? "; the others: " + text(rest) : ""));
+                .map(rest -> "workload " + Words.listed(names) + (withOthers ? "; the others: " + text(rest) : ""));
     }
 
     /** Returns true if service had not fully returned when the run ended. */

@@ -31,7 +31,7 @@ final class AssumedParameters {
         List<String> sentences = new ArrayList<>();
         if (!settings.isEmpty()) {
             sentences.add("Not published: "
-                    + Story.listed(
+                    + Words.listed(
                             settings.stream().map(each -> ranged(result, each)).toList()) + ".");
         }
         List<FaultResult> faults = new ArrayList<>(result.faults());
@@ -47,9 +47,9 @@ final class AssumedParameters {
                     .ifPresent(sentences::add);
         }
         WorstOutage.explained(result)
-                .flatMap(worst -> Story.range(result, worst.fault()))
+                .flatMap(worst -> FaultWords.range(result, worst.fault()))
                 // The full report also lists every parameter that the range varies.
-                .ifPresent(range -> sentences.add(Gist.split(range).get(0)));
+                .ifPresent(range -> sentences.add(Words.split(range).get(0)));
         return sentences.isEmpty() ? List.of() : List.of(String.join(" ", sentences));
     }
 

@@ -230,7 +230,7 @@ public record Comparison(
                 .forEach(each -> adapted.computeIfAbsent(each, absent -> new ArrayList<>())
                         .add(design.architecture())));
         adapted.forEach(
-                (text, names) -> notes.add(Story.listed(names) + (names.size() > 1 ? ": each " : " ") + text + "."));
+                (text, names) -> notes.add(Words.listed(names) + (names.size() > 1 ? ": each " : " ") + text + "."));
         return notes;
     }
 
@@ -243,7 +243,7 @@ public record Comparison(
                         + " could not be simulated because of an internal error: " + each.error() + "."));
         if (worst.stream().anyMatch(each -> each.ran() && each.recovered() && each.rto() == null)) {
             boolean rejected =
-                    results.stream().flatMap(each -> each.faults().stream()).anyMatch(Story::neverBegan);
+                    results.stream().flatMap(each -> each.faults().stream()).anyMatch(FaultWords::neverBegan);
             notes.add(
                     rejected
                             ? "An RTO is unknown because an action was rejected."
@@ -266,7 +266,7 @@ public record Comparison(
     private boolean isUntested(ComparedDesign design, String fault) {
         List<FaultResult> faults = results.get(0).faults();
         return design.meaningless().size() < faults.size()
-                && faults.stream().noneMatch(each -> each.id().equals(fault) && Story.isOperation(each));
+                && faults.stream().noneMatch(each -> each.id().equals(fault) && FaultWords.isOperation(each));
     }
 
     /** A design that was not run. */

@@ -152,7 +152,7 @@ final class ComparisonColumns {
         if (failed == null || !design.ran() || !RunFigures.hasBacklog(comparison.hardest(design))) {
             return "";
         }
-        long open = RunFigures.sum(
+        long open = FigureOverRuns.sum(
                 comparison.hardest(design), each -> each.transactions().open());
         return open > failed ? " (" + Figures.count(open) + " unfinished)" : "";
     }
@@ -234,7 +234,7 @@ final class ComparisonColumns {
             }
         }
         if (!extended.isEmpty()) {
-            notes.add("Simulated beyond the scenario's duration to complete the restore: " + Story.listed(extended)
+            notes.add("Simulated beyond the scenario's duration to complete the restore: " + Words.listed(extended)
                     + ".");
         }
         if (ran.stream().anyMatch(each -> shownExposure(each) != null)) {
@@ -322,7 +322,7 @@ final class ComparisonColumns {
                         .flatMap(WorstOutage::degraded)
                         .isPresent());
         if (seconds == null) {
-            return degraded ? Story.STILL_DEGRADED : unrecovered(design);
+            return degraded ? FaultWords.STILL_DEGRADED : unrecovered(design);
         }
         return Figures.duration(seconds);
     }
@@ -330,7 +330,7 @@ final class ComparisonColumns {
     /** An outage that is still shorter than the objective when the run ends says nothing about recovery. */
     static String unrecovered(WorstCase design) {
         if (design.isDegraded()) {
-            return Story.STILL_DEGRADED;
+            return FaultWords.STILL_DEGRADED;
         }
         boolean unknown = design.detail() != null && design.detail().rtoVerdict() == Verdict.UNKNOWN;
         return design.openDowntime().map(Extent::text).orElse(unknown ? UNKNOWN : "not recovered");
@@ -451,7 +451,7 @@ final class ComparisonColumns {
             return distinct.isEmpty() ? "list prices" : distinct.iterator().next();
         }
         List<String> each = new ArrayList<>();
-        bases.forEach((basis, names) -> each.add(basis + " for " + Story.listed(List.copyOf(names))));
+        bases.forEach((basis, names) -> each.add(basis + " for " + Words.listed(List.copyOf(names))));
         return String.join("; ", each);
     }
 }

@@ -16,7 +16,6 @@ import dsqlsim.report.ComposedReport.ReportHead;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
-import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.WorkloadResult.ErrorCount;
 import dsqlsim.report.internal.RunAccount;
@@ -511,7 +510,7 @@ public final class ComparisonReport {
                 "Reproduce",
                 List.of(
                         new ReportText("seed " + comparison.seed() + asked + ", "
-                                + Story.program(
+                                + Words.program(
                                         comparison.version(),
                                         comparison.results().get(0).run().model())),
                         new ReportText(Tone.SOFT, fingerprints).only(DETAIL),

@@ -36,7 +36,7 @@ public final class ComparisonSummary {
     /** The faults that were compared, and the statistic: {@code Fault: region outage in us-east-1 or us-east-2 (worst of 3 runs)}. */
     public String title() {
         List<String> kinds = comparison.results().get(0).faults().stream()
-                .map(Story::kind)
+                .map(FaultWords::kind)
                 .distinct()
                 .toList();
         List<String> regions = comparison.failedRegions();
@@ -54,7 +54,7 @@ public final class ComparisonSummary {
                 ? " " + comparison.primary() + " meets the scenario's expectations."
                 : "";
         String load = comparison.load() == null ? "" : " Load: " + Figures.digits(comparison.load()) + " tx/s.";
-        return (stated.isEmpty() ? none : Story.objectives(stated)) + load + expected + othersMissing();
+        return (stated.isEmpty() ? none : Words.objectives(stated)) + load + expected + othersMissing();
     }
 
     private String othersMissing() {
@@ -66,7 +66,7 @@ public final class ComparisonSummary {
                 .toList();
         return names.isEmpty()
                 ? ""
-                : " Expectations judge only the scenario's own architecture, but are missed on " + Story.listed(names)
+                : " Expectations judge only the scenario's own architecture, but are missed on " + Words.listed(names)
                         + ".";
     }
 
@@ -120,7 +120,7 @@ public final class ComparisonSummary {
         List<String> sentences = new ArrayList<>();
         for (RunResult result : comparison.hardest()) {
             result.faults().stream()
-                    .filter(each -> each.noEffect() != null && !Story.isOperation(each))
+                    .filter(each -> each.noEffect() != null && !FaultWords.isOperation(each))
                     .forEach(each -> sentences.add(
                             DatabaseName.of(result) + ", fault " + each.id() + ": " + each.noEffect() + "."));
         }
@@ -217,7 +217,7 @@ public final class ComparisonSummary {
         }
         return intact.size() == 1
                 ? (tested.size() > 1 ? "Only " : "") + intact.get(0) + " recovers without data loss."
-                : Story.listed(intact) + " recover without data loss.";
+                : Words.listed(intact) + " recover without data loss.";
     }
 
     private String inNormalOperation() {
@@ -229,7 +229,7 @@ public final class ComparisonSummary {
                     .map(this::name)
                     .toList();
             if (!spared.isEmpty()) {
-                sentences.add("No fault was tested on " + Story.listed(spared) + ".");
+                sentences.add("No fault was tested on " + Words.listed(spared) + ".");
             }
         }
         worst.stream()
@@ -316,7 +316,7 @@ public final class ComparisonSummary {
             return rto.endsWith(" " + best) ? "" : rto + " (best of " + comparison.firstRuns() + ": " + best + ").";
         }
         return (rto + ", and " + range.coverage() + range.against(allowedRto()) + ". "
-                        + Story.assumed(result, range.restsOn()))
+                        + FaultWords.assumed(result, range.restsOn()))
                 .strip();
     }
 

@@ -100,7 +100,7 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
         /** Returns the leading sentences of the answer that fit into a page's heading, and at least one. */
         public String title() {
             String title = "";
-            for (String sentence : Gist.split(answer)) {
+            for (String sentence : Words.split(answer)) {
                 if (!title.isEmpty() && title.length() + sentence.length() > TITLE_LENGTH) {
                     break;
                 }
@@ -233,7 +233,7 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
                 case "steady" -> "Periods";
                 case "certainty" -> "Uncertainty";
                 case "first-event" -> "First divergence";
-                default -> Story.capitalized(id.replace('-', ' '));
+                default -> Words.capitalized(id.replace('-', ' '));
             };
         }
     }
@@ -296,10 +296,10 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
 
         /** The figures as a table, with a column for objectives if there are any. */
         ReportTable table() {
-            ReportTable.TableOf<Headline> table = new ReportTable.TableOf<>(figures)
+            TableOf<Headline> table = new TableOf<>(figures)
                     .name("Metric", Headline::label)
                     .figure(
-                            statistic.isEmpty() ? "Result" : Story.capitalized(statistic),
+                            statistic.isEmpty() ? "Result" : Words.capitalized(statistic),
                             Headline::value,
                             each -> Tone.STRONG);
             if (figures.stream().anyMatch(each -> each.status() != null)) {

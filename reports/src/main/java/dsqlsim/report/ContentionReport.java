@@ -14,7 +14,6 @@ import dsqlsim.report.Contention.RowAborts;
 import dsqlsim.report.Contention.TableAborts;
 import dsqlsim.report.Contention.TransactionAborts;
 import dsqlsim.report.ReportTable.CellKind;
-import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.internal.HotRows;
 import dsqlsim.report.internal.Summary.SummaryLine;
 import java.util.ArrayList;
@@ -89,7 +88,7 @@ final class ContentionReport {
                         .add(label(each)));
         List<String> led = new ArrayList<>();
         rows.forEach((region, labels) -> led.add(region + " leads "
-                + (labels.size() > ROWS_SHOWN ? labels.size() + " of these rows" : Story.listed(labels))));
+                + (labels.size() > ROWS_SHOWN ? labels.size() + " of these rows" : Words.listed(labels))));
         return led.isEmpty()
                 ? ""
                 : " Several regions write there. " + (result.faults().isEmpty() ? "" : "At the end of the run, ")
@@ -157,7 +156,7 @@ final class ContentionReport {
                     + " of aborts, and none causes more than "
                     + shareText(hot.get(0).aborts());
         }
-        return Story.listed(first(hot, named).stream()
+        return Words.listed(first(hot, named).stream()
                         .map(each -> label(each) + " causes " + shareText(each.aborts()))
                         .toList())
                 + " of aborts";

@@ -88,7 +88,7 @@ public record Degradation(
     }
 
     private String requests() {
-        String named = transaction == null ? Story.plural(operation) + " in " + region : transaction;
+        String named = transaction == null ? Words.plural(operation) + " in " + region : transaction;
         String ofAll = Figures.coarseShare(shares.ofAll);
         String owner = workload == null ? "" : "workload " + workload;
         String weight = operation.equals("connect") || ofAll.equals(Figures.coarseShare(shares.unserved))

@@ -11,7 +11,7 @@ final class DegradationLabel {
 
     /** Returns the transaction type, or else the operation. */
     static String requests(Degradation degradation) {
-        return degradation.transaction() == null ? Story.plural(degradation.operation()) : degradation.transaction();
+        return degradation.transaction() == null ? Words.plural(degradation.operation()) : degradation.transaction();
     }
 
     /** Returns the cause with its row or resource: {@code contention: promotion(1)}. */

@@ -8,7 +8,6 @@ import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.Diff.TransactionChanges;
 import dsqlsim.report.ReportTable.CellKind;
-import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.internal.DiffOutcome;
 import dsqlsim.report.internal.DiffOutcome.ChangeKind;
 import dsqlsim.report.internal.DiffOutcome.JudgedChange;
@@ -305,7 +304,7 @@ public final class DiffReport {
         if (!rejected.isEmpty()) {
             blocks.add(new ReportText(
                     "'run --baseline' also judges figures that depend on the length of the run. It would fail b for "
-                            + Story.listed(rejected) + "."));
+                            + Words.listed(rejected) + "."));
         }
         blocks.add(table(changes(), "Metrics that differ").only(Importance.FULL));
         return new Section("metrics", "Metrics", blocks);

@@ -4,7 +4,6 @@ import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
-import dsqlsim.report.ReportTable.TableOf;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -57,7 +56,7 @@ final class DowntimeByFault {
 
     private List<String> faultIds() {
         List<String> ids = comparison.results().get(0).faults().stream()
-                .filter(each -> !Story.isOperation(each))
+                .filter(each -> !FaultWords.isOperation(each))
                 .map(FaultResult::id)
                 .toList();
         boolean outage = comparison.hardest().stream().anyMatch(each -> ComparisonSummary.longestOutage(each) > 0);

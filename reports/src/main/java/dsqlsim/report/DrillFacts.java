@@ -73,7 +73,7 @@ public record DrillFacts(
             all.add("The drill was ended early.");
         }
         if (!commands.isEmpty()) {
-            all.add(Story.capitalized(String.join("; ", commands)) + ".");
+            all.add(Words.capitalized(String.join("; ", commands)) + ".");
         }
         return String.join(" ", all);
     }

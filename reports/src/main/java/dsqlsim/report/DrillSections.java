@@ -7,7 +7,6 @@ import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.ReportTable.CellKind;
-import dsqlsim.report.ReportTable.TableOf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +25,7 @@ final class DrillSections {
         return missed.isEmpty()
                 ? Optional.empty()
                 : Optional.of(result.scenario().name() + " missed its objectives in the real drill of "
-                        + Story.listed(missed) + ".");
+                        + Words.listed(missed) + ".");
     }
 
     /** Returns a sentence on the drills that contradict the model; empty without any. */
@@ -37,7 +36,7 @@ final class DrillSections {
                 .toList();
         return outside.isEmpty()
                 ? ""
-                : "The measurement of " + Story.listed(outside)
+                : "The measurement of " + Words.listed(outside)
                         + " lies outside the predicted range, so the model does not describe this system yet.";
     }
 

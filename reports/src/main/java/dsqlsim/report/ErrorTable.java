@@ -1,6 +1,5 @@
 package dsqlsim.report;
 
-import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.WorkloadResult.ErrorCount;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -3,7 +3,6 @@ package dsqlsim.report;
 import dsqlsim.event.EventTypes;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
-import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.RunResult.FailoverGap;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.internal.AssumedWaits;
@@ -97,12 +96,12 @@ final class EventTimeline {
     private Optional<TimelineEntry> fault(SystemEvent event) {
         boolean begins = event.type().equals(EventTypes.FAULT_INJECTED);
         return result.faults().stream()
-                .filter(each -> each.id().equals(event.fault()) && !Story.isResponse(each))
+                .filter(each -> each.id().equals(event.fault()) && !FaultWords.isResponse(each))
                 .findFirst()
                 .map(fault -> new TimelineEntry(
                         event.at(),
                         event.type() + fault.id(),
-                        (Story.isOperation(fault) || Story.isMaintenance(fault) ? "action " : "fault ")
+                        (FaultWords.isOperation(fault) || Story.isMaintenance(fault) ? "action " : "fault ")
                                 + EventPhrases.of(event) + ": " + name(fault, event.detail(), begins)
                                 + (begins && fault.noEffect() != null ? ", without effect" : ""),
                         begins && fault.noEffect() == null ? Tone.BAD : Tone.STRONG,

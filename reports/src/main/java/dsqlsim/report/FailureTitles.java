@@ -27,7 +27,7 @@ final class FailureTitles {
 
     /** Returns the titles of some rows for use within a sentence. */
     static String quoted(AssessmentResult result, List<String> failures) {
-        return Story.listed(
+        return Words.listed(
                 failures.stream().map(each -> "'" + of(result, each) + "'").toList());
     }
 

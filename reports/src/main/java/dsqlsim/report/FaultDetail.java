@@ -192,7 +192,7 @@ public record FaultDetail(
 
         /** Returns the finding and its remedy, as one sentence each. */
         public String sentences() {
-            return Story.capitalized(clause()) + "." + (remedy == null ? "" : " " + Story.capitalized(remedy) + ".");
+            return Words.capitalized(clause()) + "." + (remedy == null ? "" : " " + Words.capitalized(remedy) + ".");
         }
 
         /** Returns the finding as a clause. */

@@ -15,7 +15,6 @@ import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryPoint;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.ReportTable.CellKind;
-import dsqlsim.report.ReportTable.TableOf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,12 +34,13 @@ final class FaultReport {
     Section section(FaultResult fault) {
         List<ReportBlock> blocks = new ArrayList<>();
         RecoveryPoint rpo = fault.rpo();
-        long sections =
-                result.faults().stream().filter(each -> !Story.isResponse(each)).count();
+        long sections = result.faults().stream()
+                .filter(each -> !FaultWords.isResponse(each))
+                .count();
         boolean only = sections == 1; // The key figures of the report then say the same.
         DataLoss loss = DataLoss.of(result, List.of(fault));
         if (loss.isNone() && WorstOutage.hadNoEffect(result, List.of(fault))) {
-            return section(fault, only, List.of(new ReportText(Tone.UNSURE, Story.untested(fault))));
+            return section(fault, only, List.of(new ReportText(Tone.UNSURE, FaultWords.untested(fault))));
         }
         if (fault.objective() != null) {
             ReportText objective = objective(fault.disruption(), fault.objective());
@@ -71,7 +71,7 @@ final class FaultReport {
         }
         blocks.add(recovery(fault).only(outage ? DETAIL : FULL));
         if (!only) {
-            Story.range(result, fault).ifPresent(range -> blocks.add(new ReportText(range)));
+            FaultWords.range(result, fault).ifPresent(range -> blocks.add(new ReportText(range)));
             Story.why(result, fault).ifPresent(why -> blocks.add(new ReportText(why)));
         }
         blocks.add(new TableOf<>(rpo.transactions())
@@ -87,7 +87,7 @@ final class FaultReport {
     private static Section section(FaultResult fault, boolean only, List<ReportBlock> blocks) {
         return new Section(
                 fault.id(),
-                Story.title(fault),
+                FaultWords.title(fault),
                 only ? DETAIL : Importance.FIRST,
                 Story.what(fault),
                 blocks,
@@ -95,7 +95,7 @@ final class FaultReport {
     }
 
     private static ReportText objective(String disruption, ObjectiveResult objective) {
-        String allowed = "Objective for " + disruption + " faults: " + Story.limits(objective.rto(), objective.rpo())
+        String allowed = "Objective for " + disruption + " faults: " + Words.limits(objective.rto(), objective.rpo())
                 + (objective.served() == null || objective.rto() == null
                         ? ""
                         : ", with " + Figures.share(objective.served()) + " of requests served");
@@ -162,7 +162,7 @@ final class FaultReport {
         List<RecoveryTime> times = fault.rto().stream()
                 .filter(each -> !each.operation().equals("connect") || FigureOverRuns.seconds(result, fault, each) > 0)
                 .toList();
-        double longest = times.stream().mapToDouble(OutageParts::total).max().orElse(0);
+        double longest = times.stream().mapToDouble(PhaseFigures::total).max().orElse(0);
         TableOf<RecoveryTime> table = new TableOf<>(times)
                 .name("clients in", RecoveryTime::region)
                 .name("operation", RecoveryTime::operation)
@@ -174,9 +174,9 @@ final class FaultReport {
         return table.drawn(
                         "breakdown" + FigureOverRuns.firstRun(result),
                         time -> repeats(time, times) ? "similar to the above" : OutageParts.sum(time),
-                        time -> repeats(time, times) || OutageParts.total(time) == 0
+                        time -> repeats(time, times) || PhaseFigures.total(time) == 0
                                 ? ""
-                                : OutageParts.bar(time, longest))
+                                : PhaseFigures.bar(time, longest))
                 .figure("p95 before / during", Story::slower)
                 .only(FULL)
                 .table("RTO by client region")

@@ -670,10 +670,10 @@ public record FaultResult(
         /** Returns both ends with the parameters of the slow one, and says if they include an objective. The objective may be null. */
         String describe(Double objectiveSeconds) {
             List<String> values = slowEnd.entrySet().stream()
-                    .map(each -> Story.settingName(each.getKey()) + " = " + each.getValue())
+                    .map(each -> Words.settingName(each.getKey()) + " = " + each.getValue())
                     .toList();
             return text()
-                    + (values.isEmpty() ? "" : " (slow end mostly from " + Story.listed(values) + ")")
+                    + (values.isEmpty() ? "" : " (slow end mostly from " + Words.listed(values) + ")")
                     + against(objectiveSeconds);
         }
 

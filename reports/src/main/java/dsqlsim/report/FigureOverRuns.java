@@ -4,6 +4,7 @@ import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Replications.Scalar;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /** A figure of a run with replications. Reports show the worst run, because one failing run fails the result. */
 final class FigureOverRuns {
@@ -52,7 +53,7 @@ final class FigureOverRuns {
                     : extent.text();
         }
         return found.get().never() > 0
-                ? Story.unrecovered(time) + " in " + found.get().never() + " of "
+                ? FaultWords.unrecovered(time) + " in " + found.get().never() + " of "
                         + result.replications().count() + " runs"
                 : Figures.duration(found.get().max());
     }
@@ -97,5 +98,10 @@ final class FigureOverRuns {
         return result.replications().scalars().stream()
                 .filter(each -> each.name().equals(scalar))
                 .findFirst();
+    }
+
+    /** A count over all workloads. */
+    static long sum(RunResult result, ToLongFunction<WorkloadResult> count) {
+        return result.workloads().stream().mapToLong(count).sum();
     }
 }

@@ -9,7 +9,6 @@ import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.ReportTable.CellKind;
-import dsqlsim.report.ReportTable.TableOf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;

@@ -170,7 +170,7 @@ final class FirstPage {
                 .filter(each -> FailureNames.is(each.failure(), "region")
                         || (FailureNames.is(each.failure(), "zone")
                                 && normalFailures(result).isPresent()))
-                .flatMap(each -> StateReport.sentence(each, "After", result).stream())
+                .flatMap(each -> CellStates.sentence(each, "After", result).stream())
                 .reduce((one, other) -> one + " " + other)
                 .orElse("The abort rate in normal operation is "
                         + AssessmentWords.abortRate(result.own().transactions()) + ".");
@@ -242,13 +242,13 @@ final class FirstPage {
         blocks.add(
                 new ReportText(
                         (checks.isEmpty() ? "Assumed: " : "Also assumed: ")
-                                + Story.listed(
+                                + Words.listed(
                                         Stream.concat(others.stream(), Stream.of("the database's unpublished timers"))
                                                 .toList())
                                 + "."
                                 + (defaults.isEmpty()
                                         ? ""
-                                        : " Published defaults: " + Story.listed(List.copyOf(defaults)) + ".")
+                                        : " Published defaults: " + Words.listed(List.copyOf(defaults)) + ".")
                                 + (countsApplication(result)
                                         ? ""
                                         : " The application is assumed to keep running, so the present figures cover only the database.")));

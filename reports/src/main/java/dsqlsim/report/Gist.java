@@ -69,7 +69,7 @@ public final class Gist {
         String others = clauses.size() == 1
                 ? ""
                 : Figures.counted(clauses.size() - 1, "more operation") + " did not complete. ";
-        return Story.capitalized(clauses.get(0)) + FigureOverRuns.firstRun(result) + ". " + others;
+        return Words.capitalized(clauses.get(0)) + FigureOverRuns.firstRun(result) + ". " + others;
     }
 
     private static String loss(RunResult result) {
@@ -136,22 +136,19 @@ public final class Gist {
 
     /** The same, split into sentences. */
     public static List<String> sentences(RunResult result) {
-        return split(of(result));
-    }
-
-    static List<String> split(String text) {
-        return List.of(text.split("(?<=\\.) (?=[A-Z0-9])"));
+        return Words.split(of(result));
     }
 
     private static String withoutFaults(RunResult result) {
-        long offered = RunFigures.sum(result, each -> each.transactions().offered());
+        long offered = FigureOverRuns.sum(result, each -> each.transactions().offered());
         if (offered == 0) {
             return "No transaction was sent.";
         }
-        long succeeded = RunFigures.sum(result, each -> each.transactions().succeeded());
-        long aborted = RunFigures.sum(result, each -> each.attempts().aborted().total());
-        long committed = RunFigures.sum(result, each -> each.attempts().committed());
-        long open = RunFigures.sum(result, each -> each.transactions().open());
+        long succeeded = FigureOverRuns.sum(result, each -> each.transactions().succeeded());
+        long aborted =
+                FigureOverRuns.sum(result, each -> each.attempts().aborted().total());
+        long committed = FigureOverRuns.sum(result, each -> each.attempts().committed());
+        long open = FigureOverRuns.sum(result, each -> each.transactions().open());
         String unfinished = open == 0
                 ? ""
                 : " " + Figures.count(open)
@@ -191,7 +188,7 @@ public final class Gist {
         worst.filter(each -> each.degraded().isPresent() && continues(each.fault()))
                 .flatMap(each -> WorstOutage.of(result, stops))
                 .filter(each -> each.seconds() > 0)
-                .ifPresent(each -> sentences.add(Story.title(each.fault()) + ": " + each.sentence()));
+                .ifPresent(each -> sentences.add(FaultWords.title(each.fault()) + ": " + each.sentence()));
         if (sentences.isEmpty() && FailingLoad.of(result).isPresent()) {
             return "The RTO cannot be verified at this load.";
         }
@@ -213,15 +210,17 @@ public final class Gist {
 
     /** A sentence with the two figures names no region, so it needs its fault if the run has several. */
     private static String ofFault(RunResult result, WorstOutage outage) {
-        boolean several =
-                result.faults().stream().filter(each -> !Story.isResponse(each)).count() > 1;
-        return several && outage.degraded().isPresent() ? Story.title(outage.fault()) + ": " : "";
+        boolean several = result.faults().stream()
+                        .filter(each -> !FaultWords.isResponse(each))
+                        .count()
+                > 1;
+        return several && outage.degraded().isPresent() ? FaultWords.title(outage.fault()) + ": " : "";
     }
 
     /** Returns a space and a sentence on the failed and the late requests. Older files do not count the late ones. */
     private static String unserved(RunResult result) {
-        long offered = RunFigures.sum(result, each -> each.transactions().offered());
-        long failed = RunFigures.sum(result, each -> each.transactions().gaveUp());
+        long offered = FigureOverRuns.sum(result, each -> each.transactions().offered());
+        long failed = FigureOverRuns.sum(result, each -> each.transactions().gaveUp());
         long late = late(result);
         boolean counted =
                 result.workloads().stream().allMatch(each -> each.transactions().late() != null);
@@ -241,7 +240,7 @@ public final class Gist {
     }
 
     private static long late(RunResult result) {
-        return RunFigures.sum(
+        return FigureOverRuns.sum(
                 result, each -> Objects.requireNonNullElse(each.transactions().late(), 0L));
     }
 

@@ -8,7 +8,6 @@ import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.Impact.Bar;
-import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.internal.StudySummary;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,7 +44,7 @@ public final class ImpactReport {
                         new ReportText("Skipped " + each.id() + " = " + each.setting() + ": " + each.reason() + "."))
                 .toList();
         List<ReportBlock> again = new ArrayList<>();
-        again.add(new ReportText("seed " + impact.seed() + ", " + Story.program(impact.version(), impact.model())));
+        again.add(new ReportText("seed " + impact.seed() + ", " + Words.program(impact.version(), impact.model())));
         again.add(new CommandToRepeat(impact.reproduce()));
         return new ComposedReport(
                 new ReportHead(
@@ -76,7 +75,7 @@ public final class ImpactReport {
                         .filter(each -> each.low().effect().status() != null
                                 || each.high().effect().status() != null)
                         .forEach(each -> deciding.add(each.id())));
-        return (deciding.isEmpty() ? "" : "The verdict depends on " + Story.listed(List.copyOf(deciding)) + ". ")
+        return (deciding.isEmpty() ? "" : "The verdict depends on " + Words.listed(List.copyOf(deciding)) + ". ")
                 + "Baseline: RTO " + PeriodTable.text(summary.downtime()) + ", data at risk "
                 + PeriodTable.text(summary.dataAtRisk()) + ", " + Figures.value(summary.cost(), "USD") + " a month"
                 + (summary.reason() == null ? "." : "; " + summary.reason() + ".")

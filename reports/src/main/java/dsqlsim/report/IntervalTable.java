@@ -4,7 +4,6 @@ import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
-import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.WorkloadInterval.IntervalService;
 import dsqlsim.report.WorkloadResult.LatencyStats;
@@ -181,7 +180,7 @@ final class IntervalTable {
     private TableOf<IntervalRow> latencies(TableOf<IntervalRow> table) {
         for (String key :
                 List.of(WorkloadInterval.COMMIT, WorkloadInterval.READ, WorkloadInterval.WRITE, TRANSACTION)) {
-            String name = Story.capitalized(key.replace("-" + TRANSACTION, ""));
+            String name = Words.capitalized(key.replace("-" + TRANSACTION, ""));
             Function<WorkloadInterval, LatencyStats> stats =
                     each -> each.latency().getOrDefault(key, LatencyStats.NONE);
             column(

@@ -84,7 +84,7 @@ final class MatrixLines {
                 ink.tone(AssessmentWords.tone(cell), AssessmentWords.status(cell)),
                 effect == null ? "none" : fitted(AssessmentWords.downtime(effect)),
                 effect == null ? "none" : fitted(AssessmentWords.dataLoss(effect)),
-                StateReport.abortRates(cell),
+                CellStates.abortRates(cell),
                 AssessmentWords.objective(objectives, cell).orElse(Figures.NONE));
     }
 
@@ -96,7 +96,7 @@ final class MatrixLines {
             screen.wrap(rest.set(0, ""), "  ");
         }
         screen.wrap(row(rest, widths), "");
-        Stream.concat(notes(cell).stream(), StateReport.note(cell).stream())
+        Stream.concat(notes(cell).stream(), CellStates.note(cell).stream())
                 .forEach(each -> screen.wrap(Ink.safe(each), " ".repeat(2 + widths.get(0))));
         return screen.text().stripTrailing();
     }

@@ -8,7 +8,6 @@ import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.EffectDetail.TransactionToll;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.ReportTable.CellKind;
-import dsqlsim.report.ReportTable.TableOf;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,9 +67,9 @@ final class MatrixSections {
         String note = cells.stream().anyMatch(each -> each.range() != null)
                 ? "A range covers the random variation and the plausible values of unpublished timers."
                 : "";
-        if (cells.stream().anyMatch(each -> !StateReport.abortRates(each).equals(Figures.NONE))) {
-            table.column(CellKind.NAME, "Abort rate before and after", StateReport::summary);
-            note = StateReport.normalAborts(cells).map(each -> each + " ").orElse("")
+        if (cells.stream().anyMatch(each -> !CellStates.abortRates(each).equals(Figures.NONE))) {
+            table.column(CellKind.NAME, "Abort rate before and after", CellStates::summary);
+            note = CellStates.normalAborts(cells).map(each -> each + " ").orElse("")
                     + "The states are those of the worst workload. The abort rates after a failure pool the runs. "
                     + note;
         } else if (cells.stream()

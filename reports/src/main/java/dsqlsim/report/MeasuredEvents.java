@@ -237,7 +237,7 @@ final class MeasuredEvents {
                         + Figures.duration(each.downtime().total())));
         if (!Outages.evidence(time).without().isEmpty()) {
             notes.add("measured in a control run without "
-                    + Story.listed(Outages.evidence(time).without()));
+                    + Words.listed(Outages.evidence(time).without()));
         }
         return notes;
     }
@@ -339,7 +339,7 @@ final class MeasuredEvents {
             }
         }
         if (!clauses.isEmpty()) {
-            add(end, "unchanged", "the run ends; " + Story.listed(clauses), Tone.PLAIN);
+            add(end, "unchanged", "the run ends; " + Words.listed(clauses), Tone.PLAIN);
         }
     }
 }

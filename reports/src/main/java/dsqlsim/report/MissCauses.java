@@ -53,10 +53,10 @@ final class MissCauses {
                 .map(each -> each.findings().whyUnverified())
                 .filter(Objects::nonNull)
                 .findFirst()
-                .ifPresent(each -> sentences.add(Story.capitalized(each) + "."));
+                .ifPresent(each -> sentences.add(Words.capitalized(each) + "."));
         RunShare share = design.findingsOrNone().share();
         if (sentences.isEmpty() && share != null && share.reason() != null) {
-            sentences.add(Story.capitalized(share.marginal() ? share.text() : share.reason()) + ".");
+            sentences.add(Words.capitalized(share.marginal() ? share.text() : share.reason()) + ".");
         }
         boolean unverified = !sentences.isEmpty();
         Verdict rto = design.detail() == null ? null : design.detail().rtoVerdict();
@@ -101,7 +101,7 @@ final class MissCauses {
                     .ifPresent(each -> sentences.add("The RTO is unknown: " + WorstOutage.reason(each) + "."));
         }
         RunAccount run = design.findingsOrNone().run();
-        RunEffect effect = (run == null ? RunAccount.of(result) : run).effect();
+        RunEffect effect = (run == null ? Summarizer.accountOf(result) : run).effect();
         List<String> causes =
                 effect.misses().stream().filter(each -> each.startsWith("RTO")).toList();
         (causes.isEmpty() && effect.cause() != null ? List.of("RTO: " + effect.cause() + ".") : causes)

@@ -82,7 +82,7 @@ final class OptionSections {
                     .then(Tone.PLAIN, first));
             Stream<String> state = cells().stream()
                     .filter(each -> changesDatabase(option) && FailureNames.is(each.failure(), "region"))
-                    .flatMap(each -> StateReport.sentence(each, "With the fix, after", result).stream())
+                    .flatMap(each -> CellStates.sentence(each, "With the fix, after", result).stream())
                     .map(each -> each.replaceAll(" \\(before: [^)]*\\)", ""));
             Stream.concat(state, option.caveats().stream())
                     .reduce((one, other) -> one + " " + other)
@@ -151,7 +151,7 @@ final class OptionSections {
         }
         rows.put("Objectives", verdict(option));
         rows.put("Database cost", new ReportText(cost(option)));
-        rows.put("Gets worse", new ReportText(Story.capitalized(sentences(worse(option)))));
+        rows.put("Gets worse", new ReportText(Words.capitalized(sentences(worse(option)))));
         if (options.stream().anyMatch(each -> !each.caveats().isEmpty())) {
             rows.put(
                     "Also consider",

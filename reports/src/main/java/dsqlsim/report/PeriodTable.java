@@ -2,7 +2,6 @@ package dsqlsim.report;
 
 import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.Section;
-import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.WorkloadPeriod.PeriodKind;
 import dsqlsim.report.internal.StudySummary;
 import dsqlsim.report.internal.Summary.WorkloadStates;

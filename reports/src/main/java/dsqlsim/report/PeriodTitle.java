@@ -33,7 +33,7 @@ final class PeriodTitle {
         for (FaultResult fault : result.faults()) {
             for (FaultResult.FaultWindow each : StateLane.Windows.of(fault)) {
                 double change = each.healed() != null && each.healed() <= period.from() ? each.healed() : each.at();
-                if (change <= period.from() && period.kind() != PeriodKind.BEFORE && !Story.isResponse(fault)) {
+                if (change <= period.from() && period.kind() != PeriodKind.BEFORE && !FaultWords.isResponse(fault)) {
                     start = Math.max(start, change);
                 }
             }
@@ -46,13 +46,13 @@ final class PeriodTitle {
             return "Before";
         }
         for (FaultResult each : result.faults()) {
-            if (each.id().equals(period.fault()) && (Story.isOperation(each) || Story.isMaintenance(each))) {
+            if (each.id().equals(period.fault()) && (FaultWords.isOperation(each) || Story.isMaintenance(each))) {
                 return (Story.isMaintenance(each) && period.kind() == PeriodKind.WITH_FAULT ? "During " : "After ")
                         + noun(each);
             }
         }
         List<FaultResult> active = result.faults().stream()
-                .filter(fault -> !Story.isOperation(fault)
+                .filter(fault -> !FaultWords.isOperation(fault)
                         && StateLane.Windows.of(fault).stream()
                                 .anyMatch(each -> each.at() <= period.from()
                                         && (each.healed() == null || each.healed() > period.from())))
@@ -66,18 +66,20 @@ final class PeriodTitle {
     static String between(RunResult result, double from, double to) {
         List<FaultResult> active = new ArrayList<>();
         boolean throughout = true;
-        boolean single =
-                result.faults().stream().filter(each -> !Story.isResponse(each)).count() == 1;
+        boolean single = result.faults().stream()
+                        .filter(each -> !FaultWords.isResponse(each))
+                        .count()
+                == 1;
         String label = single ? "before the fault" : "before the faults";
         for (FaultResult fault : result.faults()) {
             List<FaultResult.FaultWindow> begun = StateLane.Windows.of(fault).stream()
-                    .filter(each -> each.at() < to && !Story.neverBegan(fault))
+                    .filter(each -> each.at() < to && !FaultWords.neverBegan(fault))
                     .toList();
-            boolean planned = Story.isOperation(fault) || Story.isMaintenance(fault);
+            boolean planned = FaultWords.isOperation(fault) || Story.isMaintenance(fault);
             if (begun.isEmpty()) {
-                label = planned && single && !Story.isResponse(fault) ? "before the " + noun(fault) : label;
-            } else if (Story.isOperation(fault) || begun.stream().noneMatch(each -> end(each) > from)) {
-                label = planned && (!Story.isResponse(fault) || fault.at() <= from)
+                label = planned && single && !FaultWords.isResponse(fault) ? "before the " + noun(fault) : label;
+            } else if (FaultWords.isOperation(fault) || begun.stream().noneMatch(each -> end(each) > from)) {
+                label = planned && (!FaultWords.isResponse(fault) || fault.at() <= from)
                         ? "after the " + noun(fault)
                         : label.startsWith("after") ? label : "after the repair";
             } else {
@@ -147,7 +149,7 @@ final class PeriodTitle {
                     + " down";
         }
         return nouns.size() == 2 && active.size() == 2
-                ? Story.capitalized(String.join(" + ", nouns))
+                ? Words.capitalized(String.join(" + ", nouns))
                 : "With " + active.size() + " faults";
     }
 
@@ -176,7 +178,7 @@ final class PeriodTitle {
             case "slow" -> "slowdown";
             case "load" -> "load change";
             case "delete" -> "deletion";
-            default -> Story.kind(fault);
+            default -> FaultWords.kind(fault);
         };
     }
 }

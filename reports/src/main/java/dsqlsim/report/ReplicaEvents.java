@@ -66,7 +66,7 @@ final class ReplicaEvents {
                 .forEach(each -> journals.computeIfAbsent(each.shard(), shard -> new ArrayList<>())
                         .add(each));
         List<Part> instances = parts.stream()
-                .filter(each -> TopologyPicture.INSTANCES.contains(each.role()))
+                .filter(each -> TopologyMoment.INSTANCES.contains(each.role()))
                 .toList();
         int quorum = result.assumptions().stream()
                 .filter(each ->

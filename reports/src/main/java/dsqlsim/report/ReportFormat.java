@@ -66,11 +66,6 @@ public enum ReportFormat {
         };
     }
 
-    /** The sentence by which a shared answer says where its figures come from, followed by a space. */
-    static String origin(boolean measured) {
-        return measured ? "Measured on a real system. " : "Simulated, not measured. ";
-    }
-
     /** The answer of a run in five lines of Markdown, beside {@link AnswerPicture}, for a chat or a review. */
     static final class AnswerNote {
         private AnswerNote() {}
@@ -93,7 +88,7 @@ public enum ReportFormat {
                     + ". " + asked + "\n"
                     + "- "
                     + (FigureOverRuns.isRepeated(result)
-                            ? Story.capitalized(FigureOverRuns.statistic(result)) + ": "
+                            ? Words.capitalized(FigureOverRuns.statistic(result)) + ": "
                             : "")
                     + figures + "\n"
                     + "- " + sure + reproduce(run.measured() != null, run.reproduce());
@@ -111,7 +106,7 @@ public enum ReportFormat {
         }
 
         private static String reproduce(boolean measured, String command) {
-            return origin(measured) + "Reproduce: " + MarkdownReport.code(command) + "\n";
+            return Words.origin(measured) + "Reproduce: " + MarkdownReport.code(command) + "\n";
         }
 
         private static String figure(Headline figure) {

@@ -47,7 +47,7 @@ final class RiskHeadline {
         String loss = best.commitsLost().mean() == 0
                 ? "It lost no commit in any run."
                 : "Its expected data loss is "
-                        + RiskReport.commits(best.commitsLost().mean()) + " commits per year.";
+                        + RiskFigures.commits(best.commitsLost().mean()) + " commits per year.";
         if (ranked.size() == 1) {
             return best.architecture() + " has " + downtime(best) + ". " + loss;
         }
@@ -83,13 +83,13 @@ final class RiskHeadline {
     private static String downtime(RiskOfDesign design) {
         BoundedFigure minutes = design.minutesAway();
         if (minutes.mean() == 0) {
-            return "at most " + RiskReport.time(minutes.high()) + " of downtime per year (none seen)";
+            return "at most " + RiskFigures.time(minutes.high()) + " of downtime per year (none seen)";
         }
-        String expected = RiskReport.time(minutes.mean()) + " of expected downtime per year";
+        String expected = RiskFigures.time(minutes.mean()) + " of expected downtime per year";
         return isUncertain(minutes)
                 ? expected + ", but " + Figures.counted(design.runs(), "run") + " cannot rule out "
-                        + RiskReport.time(minutes.high())
-                : expected + " (" + RiskReport.availability(design) + " availability)";
+                        + RiskFigures.time(minutes.high())
+                : expected + " (" + RiskFigures.availability(design) + " availability)";
     }
 
     private static boolean isUncertain(BoundedFigure minutes) {
@@ -103,13 +103,13 @@ final class RiskHeadline {
                 : ranked.get(0).objectives().stream()
                         .map(JudgedObjective::objective)
                         .toList();
-        String objectives = stated.isEmpty() ? "No RTO or RPO objective is stated." : Story.objectives(stated);
+        String objectives = stated.isEmpty() ? "No RTO or RPO objective is stated." : Words.objectives(stated);
         if (ranked.isEmpty()) {
             return objectives;
         }
         RiskOfDesign best = ranked.get(0);
         return "At 95 % confidence, its downtime is at most "
-                + RiskReport.time(best.minutesAway().high())
+                + RiskFigures.time(best.minutesAway().high())
                 + " per year (" + Figures.share(best.availability().low()) + " availability). " + overlap(best)
                 + objectives;
     }

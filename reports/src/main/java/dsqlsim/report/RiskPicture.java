@@ -97,7 +97,7 @@ final class RiskPicture {
                 .map(each -> new BoundedFigure(60 * each.mean(), 60 * each.low(), 60 * each.high()))
                 .toList();
         return intervals(
-                designs, seconds, BarChart.LogAxis.ofTime(least(seconds), most(seconds)), RiskReport::downtime);
+                designs, seconds, BarChart.LogAxis.ofTime(least(seconds), most(seconds)), RiskFigures::downtime);
     }
 
     /** A row for each architecture: expected commits lost per year and the confidence interval. */
@@ -105,7 +105,7 @@ final class RiskPicture {
         List<BoundedFigure> lost =
                 designs.stream().map(RiskOfDesign::commitsLost).toList();
         return intervals(
-                designs, lost, BarChart.LogAxis.ofCount(Math.max(0.01, least(lost)), most(lost)), RiskReport::lost);
+                designs, lost, BarChart.LogAxis.ofCount(Math.max(0.01, least(lost)), most(lost)), RiskFigures::lost);
     }
 
     private static double least(List<BoundedFigure> figures) {
@@ -176,7 +176,7 @@ final class RiskPicture {
                 from = to;
             }
             if (sum > 0) {
-                chart.row(design.architecture(), parts.toString(), RiskReport.downtime(design));
+                chart.row(design.architecture(), parts.toString(), RiskFigures.downtime(design));
             }
         }
         return chart.html();

@@ -10,7 +10,6 @@ import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.ReportTable.CellKind;
-import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.RiskResult.BoundedFigure;
 import dsqlsim.report.RiskResult.FailureSource;
 import dsqlsim.report.RiskResult.JudgedObjective;
@@ -29,9 +28,6 @@ import java.util.function.Function;
 
 /** The composition of a risk report: a method for each section, in the order of reading. */
 public final class RiskReport {
-    private static final double SECONDS = 60;
-    private static final double SIX_NINES = 0.999999;
-    private static final double LEAST_MINUTES = 0.001;
     private static final int CAUSES_SHOWN = 3;
     private static final String NOT_SEEN = "< ";
 
@@ -74,26 +70,6 @@ public final class RiskReport {
                         report.again()));
     }
 
-    /** The expected downtime for a table or chart. */
-    static String downtime(RiskOfDesign design) {
-        double mean = design.minutesAway().mean();
-        return mean == 0 ? "none seen" : minutes(mean);
-    }
-
-    /** An availability above six nines is finer than any failure rate is known. */
-    static String availability(RiskOfDesign design) {
-        BoundedFigure share = design.availability();
-        if (design.minutesAway().mean() == 0) {
-            return "at least " + Figures.share(share.low());
-        }
-        return share.mean() > SIX_NINES ? "over " + Figures.share(SIX_NINES) : Figures.share(share.mean());
-    }
-
-    static String lost(RiskOfDesign design) {
-        double mean = design.commitsLost().mean();
-        return (mean == 0 ? "none seen" : commits(mean)) + (design.overwrites() ? "*" : "");
-    }
-
     private Section summary() {
         TableOf<RiskOfDesign> table = new TableOf<>(ran).name("Architecture", RiskOfDesign::architecture);
         if (ran.stream().anyMatch(each -> each.verdict() != null)) {
@@ -102,10 +78,12 @@ public final class RiskReport {
                     each -> PassStatus.of(each.verdict()).text(),
                     each -> PassStatus.of(each.verdict()).tone());
         }
-        table.figure("Annual downtime", RiskReport::downtime)
-                .figure("95 % upper bound", each -> minutes(each.minutesAway().high()))
-                .figure("Availability", RiskReport::availability)
-                .figure("Commits lost per year", RiskReport::lost);
+        table.figure("Annual downtime", RiskFigures::downtime)
+                .figure(
+                        "95 % upper bound",
+                        each -> RiskFigures.minutes(each.minutesAway().high()))
+                .figure("Availability", RiskFigures::availability)
+                .figure("Commits lost per year", RiskFigures::lost);
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(table.table("Annual downtime and data loss").asRecords());
         blocks.add(
@@ -203,8 +181,8 @@ public final class RiskReport {
     private Section year() {
         TableOf<RiskOfDesign> table = new TableOf<>(ran)
                 .name("architecture", RiskOfDesign::architecture)
-                .figure("downtime", each -> bounded(each.minutesAway(), RiskReport::minutes))
-                .figure("commits lost", each -> bounded(each.commitsLost(), RiskReport::commits))
+                .figure("downtime", each -> bounded(each.minutesAway(), RiskFigures::minutes))
+                .figure("commits lost", each -> bounded(each.commitsLost(), RiskFigures::commits))
                 .figure("P(data loss)", each -> bounded(each.anyLost(), RiskReport::share));
         for (double each : longerThan) {
             table.figure("P(outage > " + round(each) + ")", design -> longer(design.longerThan(each)));
@@ -236,35 +214,8 @@ public final class RiskReport {
                         + ")";
     }
 
-    /** Two digits say all that such a figure is worth. */
-    private static double coarse(double value) {
-        return value == 0
-                ? 0
-                : Figures.rounded(java.math.BigDecimal.valueOf(value), 2).doubleValue();
-    }
-
-    static String commits(Double count) {
-        return Figures.digits(coarse(count));
-    }
-
     private static String share(Double of) {
-        return Figures.share(coarse(of));
-    }
-
-    /** Formats minutes for a column, in which every cell has the same unit. */
-    static String minutes(Double minutes) {
-        if (minutes > 0 && minutes < LEAST_MINUTES) {
-            return "under 0.001 min";
-        }
-        return (minutes < 10 ? Figures.digits(coarse(minutes)) : Figures.count(Math.round(minutes))) + " min";
-    }
-
-    /** Formats minutes for a sentence. */
-    static String time(Double minutes) {
-        double seconds = minutes * SECONDS;
-        return seconds > 0 && seconds < 1
-                ? "under 1 s"
-                : Figures.duration(seconds < 600 ? coarse(seconds) : SECONDS * Math.round(minutes));
+        return Figures.share(RiskFigures.coarse(of));
     }
 
     /** {@code 10 min}, {@code 4 h}. */
@@ -286,7 +237,7 @@ public final class RiskReport {
         for (int i = 0; i < factors.size(); i++) {
             int which = i;
             String title = Figures.digits(factors.get(i)) + " x failure rate";
-            table.figure(title, each -> bounded(each.rates().get(which).minutesAway(), RiskReport::minutes));
+            table.figure(title, each -> bounded(each.rates().get(which).minutesAway(), RiskFigures::minutes));
         }
         return new Section(
                 "rates",
@@ -332,7 +283,7 @@ public final class RiskReport {
         return new TableOf<>(causes)
                 .name("architecture", CauseOfDesign::design)
                 .name("cause", each -> OutageParts.label(each.share.what()))
-                .figure("per year", each -> minutes(each.share.minutes()))
+                .figure("per year", each -> RiskFigures.minutes(each.share.minutes()))
                 .figure("share", each -> share(each.share.minutes() / each.all))
                 .table(title);
     }
@@ -354,7 +305,7 @@ public final class RiskReport {
                         .name("parameter", each -> each.change.setting())
                         .figure("from", each -> each.change.from())
                         .figure("to", each -> each.change.to())
-                        .figure("downtime saved per year", each -> minutes(each.change.saved()))
+                        .figure("downtime saved per year", each -> RiskFigures.minutes(each.change.saved()))
                         .table("Most effective parameter changes")));
     }
 

@@ -27,7 +27,7 @@ final class RunCaveats {
         Set<String> sentences = new LinkedHashSet<>();
         RunInputs inputs = result.scenario().inputs();
         for (FaultResult fault : result.faults()) {
-            if (inputs != null && !Story.isResponse(fault)) {
+            if (inputs != null && !FaultWords.isResponse(fault)) {
                 StatedObjective.covering(inputs.replaced(), fault.disruption(), fault.id())
                         .ifPresent(general -> {
                             FaultResult.ObjectiveResult own = fault.objective();

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
 
 /** The key figures of a run. Each is that of the worst workload and, with replications, of the worst run. */
 final class RunFigures {
@@ -246,7 +245,7 @@ final class RunFigures {
                 && result.workloads().stream()
                         .allMatch(each -> each.transactions().late() != null)
                 && result.faults().stream().noneMatch(MistakeStory::servesWrongData)) {
-            long late = sum(result, each -> each.transactions().late());
+            long late = FigureOverRuns.sum(result, each -> each.transactions().late());
             String note = (late == 0 ? "" : slowest(result).orElseGet(this::margin)) + FigureOverRuns.firstRun(result);
             figures.add(new Headline("Late requests", "transaction", Figures.count(late), note.strip(), Tone.PLAIN));
         }
@@ -265,7 +264,7 @@ final class RunFigures {
     /** Returns the least delay of a late request, for results before 0.10.0. Only an objective records it. */
     private String margin() {
         double least = result.faults().stream()
-                .filter(each -> !Story.isResponse(each))
+                .filter(each -> !FaultWords.isResponse(each))
                 .mapToDouble(each -> each.objective() == null
                         ? 0
                         : StateReport.orZero(each.objective().within()))
@@ -275,12 +274,12 @@ final class RunFigures {
     }
 
     Optional<Headline> failed(String label) {
-        long offered = sum(result, each -> each.transactions().offered());
+        long offered = FigureOverRuns.sum(result, each -> each.transactions().offered());
         if (offered == 0) {
             return Optional.empty();
         }
         long failed = Math.round(FigureOverRuns.highest(result, "gave-up", (double)
-                sum(result, each -> each.transactions().gaveUp())));
+                FigureOverRuns.sum(result, each -> each.transactions().gaveUp())));
         String note = (FigureOverRuns.isRepeated(result) ? "of about " : "of ")
                 + Figures.count(offered)
                 + ", after retries" + unfinished(result);
@@ -289,13 +288,15 @@ final class RunFigures {
 
     /** A backlog at the end of the run would otherwise hide in a low count of failures. Empty without one. */
     private static String unfinished(RunResult result) {
-        long open = sum(result, each -> each.transactions().open());
+        long open = FigureOverRuns.sum(result, each -> each.transactions().open());
         return hasBacklog(result) ? "; " + Figures.count(open) + " unfinished" + FigureOverRuns.firstRun(result) : "";
     }
 
     static boolean hasBacklog(RunResult result) {
-        long open = sum(result, each -> each.transactions().open());
-        return open > BACKLOG_SHARE * sum(result, each -> each.transactions().offered());
+        long open = FigureOverRuns.sum(result, each -> each.transactions().open());
+        return open
+                > BACKLOG_SHARE
+                        * FigureOverRuns.sum(result, each -> each.transactions().offered());
     }
 
     /** Returns the name of a workload's metric. A result with one workload lists it only without an argument. */
@@ -305,10 +306,5 @@ final class RunFigures {
 
     private String where(WorkloadResult workload) {
         return result.workloads().size() > 1 ? " (workload " + workload.name() + ")" : "";
-    }
-
-    /** A count over all workloads. */
-    static long sum(RunResult result, ToLongFunction<WorkloadResult> count) {
-        return result.workloads().stream().mapToLong(count).sum();
     }
 }

@@ -17,7 +17,6 @@ import dsqlsim.report.ComposedReport.SharesOverTime;
 import dsqlsim.report.ComposedReport.Stretches;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.Replications.Scalar;
-import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.RunResult.AssumptionUse;
 import dsqlsim.report.RunResult.FailoverGap;
 import dsqlsim.report.RunResult.RunSummary;
@@ -91,7 +90,7 @@ public final class RunReport {
 
     /** Returns the account of a result's first run. Its type is internal, and can change in any release. */
     public static RunAccount account(RunResult result) {
-        return new Summarizer(FigureOverRuns.first(result)).account();
+        return Summarizer.accountOf(result);
     }
 
     /** Returns the summary alone, for the terminal. */
@@ -138,7 +137,7 @@ public final class RunReport {
 
     private static ReportText breakdown(WorstOutage worst) {
         String title = (worst.time().seconds() == null ? "Downtime so far" : "RTO breakdown") + worst.run() + ": ";
-        String bar = OutageParts.bar(worst.time(), OutageParts.total(worst.time()));
+        String bar = PhaseFigures.bar(worst.time(), PhaseFigures.total(worst.time()));
         Phrase phases = new Phrase(
                 title + OutageParts.sum(worst.time()) + ".",
                 Tone.PLAIN,
@@ -158,7 +157,7 @@ public final class RunReport {
         List<ReportText> blocks = new ArrayList<>();
         summary.cause().forEach(each -> blocks.add(new ReportText(Tone.STRONG, "Cause").then(Tone.PLAIN, each)));
         WorstOutage.explained(result)
-                .filter(worst -> OutageParts.total(worst.time()) > 0
+                .filter(worst -> PhaseFigures.total(worst.time()) > 0
                         && !worst.fault().kind().equals("delete"))
                 .ifPresent(worst -> blocks.add(breakdown(worst)));
         return blocks;
@@ -177,7 +176,7 @@ public final class RunReport {
     private Section faults() {
         FaultReport report = new FaultReport(result);
         List<Section> faults = result.faults().stream()
-                .filter(each -> !Story.isResponse(each))
+                .filter(each -> !FaultWords.isResponse(each))
                 .map(report::section)
                 .toList();
         return new Section("faults", "Faults and recovery", faults).atMost(FAULTS_SHOWN);
@@ -307,7 +306,7 @@ public final class RunReport {
                 blocks.add(evidence(check.evidence()));
             }
         }
-        String unseen = Story.incidents(result);
+        String unseen = FaultWords.incidents(result);
         if (!unseen.isEmpty()) {
             blocks.add(new ReportText(Tone.UNSURE, "Anomalies without a client error:").then(Tone.PLAIN, unseen));
         }
@@ -445,7 +444,7 @@ public final class RunReport {
                 + result.scenario().path() + ", SHA-256 "
                 + result.scenario().sha256() + ".";
         String identity = "seed " + run.seed() + ", fingerprint " + run.fingerprint() + ", "
-                + Story.program(run.version(), run.model());
+                + Words.program(run.version(), run.model());
         return new Section(
                 "again",
                 "Reproduce",

@@ -6,7 +6,6 @@ import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
-import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.RunAccount.RunEffect;
 import dsqlsim.report.internal.RunAccount.SteadyState;
@@ -81,7 +80,7 @@ final class RunRows {
     String databases(String otherwise) {
         return isEmpty()
                 ? otherwise
-                : Story.listed(rows.values().stream()
+                : Words.listed(rows.values().stream()
                         .map(RunAccount::database)
                         .distinct()
                         .toList());

@@ -24,7 +24,7 @@ final class SafetyWords {
         }
         List<String> found = new ArrayList<>();
         counts.forEach((noun, count) -> found.add(Figures.counted(count, noun)));
-        return found.isEmpty() ? "" : " The safety checks found " + Story.listed(found) + ".";
+        return found.isEmpty() ? "" : " The safety checks found " + Words.listed(found) + ".";
     }
 
     /** Returns a sentence on the main guarantees that were checked and held; empty without one. */
@@ -52,7 +52,7 @@ final class SafetyWords {
         }
         return absent.isEmpty()
                 ? ""
-                : "The checks found " + Story.listed(absent) + FigureOverRuns.firstRun(result) + ".";
+                : "The checks found " + Words.listed(absent) + FigureOverRuns.firstRun(result) + ".";
     }
 
     /** A drill does not count duplicates, and neither do the oldest results, which have no inputs. */
@@ -64,7 +64,7 @@ final class SafetyWords {
 
     /** Returns a sentence on the transactions that clients committed again; empty without one. */
     static String duplicates(RunResult result) {
-        long count = RunFigures.sum(result, each -> each.transactions().duplicates());
+        long count = FigureOverRuns.sum(result, each -> each.transactions().duplicates());
         return count == 0
                 ? ""
                 : "Retries of commits with an unknown outcome caused " + Figures.counted(count, "duplicate transaction")

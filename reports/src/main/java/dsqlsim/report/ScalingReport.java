@@ -6,7 +6,6 @@ import dsqlsim.report.ComposedReport.Picture;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
-import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.RunResult.HotKey;
 import dsqlsim.report.ScalingResult.ClusterSize;
 import dsqlsim.report.ScalingResult.OverloadPeriod;

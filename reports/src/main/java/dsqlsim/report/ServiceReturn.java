@@ -88,7 +88,7 @@ public record ServiceReturn(
     /** Returns the sentence for a downtime of any kind. */
     public String sentence(Extent downtime) {
         if (downtime.is(ExtentKind.MEASURED) && exceeds(downtime.seconds())) {
-            return Story.capitalized(degradation.text()) + ". Some clients had no service for "
+            return Words.capitalized(degradation.text()) + ". Some clients had no service for "
                     + Figures.duration(after) + ".";
         }
         if (downtime.is(ExtentKind.MEASURED) || downtime.seconds() == 0) {

@@ -11,8 +11,9 @@ final class ServiceScope {
 
     /** The two figures of each fault with an outage. */
     static List<String> of(RunResult result) {
-        List<FaultResult> faults =
-                result.faults().stream().filter(each -> !Story.isResponse(each)).toList();
+        List<FaultResult> faults = result.faults().stream()
+                .filter(each -> !FaultWords.isResponse(each))
+                .toList();
         List<String> lines = new ArrayList<>();
         for (FaultResult fault : faults) {
             ServiceRecovery figures = fault.findings().application();
@@ -45,7 +46,7 @@ final class ServiceScope {
 
     private static boolean isLost(String zone, SystemMap map, SystemMap.State state) {
         List<SystemMap.Part> servers = map.parts().stream()
-                .filter(each -> zone.equals(each.zone()) && TopologyPicture.isServer(each))
+                .filter(each -> zone.equals(each.zone()) && TopologyMoment.isServer(each))
                 .toList();
         return !servers.isEmpty()
                 && servers.stream().allMatch(each -> state.down().contains(each.name()));

@@ -111,7 +111,7 @@ record StateLane(String name, List<Stretch> stretches) {
 
         /** The periods that charts shade. An operation without an end and a fault without effect are only marked at their start. */
         static List<FaultWindow> shaded(FaultResult fault) {
-            boolean momentary = fault.noEffect() != null || (Story.isOperation(fault) && fault.healed() == null);
+            boolean momentary = fault.noEffect() != null || (FaultWords.isOperation(fault) && fault.healed() == null);
             return of(fault).stream()
                     .map(each -> momentary ? new FaultWindow(each.at(), each.at()) : each)
                     .toList();

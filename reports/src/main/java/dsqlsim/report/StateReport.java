@@ -1,13 +1,11 @@
 package dsqlsim.report;
 
-import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.ReportTable.CellKind;
-import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.SettledState.StateFigures;
@@ -19,7 +17,7 @@ import java.util.Optional;
 
 /** The state before and after faults, as a table and as single figures. */
 final class StateReport {
-    private static final String NO_CHANGE = "no measurable change";
+    static final String NO_CHANGE = "no measurable change";
 
     /** A narrower interval is usable, however few aborts it rests on. */
     private static final double USABLE_WIDTH = 0.001;
@@ -83,7 +81,7 @@ final class StateReport {
         return width > Math.max(state.abortRate(), USABLE_WIDTH) ? ABORTS_WANTED / Math.max(1, aborts) : 0;
     }
 
-    private static boolean hasAborts(StateChange change) {
+    static boolean hasAborts(StateChange change) {
         return change.before().abortRate() > 0 || change.after().abortRate() > 0;
     }
 
@@ -111,7 +109,7 @@ final class StateReport {
             blocks.add(
                     0,
                     new ReportText(
-                            Tone.SOFT, "The abort rate shows " + NO_CHANGE + " on " + Story.listed(unchanged) + "."));
+                            Tone.SOFT, "The abort rate shows " + NO_CHANGE + " on " + Words.listed(unchanged) + "."));
         }
         blocks.add(0, table("architecture", rows));
         return new Section(
@@ -137,7 +135,7 @@ final class StateReport {
         return new ReportText(lacking ? Tone.BAD : Tone.PLAIN, needed(figures.connections(), pool));
     }
 
-    private static String needed(Double connections, Integer pool) {
+    static String needed(Double connections, Integer pool) {
         return connections == null
                 ? Figures.NONE
                 : Figures.count((long) Math.ceil(connections)) + (pool == null ? "" : " of " + Figures.count(pool));
@@ -227,81 +225,6 @@ final class StateReport {
 
     static double orZero(Double value) {
         return value == null ? 0 : value;
-    }
-
-    /** Returns the line with the interval of a row of an assessment; empty unless its abort rate changed. */
-    static Optional<String> note(MatrixCell cell) {
-        return stateOf(cell)
-                .flatMap(StateReport::rated)
-                .filter(each -> each.abortTrend() != 0)
-                .map(each -> "aborts: interval (95 %) " + interval(each.after()));
-    }
-
-    /** Returns a sentence on the abort rate in normal operation, which all rows of an architecture share; empty without aborts. */
-    static Optional<String> normalAborts(List<MatrixCell> column) {
-        return column.stream()
-                .flatMap(each -> stateOf(each).flatMap(StateReport::rated).stream())
-                .filter(each -> each.before().abortRate() > 0)
-                .findFirst()
-                .map(each -> "In normal operation, " + abortRate(each.before()) + " of the attempts of '"
-                        + each.workload() + "' abort (95 % interval: " + interval(each.before()) + ").");
-    }
-
-    /** Returns the abort rates of a row of an assessment. */
-    static String abortRates(MatrixCell cell) {
-        return stateOf(cell).flatMap(StateReport::abortRates).orElse(Figures.NONE);
-    }
-
-    /** Returns the same, with the other figures of the two states. */
-    static ReportText summary(MatrixCell cell) {
-        String rates = abortRates(cell);
-        if (rates.equals(Figures.NONE)) {
-            String during = AssessmentWords.abortRate(cell);
-            return new ReportText(during.equals(Figures.NONE) ? rates : during + " during the failure");
-        }
-        SettledState state = stateOf(cell).orElseThrow();
-        StateChange change = worst(state).orElseThrow();
-        String rest = (hasAborts(change) ? "interval (95 %) " + interval(change.after()) + "; " : "") + label(state)
-                + ": commit p50 "
-                + Figures.duration(change.before().commitP50()) + " -> "
-                + Figures.duration(change.after().commitP50()) + ", needs "
-                + needed(change.after().connections(), change.pool()) + " connections";
-        return ReportText.drawn(
-                rates + " (" + rest + ")",
-                (rates + "<span class=\"about\">" + rest + "</span>").replace(" -> ", " \u2192 "));
-    }
-
-    /** Returns a sentence with the commit latency and the abort rate after a failure; empty if no write commits then. */
-    static Optional<String> sentence(MatrixCell cell, String start, AssessmentResult result) {
-        return stateOf(cell)
-                .flatMap(state -> rated(state)
-                        .filter(each -> each.before().commitP50() != null
-                                && each.after().commitP50() != null)
-                        .map(each -> start + " '" + FailureTitles.of(result, cell.failure())
-                                + (state.status() == SettledStatus.SETTLED ? "', " : "' (" + label(state) + "), ")
-                                + database(cell) + "a commit"
-                                + (state.workloads().size() > 1 ? " of '" + each.workload() + "'" : "")
-                                + " takes " + Figures.duration(each.after().commitP50()) + " (before: "
-                                + Figures.duration(each.before().commitP50()) + "). The abort rate is "
-                                + abortRate(each.after()) + " (before: " + abortRate(each.before())
-                                + (hasAborts(each) && each.abortTrend() == 0 ? "; " + NO_CHANGE : "") + ")."));
-    }
-
-    /** Returns a clause with the database's own downtime, if the application makes that of the service much longer. */
-    private static String database(MatrixCell cell) {
-        ServiceRecovery both = cell.effect().detail().application();
-        return both == null
-                        || both.database() == null
-                        || both.database() == 0
-                        || (both.service() != null && 2 * both.database() > both.service())
-                ? ""
-                : "the database alone is back in " + AssessmentWords.time(both.database()) + ", and ";
-    }
-
-    private static Optional<SettledState> stateOf(MatrixCell cell) {
-        return Optional.ofNullable(cell.effect())
-                .map(each -> each.detail().settled())
-                .filter(each -> each.status() != SettledStatus.TOO_SHORT);
     }
 
     static String abortRate(StateFigures figures) {

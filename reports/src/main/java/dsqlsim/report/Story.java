@@ -5,13 +5,11 @@ import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryPoint;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.FaultResult.Slower;
-import dsqlsim.report.RunResult.AssumptionUse;
 import dsqlsim.report.RunResult.FailoverGap;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.Outages;
-import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,24 +19,9 @@ import java.util.stream.Collectors;
 
 /** The sentences that describe the result of a run. */
 public final class Story {
-    /** Two outages are about equally long if the shorter is this share of the longer. */
-    private static final double SAME_LENGTH = 0.85;
-
-    /** Users who are away so soon after an injection are away since then. */
-    private static final double LATER_SECONDS = 1;
-
-    /** Kinds that are actions of an operator. They happen at one moment and do not end. */
-    private static final List<String> OPERATIONS =
-            List.of("failover", "switchover", "promote-reader", "restore", "take-out", "delete");
 
     /** Kinds of planned maintenance. They end by themselves. */
     private static final List<String> MAINTENANCE = List.of("upgrade", "blue-green");
-
-    /** Slow service may lose this share of its requests, and is still not called unavailable. */
-    private static final double FAILED_WHILE_SLOW = 0.05;
-
-    /** The RTO of a partial failure that did not end. */
-    static final String STILL_DEGRADED = "still degraded";
 
     private Story() {}
 
@@ -91,10 +74,6 @@ public final class Story {
         return Judge.of(result).reasons();
     }
 
-    static String capitalized(String text) {
-        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
-    }
-
     /** How many expectations have a verdict. */
     public static long expectations(RunResult result, Verdict verdict) {
         return result.expectations().stream()
@@ -112,51 +91,16 @@ public final class Story {
         return check.verdict() == SafetyVerdict.VIOLATED && !check.expected();
     }
 
-    /** Objectives as a sentence: {@code Objectives: RTO 60 s, RPO 0 s.} */
-    static String objectives(List<StatedObjective> stated) {
-        return stated.stream()
-                .map(each -> limits(each.rto(), each.rpo())
-                        + (each.failure() != null
-                                ? " for '" + each.failure() + "'"
-                                : stated.size() > 1 ? " for " + each.disruption() + " faults" : ""))
-                .collect(Collectors.joining("; ", "Objectives: ", "."));
-    }
-
-    /** Names as a list in a sentence: {@code a, b and c}. */
-    static String listed(List<String> names) {
-        int last = names.size() - 1;
-        return last < 1
-                ? String.join("", names)
-                : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
-    }
-
-    /** The program that produced a result: {@code dsqlsim 0.1.0, model 3fa9c1}. Older files have no model. */
-    static String program(String version, String model) {
-        return "dsqlsim " + version + (model == null ? "" : ", model " + model);
-    }
-
-    /** The limits of an objective: {@code RTO 45 s, RPO 0 s}. Either may be null. */
-    static String limits(Double rto, Double rpo) {
-        return (rto == null ? "" : "RTO " + Figures.duration(rto))
-                + (rto == null || rpo == null ? "" : ", ")
-                + (rpo == null ? "" : "RPO " + Figures.duration(rpo));
-    }
-
     /** A fault with its times: {@code partition (us-east-2 isolated) from 60 s to 180 s}. */
     public static String what(FaultResult fault) {
-        if (OPERATIONS.contains(fault.kind()) && fault.description() != null) {
+        if (FaultWords.OPERATIONS.contains(fault.kind()) && fault.description() != null) {
             String verb = fault.description().startsWith(fault.kind())
                     ? ""
                     : fault.kind().replace('-', ' ') + " ";
             return verb + fault.description() + " " + when(fault);
         }
         String described = fault.description() == null ? "" : " (" + fault.description() + ")";
-        return kind(fault) + described + " " + when(fault);
-    }
-
-    /** The kind of a fault in words. */
-    static String kind(FaultResult fault) {
-        return fault.kind().equals("blue-green") ? "blue/green" : fault.kind().replace('-', ' ');
+        return FaultWords.kind(fault) + described + " " + when(fault);
     }
 
     /** True for an upgrade or a blue/green switchover. */
@@ -166,38 +110,12 @@ public final class Story {
 
     /** True for maintenance that did not start. */
     public static boolean wasRejected(FaultResult fault) {
-        return isMaintenance(fault) && neverBegan(fault);
-    }
-
-    /** True for rejected maintenance or a rejected operation. */
-    static boolean neverBegan(FaultResult fault) {
-        return (isMaintenance(fault) || isOperation(fault))
-                && fault.rtoUnknown() != null
-                && fault.healed() != null
-                && fault.healed() == fault.at();
-    }
-
-    /** True for an action of an operator. */
-    static boolean isOperation(FaultResult fault) {
-        return OPERATIONS.contains(fault.kind());
-    }
-
-    /** True for an operation that responds to an earlier fault. That fault is charged with the downtime and the data loss. */
-    static boolean isResponse(FaultResult fault) {
-        return OPERATIONS.contains(fault.kind()) && fault.rto().isEmpty() && fault.rtoUnknown() == null;
-    }
-
-    /** The heading of a fault or an operation: {@code Fault ohio-dark}. */
-    static String title(FaultResult fault) {
-        if (isMaintenance(fault)) {
-            return "Maintenance " + fault.id();
-        }
-        return (OPERATIONS.contains(fault.kind()) ? "Operation " : "Fault ") + fault.id();
+        return isMaintenance(fault) && FaultWords.neverBegan(fault);
     }
 
     private static String when(FaultResult fault) {
         String first = Figures.instant(fault.at());
-        if (OPERATIONS.contains(fault.kind()) || fault.kind().equals("reboot")) {
+        if (FaultWords.OPERATIONS.contains(fault.kind()) || fault.kind().equals("reboot")) {
             return "at " + first;
         }
         if (isMaintenance(fault)
@@ -229,7 +147,7 @@ public final class Story {
     public static List<String> recovery(RunResult result, FaultResult fault) {
         List<String> sentences = new ArrayList<>();
         if (WorstOutage.hadNoEffect(result, List.of(fault))) {
-            sentences.add(untested(fault));
+            sentences.add(FaultWords.untested(fault));
         } else if (WorstOutage.isUnknown(fault)) {
             sentences.add("The RTO is unknown: " + WorstOutage.reason(fault) + ".");
         } else {
@@ -241,21 +159,12 @@ public final class Story {
         return sentences;
     }
 
-    /** The sentence for a fault that did not act on the architecture. */
-    static String untested(FaultResult fault) {
-        return "Not tested: " + fault.noEffect() + ".";
-    }
-
     private static String recovery(RunResult result, FaultResult fault, String region) {
         String each = fault.rto().stream()
                 .filter(time -> time.region().equals(region))
-                .map(time -> plural(time.operation()) + recovered(result, fault, time))
+                .map(time -> Words.plural(time.operation()) + recovered(result, fault, time))
                 .collect(Collectors.joining(", "));
         return "Clients in " + region + ": " + each + ".";
-    }
-
-    static String plural(String operation) {
-        return operation.equals("connect") ? "new connections" : operation + "s";
     }
 
     private static String recovered(RunResult result, FaultResult fault, RecoveryTime time) {
@@ -265,7 +174,7 @@ public final class Story {
         if (time.seconds() == null) {
             return isStillDegraded(time)
                     ? " were still degraded when the run ended"
-                    : " had not recovered when the run ended" + later(result, fault, time);
+                    : " had not recovered when the run ended" + FaultWords.later(result, fault, time);
         }
         boolean partial = time.downtime() != null
                 && (time.downtime().partial() || ServiceReturn.of(time).degradation() != null);
@@ -273,34 +182,11 @@ public final class Story {
                 ? " were not interrupted"
                 : (MistakeStory.servesWrongData(fault)
                                 ? " used wrong data for "
-                                : isOnlySlow(time)
+                                : FaultWords.isOnlySlow(time)
                                         ? " were slow for "
                                         : partial ? " were partly unavailable for " : " were unavailable for ")
                         + Figures.duration(time.seconds())
-                        + later(result, fault, time);
-    }
-
-    /** True if the requests of a recovery time succeeded, but later than the objective allows. */
-    static boolean isOnlySlow(RecoveryTime time) {
-        Downtime downtime = time.downtime();
-        boolean slow = time.seconds() == null
-                ? downtime != null
-                        && downtime.evidence() != null
-                        && RecoveryPhase.SLOW.is(downtime.evidence().cause())
-                : RecoveryPhase.SLOW.secondsIn(time.parts()) > time.seconds() / 2;
-        return slow && downtime != null && downtime.failed() <= FAILED_WHILE_SLOW;
-    }
-
-    /** When users began to be away, to a tenth of a second; older files count from the injection. */
-    static double begun(FaultResult fault, RecoveryTime time) {
-        return time.from() == null ? fault.at() : Math.round(time.from() * 10) / 10.0;
-    }
-
-    /** {@code , starting at 95 s} where service went on for a while after the injection; of several runs each has its own time. */
-    static String later(RunResult result, FaultResult fault, RecoveryTime time) {
-        double begun = begun(fault, time);
-        boolean one = result.replications().scalars().isEmpty();
-        return one && begun - fault.at() > LATER_SECONDS ? ", starting at " + Figures.instant(begun) : "";
+                        + FaultWords.later(result, fault, time);
     }
 
     /** The losses, or that there were none, in one sentence. */
@@ -333,7 +219,7 @@ public final class Story {
         return longest(fault)
                 .filter(time -> !isSideIssue(time, fault))
                 .filter(time -> !time.parts().isEmpty())
-                .map(time -> "Cause of the " + outage(time) + FigureOverRuns.firstRun(result) + ": "
+                .map(time -> "Cause of the " + FaultWords.outage(time) + FigureOverRuns.firstRun(result) + ": "
                         + OutageCause.of(result, time).clause() + ".");
     }
 
@@ -345,88 +231,16 @@ public final class Story {
                                 each -> each.seconds() == null && each.region().equals(time.region()));
     }
 
-    private static String outage(RecoveryTime time) {
-        return Figures.duration(time.seconds()) + " "
-                + (time.operation().equals("connect") ? "connection" : time.operation())
-                + (isOnlySlow(time) ? " slowdown in " : " outage in ")
-                + time.region();
-    }
-
     /** The main unpublished assumption behind the longest outage or pause, with the range of the RTO if {@code --ranges} computed it. */
     public static Optional<String> certainty(RunResult result) {
         return WorstOutage.explained(result)
-                .flatMap(worst -> range(result, worst.fault()))
+                .flatMap(worst -> FaultWords.range(result, worst.fault()))
                 .or(() -> AssumedParameters.first(result, AssumedParameters.ofHeadline(result)));
     }
 
     /** One paragraph for each bad write or dropped table, on its restore or the lack of one. */
     public static List<String> restores(RunResult result) {
         return MistakeStory.of(result);
-    }
-
-    /** The range of a fault's longest outage; empty if no range was computed. */
-    static Optional<String> range(RunResult result, FaultResult fault) {
-        List<RecoveryTime> ranging =
-                fault.rto().stream().filter(time -> time.range() != null).toList();
-        Double objective = fault.objective() == null ? null : fault.objective().rto();
-        return ranging.stream()
-                .max(Comparator.comparingDouble(RecoveryTime::seconds).thenComparingDouble(Story::most))
-                .map(longest -> widest(longest, ranging))
-                .map(time -> ("The " + outage(time) + " ranges from "
-                                + time.range().coverage() + further(time, ranging)
-                                + time.range().against(objective) + ". "
-                                + assumed(result, time.range().restsOn()))
-                        .strip());
-    }
-
-    /** Returns the name that the manual gives to a parameter. Results store the operator's time under its older name. */
-    static String settingName(String id) {
-        return id.equals("compare.decision-time") ? "operator.decision-time" : id;
-    }
-
-    /** Sentences that name unpublished parameters and their values in a run. Values that the user set are named separately. */
-    static String assumed(RunResult result, List<String> ids) {
-        List<String> defaults = new ArrayList<>();
-        List<String> overridden = new ArrayList<>();
-        for (String id : ids) {
-            Optional<AssumptionUse> use = result.assumptions().stream()
-                    .filter(each -> each.id().equals(id))
-                    .findFirst();
-            (use.filter(AssumptionUse::statedByUser).isPresent() ? overridden : defaults)
-                    .add(settingName(id) + use.map(each -> " = " + each.value()).orElse(""));
-        }
-        return ((defaults.isEmpty() ? "" : "Assumed, not published: " + String.join(", ", defaults) + ".")
-                        + (overridden.isEmpty() ? "" : " Set by the scenario: " + String.join(", ", overridden) + "."))
-                .strip();
-    }
-
-    /** Of the outages in one region that are about equally long, the one with the highest upper end stands for the RTO. */
-    private static RecoveryTime widest(RecoveryTime longest, List<RecoveryTime> all) {
-        return all.stream()
-                .filter(time -> time.region().equals(longest.region())
-                        && time.seconds() >= SAME_LENGTH * longest.seconds()
-                        && most(time) > most(longest))
-                .max(Comparator.comparingDouble(Story::most))
-                .orElse(longest);
-    }
-
-    private static String further(RecoveryTime longest, List<RecoveryTime> others) {
-        return others.stream()
-                .max(Comparator.comparingDouble(Story::most))
-                .filter(time -> most(time) > most(longest))
-                .map(time -> " (" + (time.region().equals(longest.region()) ? plural(time.operation()) : time.region())
-                        + ": "
-                        + (time.range().high() == null
-                                ? "may not recover"
-                                : "up to " + Figures.duration(time.range().high()))
-                        + ")")
-                .orElse("");
-    }
-
-    private static double most(RecoveryTime time) {
-        return time.range().high() == null
-                ? Double.POSITIVE_INFINITY
-                : time.range().high();
     }
 
     /** The RPO with its counts: {@code 0 s (0 commits lost)}. */
@@ -467,12 +281,7 @@ public final class Story {
 
     /** The figure of a recovery time, for a table: {@code 4.01 s} or {@code not recovered}. */
     public static String rto(RecoveryTime time) {
-        return time.seconds() == null ? unrecovered(time) : Figures.duration(time.seconds());
-    }
-
-    /** Returns the label of an outage without an end. A partial failure must not read like a database that is down. */
-    static String unrecovered(RecoveryTime time) {
-        return isStillDegraded(time) ? STILL_DEGRADED : "not recovered";
+        return time.seconds() == null ? FaultWords.unrecovered(time) : Figures.duration(time.seconds());
     }
 
     /** True if service returned, but a degradation lasted until the run ended. */
@@ -547,14 +356,5 @@ public final class Story {
         }
         String type = event.type().replace('-', ' ');
         return details.isEmpty() ? type : type + ": " + String.join(", ", details);
-    }
-
-    /** The anomalies that clients saw no error for, such as {@code 12 lost updates, 15 conflicts}; empty if there were none. */
-    static String incidents(RunResult result) {
-        return result.incidents().entrySet().stream()
-                .filter(each -> each.getValue() > 0)
-                .map(each ->
-                        Figures.count(each.getValue()) + " " + each.getKey().replace('-', ' '))
-                .collect(Collectors.joining(", "));
     }
 }

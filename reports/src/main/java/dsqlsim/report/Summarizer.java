@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Computes the {@link Summary} of a result. A fact belongs in it only if it can change the reader's decision. */
-final class Summarizer {
+public final class Summarizer {
     /** The parameters that say what a database other than DSQL consists of. */
     private static final List<String> COMPONENTS =
             List.of("aurora.readers", "self-managed.standby", "self-managed.failover");
@@ -29,6 +29,20 @@ final class Summarizer {
 
     Summarizer(RunResult result) {
         this.result = result;
+    }
+
+    public static Summary summaryOf(RunResult result) {
+        return new Summarizer(result).summary(List.of());
+    }
+
+    /** Returns the account of a result's first run. */
+    public static RunAccount accountOf(RunResult result) {
+        return new Summarizer(FigureOverRuns.first(result)).account();
+    }
+
+    /** Summarizes a result of any release. */
+    public static StudySummary studyOf(RunResult result) {
+        return StudySummary.of(result, summaryOf(result));
     }
 
     Summary summary(List<Requirement> requirements) {
@@ -89,7 +103,7 @@ final class Summarizer {
                 outage.map(each -> (hasSeveralFaults() ? PeriodTitle.described(each.fault()) + ": " : "")
                                 + OutageCause.of(result, each.time()).clause())
                         .orElse(null),
-                outage.flatMap(each -> OutageParts.brief(each.fault(), each.time()))
+                outage.flatMap(each -> PhaseFigures.brief(each.fault(), each.time()))
                         .orElse(null),
                 wait.map(DecidingWait::setting).orElse(null),
                 wait.map(DecidingWait::value).orElse(null),
@@ -144,17 +158,17 @@ final class Summarizer {
 
     private String missingObjective() {
         List<String> keys = result.faults().stream()
-                .filter(each -> !Story.isResponse(each) && each.noEffect() == null)
+                .filter(each -> !FaultWords.isResponse(each) && each.noEffect() == null)
                 .map(each -> "objectives." + each.disruption())
                 .distinct()
                 .toList();
-        return keys.isEmpty() ? "" : " No objective applies: set " + Story.listed(keys) + ".";
+        return keys.isEmpty() ? "" : " No objective applies: set " + Words.listed(keys) + ".";
     }
 
     /** An outage without an end, in any fault or run, makes the result a lower bound. */
     private Extent downtime() {
         List<Extent> all = new ArrayList<>();
-        result.faults().stream().filter(each -> !Story.isResponse(each)).forEach(each -> {
+        result.faults().stream().filter(each -> !FaultWords.isResponse(each)).forEach(each -> {
             all.add(StudySummary.downtimeOf(each));
             all.add(Extent.of(0, !WorstOutage.isUnknown(each)));
         });
@@ -213,7 +227,7 @@ final class Summarizer {
                     .forEach(each -> add(lines, "Clients", (alike ? "" : each.name() + ": ") + clients(each)));
         }
         for (FaultResult fault : result.faults()) {
-            boolean planned = Story.isOperation(fault) || Story.isMaintenance(fault);
+            boolean planned = FaultWords.isOperation(fault) || Story.isMaintenance(fault);
             boolean unnamed = result.faults().size() == 1
                     && List.of(fault.kind(), fault.kind() + "-1").contains(fault.id());
             add(
@@ -236,12 +250,15 @@ final class Summarizer {
     }
 
     private boolean hasSeveralFaults() {
-        return result.faults().stream().filter(each -> !Story.isResponse(each)).count() > 1;
+        return result.faults().stream()
+                        .filter(each -> !FaultWords.isResponse(each))
+                        .count()
+                > 1;
     }
 
     /** The measures show only the worst of several faults, so each states its own RTO. */
     private String outcome(FaultResult fault) {
-        return !hasSeveralFaults() || Story.isResponse(fault)
+        return !hasSeveralFaults() || FaultWords.isResponse(fault)
                 ? ""
                 : "; RTO " + new RunFigures(result).rto("", List.of(fault)).value()
                         + (fault.objective() == null ? "" : ", " + VerdictWords.of(fault.objective()));
@@ -316,11 +333,11 @@ final class Summarizer {
             OutageCause cause =
                     assumed ? OutageCause.withoutSetting(result, outage.time()) : OutageCause.of(result, outage.time());
             sentences.add((hasSeveralFaults()
-                            ? Story.capitalized(PeriodTitle.described(outage.fault())) + ": " + cause.clause()
+                            ? Words.capitalized(PeriodTitle.described(outage.fault())) + ": " + cause.clause()
                             : cause.title())
                     + (assumed ? PoolNotes.refusals(result, outage.time()) : "") + ".");
         }
-        OutageParts.longest(outage.fault(), outage.time())
+        PhaseFigures.longest(outage.fault(), outage.time())
                 .ifPresent(each -> sentences.add("Longest phase" + outage.run() + ": " + each + "."));
         if (outage.cause().isPresent() && WorstOutage.missesRto(outage.fault())) {
             sentences.add("To test remedies, run 'dsqlsim assess'.");
@@ -334,8 +351,8 @@ final class Summarizer {
         add(lines, "Safety", SafetyWords.invariant(result));
         add(lines, "Safety", SafetyWords.kept(result));
         add(lines, "Safety", SafetyWords.duplicates(result));
-        if (!Story.incidents(result).isEmpty()) {
-            add(lines, "Safety", "Anomalies without a client error: " + Story.incidents(result) + end);
+        if (!FaultWords.incidents(result).isEmpty()) {
+            add(lines, "Safety", "Anomalies without a client error: " + FaultWords.incidents(result) + end);
         }
         MistakeStory.of(result).forEach(each -> add(lines, "Restore", each));
         ServiceScope.of(result).forEach(each -> add(lines, "Recovery", each));
@@ -362,7 +379,7 @@ final class Summarizer {
         if (DetectorNotes.decidedAny(result.events())
                 && (SuspectedPart.of(result).isEmpty()
                         || !SuspectedPart.degraded(result).isEmpty())) {
-            lines.add(Story.capitalized(DetectorNotes.ASSUMPTION) + ".");
+            lines.add(Words.capitalized(DetectorNotes.ASSUMPTION) + ".");
         }
         result.warnings().stream()
                 .filter(this::isAssumption)

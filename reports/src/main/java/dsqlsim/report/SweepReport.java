@@ -12,7 +12,6 @@ import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.Replications.Interval;
 import dsqlsim.report.Replications.Scalar;
-import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.SweepResult.PairedDifference;
 import dsqlsim.report.SweepResult.PathEffect;
 import dsqlsim.report.SweepResult.Point;
@@ -618,7 +617,7 @@ public final class SweepReport {
 
     private Section again() {
         List<ReportBlock> blocks = new ArrayList<>(rows.commands());
-        blocks.add(new ReportText("seed " + sweep.seed() + ", " + Story.program(sweep.version(), sweep.model())));
+        blocks.add(new ReportText("seed " + sweep.seed() + ", " + Words.program(sweep.version(), sweep.model())));
         blocks.add(new CommandToRepeat(sweep.reproduce()));
         return new Section("again", "Reproduce", blocks);
     }

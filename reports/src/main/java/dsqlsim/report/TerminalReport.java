@@ -244,7 +244,7 @@ public final class TerminalReport {
                 .count();
         return alike == 1 || clipped.equals(name)
                 ? clipped
-                : TopologyPicture.shortened(
+                : Words.shortened(
                                 name,
                                 curves.curves().stream()
                                         .map(each -> Ink.safe(each.name()))

@@ -3,6 +3,7 @@ package dsqlsim.report;
 import dsqlsim.event.EventTypes;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.Timeline.SystemMap;
+import dsqlsim.report.Timeline.SystemMap.Part;
 import dsqlsim.report.internal.ReplicaHistory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,6 +32,10 @@ record TopologyMoment(
         Set<String> evicted,
         Set<String> leaders,
         String text) {
+    static final List<String> INSTANCES = List.of("writer", "reader", "database", "standby", "spare");
+    private static final List<String> OUTSIDE =
+            List.of("client", "desk", "health-checker", "health-page", "name-server");
+
     static final int MOMENTS_MAX = 300;
     static final String ABSENT = "absent";
     private static final String PLANE = "control-plane.";
@@ -214,5 +219,9 @@ record TopologyMoment(
         long failed =
                 nodes.values().stream().filter(each -> !each.equals(ABSENT)).count();
         return (int) failed + cuts.size() + lossy.size() + 2 * evicted.size();
+    }
+
+    static boolean isServer(Part part) {
+        return !OUTSIDE.contains(part.role());
     }
 }

@@ -25,16 +25,10 @@ final class TopologyPicture {
     private static final double CLIENT_ROW = 30;
     private static final double CELL = 13;
     private static final int LEADERS_NAMED = 2;
-    private static final int LABEL_LENGTH = 13;
-    private static final int LABEL_HEAD = 4;
 
     /** The order of the rows follows a commit. Other roles come last. */
     private static final List<String> ORDER =
             List.of("router", "query processor", "adjudicator", "instance", "journal", "crossbar", "storage");
-
-    static final List<String> INSTANCES = List.of("writer", "reader", "database", "standby", "spare");
-    private static final List<String> OUTSIDE =
-            List.of("client", "desk", "health-checker", "health-page", "name-server");
 
     /** The style class of a cell, region or link at some moment, and the text on it. */
     record Marking(String style, String label) {}
@@ -51,7 +45,7 @@ final class TopologyPicture {
 
     TopologyPicture(SystemMap topology) {
         List<Part> parts =
-                topology.parts().stream().filter(TopologyPicture::isServer).toList();
+                topology.parts().stream().filter(TopologyMoment::isServer).toList();
         for (Part part : parts) {
             String place = part.zone() == null ? part.region() : part.zone();
             cells.computeIfAbsent(row(part) + " in " + place, key -> new ArrayList<>())
@@ -69,12 +63,8 @@ final class TopologyPicture {
         bottom = top + HEAD + rows.size() * ROW;
     }
 
-    static boolean isServer(Part part) {
-        return !OUTSIDE.contains(part.role());
-    }
-
     private static String row(Part part) {
-        return INSTANCES.contains(part.role())
+        return TopologyMoment.INSTANCES.contains(part.role())
                 ? "instance"
                 : part.role().replace("replication", "repl.").replace('-', ' ');
     }
@@ -111,7 +101,7 @@ final class TopologyPicture {
         String writer = regions.size() > 2 ? "W" : "writer";
         List<String> led = parts.stream()
                 .filter(each -> moment.leaders().contains(each.name()))
-                .map(each -> each.shard() == null || INSTANCES.contains(each.role())
+                .map(each -> each.shard() == null || TopologyMoment.INSTANCES.contains(each.role())
                         ? writer
                         : each.shard().toString())
                 .toList();
@@ -186,32 +176,11 @@ final class TopologyPicture {
         double to = middle(Math.max(0, names.indexOf(arrow.to))) + 14;
         svg.open("class=\"route " + arrow.marking.style + "\"")
                 .title(arrow.workload + " in " + arrow.from)
-                .text("role", "end", LEFT - 5, y + 3, shortened(arrow.workload, workloads))
+                .text("role", "end", LEFT - 5, y + 3, Words.shortened(arrow.workload, workloads))
                 .path("arc", String.format(Locale.ROOT, "M%.1f %.1fH%.1fv-10m-3 4l3 -4l3 4", from, y, to))
                 .circle("clients", from, y, 3.5)
                 .text("use", "middle", (from + to) / 2, y + 14, arrow.marking.label)
                 .close();
-    }
-
-    /** Returns a label that fits beside an arrow. It keeps the start of a name, and the part that tells it from the most similar one. */
-    static String shortened(String name, List<String> all) {
-        if (name.length() <= LABEL_LENGTH) {
-            return name;
-        }
-        int shared = 0;
-        for (String other : all) {
-            while (!other.equals(name) && shared < name.length() && other.startsWith(name.substring(0, shared + 1))) {
-                shared++;
-            }
-        }
-        if (shared < LABEL_LENGTH - 1) {
-            return name.substring(0, LABEL_LENGTH - 1) + "\u2026";
-        }
-        int tail = LABEL_LENGTH - LABEL_HEAD - 1;
-        String head = name.substring(0, LABEL_HEAD) + "\u2026";
-        return shared + tail >= name.length()
-                ? head + name.substring(name.length() - tail)
-                : head + name.substring(shared, shared + tail - 1) + "\u2026";
     }
 
     private void region(Svg svg, Map<String, Marking> markings, int index) {

@@ -17,7 +17,7 @@ final class VerdictDoubt {
         if (estimate != null && !estimate.closeCalls().isEmpty()) {
             return PassStatus.of(result) == PassStatus.FAIL
                     ? ""
-                    : " Only the exact run can decide, because " + Story.listed(estimate.closeCalls()) + ".";
+                    : " Only the exact run can decide, because " + Words.listed(estimate.closeCalls()) + ".";
         }
         String luck = result.replications().count() < RUNS ? luck(result) : "";
         return luck + assumed(result);

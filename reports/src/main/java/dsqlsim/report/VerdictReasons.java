@@ -31,7 +31,7 @@ final class VerdictReasons {
             List<String> ofRuns = result.warnings().stream()
                     .filter(each -> each.matches(".*replication(s| \\d+) (missed|violated).*"))
                     .toList();
-            (ofRuns.isEmpty() ? result.warnings() : ofRuns).forEach(each -> reasons.add(Story.capitalized(each) + "."));
+            (ofRuns.isEmpty() ? result.warnings() : ofRuns).forEach(each -> reasons.add(Words.capitalized(each) + "."));
         }
         return reasons;
     }
@@ -99,7 +99,7 @@ final class VerdictReasons {
     private static List<String> row(Comparison comparison, WorstCase design, boolean onlyReason) {
         String prefix = design.architecture() + ": ";
         if (!design.failedObjectives().isEmpty()) {
-            return List.of(prefix + "Objective missed: " + Story.listed(design.failedObjectives()) + ".");
+            return List.of(prefix + "Objective missed: " + Words.listed(design.failedObjectives()) + ".");
         }
         if (design.verdict() == null || design.verdict() == Verdict.MET || !onlyReason) {
             return List.of();

@@ -2,7 +2,6 @@ package dsqlsim.report;
 
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryTime;
-import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import dsqlsim.report.internal.RunAccount.WorkloadEffect;
 import java.util.List;
@@ -53,7 +52,7 @@ final class WorkloadFigures {
 
     private static List<FaultResult> tested(RunResult result) {
         return result.faults().stream()
-                .filter(each -> !Story.isResponse(each) && each.noEffect() == null)
+                .filter(each -> !FaultWords.isResponse(each) && each.noEffect() == null)
                 .toList();
     }
 

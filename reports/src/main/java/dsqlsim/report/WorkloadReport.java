@@ -6,7 +6,6 @@ import static dsqlsim.report.ComposedReport.Importance.FULL;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
-import dsqlsim.report.ReportTable.TableOf;
 import dsqlsim.report.RunResult.PhaseResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import java.util.ArrayList;

@@ -41,7 +41,7 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
         List<WorstOutage> open = new ArrayList<>();
         for (FaultResult fault : result.faults()) {
             fault.rto().stream()
-                    .filter(each -> !OutageParts.soFar(each).isEmpty())
+                    .filter(each -> !PhaseFigures.soFar(each).isEmpty())
                     .forEach(each -> open.add(new WorstOutage(result, fault, each, Double.POSITIVE_INFINITY)));
         }
         Optional<WorstOutage> known = of(result, result.faults());
@@ -52,7 +52,7 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
 
     /** Returns true if this outage was open when the run ended, in a phase that only the end of a fault can end. */
     boolean waitsForRepair() {
-        return !OutageParts.soFar(time).isEmpty()
+        return !PhaseFigures.soFar(time).isEmpty()
                 && RecoveryPhase.lastsWithFault(
                         OutageCause.of(result, time).phase().id());
     }
@@ -126,7 +126,7 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
     /** True if the run cannot determine the RTO of a fault, and what it did measure does not already miss the objective. */
     static boolean isUnknown(FaultResult fault) {
         return fault.noEffect() == null
-                && ((fault.rto().isEmpty() && !Story.isResponse(fault))
+                && ((fault.rto().isEmpty() && !FaultWords.isResponse(fault))
                         || (fault.rtoUnknown() != null && !missesRto(fault)));
     }
 
@@ -183,7 +183,7 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
         if (downtime != null && downtime.transaction() != null) {
             names.add("transaction " + downtime.transaction());
         }
-        return share() + Story.plural(time.operation()) + " in " + time.region()
+        return share() + Words.plural(time.operation()) + " in " + time.region()
                 + (names.isEmpty() ? "" : " (" + String.join(", ", names) + ")");
     }
 
@@ -214,10 +214,10 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
         if (degraded().isPresent()) {
             double down = degraded().get().after();
             return (down == 0 ? "degraded" : "down for " + Figures.duration(down) + ", then degraded") + ": "
-                    + Story.plural(time.operation()) + " in " + time.region();
+                    + Words.plural(time.operation()) + " in " + time.region();
         }
-        return (time.seconds() == null && !value().startsWith(Story.unrecovered(time))
-                        ? Story.unrecovered(time) + ": "
+        return (time.seconds() == null && !value().startsWith(FaultWords.unrecovered(time))
+                        ? FaultWords.unrecovered(time) + ": "
                         : "")
                 + subject()
                 + (isRepeated()
@@ -255,7 +255,7 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
                 : longest(all(result, fault).stream()
                                 .filter(each -> each.time.operation().equals(operation)))
                         .filter(each -> each.seconds > 0)
-                        .map(each -> " " + Story.capitalized(beside(each, Story.plural(operation))))
+                        .map(each -> " " + Words.capitalized(beside(each, Words.plural(operation))))
                         .orElse("");
     }
 
@@ -290,14 +290,14 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
     String sentence() {
         String what = degraded()
                 .map(each -> time.recovered() ? each.sentence(Extent.of(seconds, true)) : each.sentence())
-                .orElseGet(() -> Story.capitalized(subject()) + " " + course() + "." + queue());
+                .orElseGet(() -> Words.capitalized(subject()) + " " + course() + "." + queue());
         return what + shared();
     }
 
     private String course() {
         boolean runs = FigureOverRuns.isRepeated(result);
         if (Double.isInfinite(seconds)) {
-            double begun = Story.begun(fault, time);
+            double begun = FaultWords.begun(fault, time);
             double observed = result.run().simulated() - begun;
             if (!runs && !fault.downtime().is(ExtentKind.UNTIL_REPAIR)) {
                 return effect() + " from " + Figures.instant(begun) + " until the run ended "
@@ -314,14 +314,17 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
                     + Figures.duration(downtime.total()) + " in total (longest: "
                     + (isSum() ? Figures.duration(downtime.longest()) : value()) + ")";
         }
-        return effect() + (value().startsWith("until") ? " " : " for ") + value() + Story.later(result, fault, time);
+        return effect()
+                + (value().startsWith("until") ? " " : " for ")
+                + value()
+                + FaultWords.later(result, fault, time);
     }
 
     private String effect() {
         if (MistakeStory.servesWrongData(fault)) {
             return "used wrong data";
         }
-        if (Story.isOnlySlow(time)) {
+        if (FaultWords.isOnlySlow(time)) {
             return "were slow";
         }
         if (!isPartial() && queuedSeconds() == 0) {
@@ -331,7 +334,7 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
         }
         // An open outage counts the requests that are still in the queue as failed.
         boolean onlyQueued = queuedSeconds() > 0
-                && RunFigures.sum(result, each -> each.transactions().gaveUp()) == 0;
+                && FigureOverRuns.sum(result, each -> each.transactions().gaveUp()) == 0;
         double failed = onlyQueued ? 0 : downtime().failed() / downtime().unserved();
         return failed >= MOSTLY ? "failed" : failed <= 1 - MOSTLY ? "stalled" : "failed or stalled";
     }
@@ -345,13 +348,13 @@ record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, doubl
                     ? ", in which " + Figures.coarseShare(downtime().unserved()) + " of these requests were not served"
                     : "";
             return " This was measured in a control run without "
-                    + Story.listed(downtime().evidence().without()) + share + ".";
+                    + Words.listed(downtime().evidence().without()) + share + ".";
         }
         if (downtime().sharedWith().isEmpty()) {
             return "";
         }
         List<String> faults = new ArrayList<>(List.of(fault.id()));
         faults.addAll(downtime().sharedWith());
-        return " The outage is shared between the faults " + Story.listed(faults) + ".";
+        return " The outage is shared between the faults " + Words.listed(faults) + ".";
     }
 }

@@ -100,6 +100,6 @@ class TimeAwayTest {
     }
 
     private static String range(RecoveryTime... times) {
-        return Story.range(with(times), with(times).faults().get(0)).orElseThrow();
+        return FaultWords.range(with(times), with(times).faults().get(0)).orElseThrow();
     }
 }

@@ -18,7 +18,7 @@ class TopologyPictureTest {
     void similarNamesKeepDifferentLabels(String names) {
         List<String> all = List.of(names.split(" ", -1));
 
-        assertThat(all.stream().map(each -> TopologyPicture.shortened(each, all)))
+        assertThat(all.stream().map(each -> Words.shortened(each, all)))
                 .doesNotHaveDuplicates()
                 .allMatch(each -> each.length() <= 13);
     }

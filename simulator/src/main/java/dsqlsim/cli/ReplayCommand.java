@@ -6,7 +6,7 @@ import dsqlsim.explore.ViolationStory;
 import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.report.Judge;
 import dsqlsim.report.Ruling;
-import dsqlsim.report.internal.Summary;
+import dsqlsim.report.Summarizer;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
@@ -74,7 +74,7 @@ public final class ReplayCommand implements Callable<Integer> {
             FailureOutcome outcome = FailureCell.simulate(scenario, awaitsOperator);
             Ruling ruling = Judge.of(outcome.judged());
             output.line(ruling.status().text() + "  " + scenario.name());
-            Summary.of(outcome.judged()).text().lines().forEach(output::line);
+            Summarizer.summaryOf(outcome.judged()).text().lines().forEach(output::line);
             if (outcome.shortfall() != null) {
                 output.line("The objective is not verified: " + outcome.shortfall() + ".");
             }

@@ -12,7 +12,7 @@ import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.report.Judge;
 import dsqlsim.report.Requirement;
 import dsqlsim.report.RunResult;
-import dsqlsim.report.internal.Summary;
+import dsqlsim.report.Summarizer;
 import dsqlsim.run.Options;
 import dsqlsim.run.ProgramVersion;
 import dsqlsim.run.Reproduction;
@@ -393,7 +393,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         if (quiet) {
             said.line();
-            String unjudged = Summary.of(result).unjudged();
+            String unjudged = Summarizer.summaryOf(result).unjudged();
             if (!unjudged.isEmpty()) {
                 Output.error(spec.commandLine().getErr(), "warning: " + scenario.name() + ": " + unjudged);
             }

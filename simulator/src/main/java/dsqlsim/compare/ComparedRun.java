@@ -7,6 +7,7 @@ import dsqlsim.kernel.Durations;
 import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.ScenarioSource;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.WorstCase;
 import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.RunAccount.RunEffect;
@@ -31,7 +32,7 @@ final class ComparedRun {
         Scenario real = task.strike().scenario();
         RunResult result = outcome.result();
         ScenarioSource source = result.scenario();
-        RunAccount own = RunAccount.of(result.toBuilder()
+        RunAccount own = Summarizer.accountOf(result.toBuilder()
                 .scenario(new ScenarioSource(
                         source.name(),
                         source.question(),

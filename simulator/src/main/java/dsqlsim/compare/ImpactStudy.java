@@ -11,7 +11,7 @@ import dsqlsim.report.Impact.End;
 import dsqlsim.report.ImpactReport;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.AssumptionUse;
-import dsqlsim.report.internal.ParameterEffect;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.internal.SampledRuns;
 import dsqlsim.report.internal.Significance;
 import dsqlsim.report.internal.StudySummary;
@@ -67,7 +67,7 @@ public final class ImpactStudy {
         RunResult result = Experiment.run(base, base.topology().design(), seed, options);
         Variant standard = new Variant("", base, null);
         standard.first = result;
-        standard.details = StudySummary.of(result).details();
+        standard.details = Summarizer.studyOf(result).details();
         List<Impact.Refused> refused = new ArrayList<>();
         List<AssumptionUse> uses = new ArrayList<>();
         List<Variant> ends = new ArrayList<>();
@@ -88,7 +88,8 @@ public final class ImpactStudy {
         Map<String, Double> known = new LinkedHashMap<>();
         metrics.forEach(each ->
                 known.compute(each, (name, none) -> standard.series(repeat).complete(name)));
-        StudySummary summary = StudySummary.of(result); // Unlike the variants, this run is not followed past its end.
+        StudySummary summary =
+                Summarizer.studyOf(result); // Unlike the variants, this run is not followed past its end.
         for (int r = 1; r < repeat; r++) {
             Trial other = Experiment.trial(base, base.topology().design(), Experiment.seedOf(seed, r), options);
             summary = summary.and(other.summary());
@@ -192,7 +193,7 @@ public final class ImpactStudy {
                     test = new Significance(standard.series(count), series(count));
                 }
             }
-            return new End(setting, series(repeat).complete(metric), ParameterEffect.of(metric, test));
+            return new End(setting, series(repeat).complete(metric), test.effectOn(metric));
         }
     }
 

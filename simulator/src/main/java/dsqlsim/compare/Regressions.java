@@ -12,6 +12,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.internal.BaselineOutcome;
 import dsqlsim.report.internal.DiffOutcome;
 import dsqlsim.report.internal.DiffOutcome.ChangeKind;
@@ -112,7 +113,7 @@ public final class Regressions {
 
     /** Reads the runs of a result. Figures that an older file lacks are derived from its first run, or left out. */
     private SampledRuns series(RunResult result) {
-        StudySummary summary = StudySummary.of(result);
+        StudySummary summary = Summarizer.studyOf(result);
         List<Map<String, Double>> runs = new ArrayList<>();
         for (Map<String, Double> stored : result.metricsByReplication()) {
             Map<String, Double> run = new LinkedHashMap<>(summary.runs() == 1 ? summary.addedTo(stored) : stored);

@@ -10,6 +10,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.Story;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.internal.DiffOutcome;
 import dsqlsim.report.internal.RunAccount;
@@ -227,7 +228,7 @@ public final class RunDiff {
                     worst = r;
                 }
             }
-            RunAccount account = RunAccount.of((worst == 0 ? zero : again.apply(worst)).result())
+            RunAccount account = Summarizer.accountOf((worst == 0 ? zero : again.apply(worst)).result())
                     .withCommand(command(all.get(worst).seed()) + flags);
             return new ComparedSide(
                     label, Repetition.merged(all), scalars, scenario.isEstimate() ? null : fates, account);
@@ -428,12 +429,12 @@ public final class RunDiff {
 
         /** A result of several runs stores the outage of its worst run, but the requests of its first. */
         private static RunAccount account(RunResult result) {
-            RunAccount run = RunAccount.of(result);
+            RunAccount run = Summarizer.accountOf(result);
             int count = result.replications().count();
             if (count == 1) {
                 return run;
             }
-            StudySummary all = StudySummary.of(result);
+            StudySummary all = Summarizer.studyOf(result);
             RunEffect own = run.effect();
             return new RunAccount(
                     run.seed(),

@@ -17,6 +17,7 @@ import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SearchResult.SearchFinding;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.DetectorNotes;
 import dsqlsim.report.internal.OutageCause;
@@ -413,7 +414,7 @@ record VariedFailure(String kind, FailureCell cell, Draft draft, TryScreen scree
                 .findFirst();
         FailureTry shown = confirmed.orElse(tried);
         RunResult result = shown.result();
-        Summary summary = Summary.of(result);
+        Summary summary = Summarizer.summaryOf(result);
         List<String> details = new ArrayList<>(summary.reasons());
         details.removeIf(summary.text()::contains);
         GeneratedFailure.inSearch(summary.text()).lines().forEach(details::add);

@@ -6,6 +6,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.Story;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.Summary;
 import dsqlsim.run.Reproduction;
@@ -184,7 +185,7 @@ public final class RunOutcome extends Outcome {
 
     /** {@code lead} says why the assertion failed. It is empty if the run's own verdict says so. */
     private AssertionError failure(String lead) {
-        Summary summary = Summary.of(run.result);
+        Summary summary = Summarizer.summaryOf(run.result);
         String text = run.generated ? GeneratedFailure.inSearch(summary.text()) : summary.text();
         List<String> lines = new ArrayList<>(List.of(lead, summary.status().text() + "  " + summary.subject()));
         summary.reasons().stream()

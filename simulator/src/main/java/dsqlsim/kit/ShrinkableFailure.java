@@ -9,8 +9,8 @@ import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SearchResult.SearchFinding;
 import dsqlsim.report.Story;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.Verdict;
-import dsqlsim.report.internal.Summary;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
@@ -154,14 +154,15 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
         String heading = failure.label() + "\n";
         if (superseded) {
             return heading
-                    + GeneratedFailure.inSearch(Summary.of(tried.result()).headline())
+                    + GeneratedFailure.inSearch(
+                            Summarizer.summaryOf(tried.result()).headline())
                     + "\nA milder form fails too, and has replaced this one in the saved file.";
         }
         SearchFinding found =
                 failure.explain(tried, shown -> folder(shown).command(0, shown), step -> progress("confirming", step));
         // A summary explains only downtime that was measured.
         boolean explained = tried.verdict() == Verdict.MISSED
-                && !Summary.of(tried.result()).cause().isEmpty();
+                && !Summarizer.summaryOf(tried.result()).cause().isEmpty();
         return heading + (explained ? "" : tried.cause() + ".\n") + String.join("\n", found.lines()) + "\nagain: "
                 + found.reproduce();
     }

@@ -33,6 +33,7 @@ import dsqlsim.report.ReportPage;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.AssumptionUse;
 import dsqlsim.report.Story;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.WorkloadResult.ErrorCount;
 import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.Summary;
@@ -219,7 +220,7 @@ public final class LabEngine {
     }
 
     private static String tell(Scenario scenario, RunResult result, Lens lens) {
-        Summary summary = Summary.of(result);
+        Summary summary = Summarizer.summaryOf(result);
         JsonObject told = new JsonObject()
                 .with("name", result.scenario().name())
                 .with("question", result.scenario().question())

@@ -7,6 +7,7 @@ import dsqlsim.report.ResultJson;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.StudyPlan;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.SettledText;
 import dsqlsim.report.internal.Significance;
@@ -90,7 +91,7 @@ public record StudyRun(int point, int replication, long seed, List<RunFinding> f
     }
 
     static StudySummary summary(int replication, Trial trial) {
-        return replication == 0 ? StudySummary.of(trial.result()) : trial.summary();
+        return replication == 0 ? Summarizer.studyOf(trial.result()) : trial.summary();
     }
 
     /** A run that ended with a mistake of the program, which costs the others nothing. */

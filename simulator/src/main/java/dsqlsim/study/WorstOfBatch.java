@@ -1,6 +1,7 @@
 package dsqlsim.study;
 
 import dsqlsim.report.ResultJson;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.RunRank;
 import dsqlsim.report.internal.StudySummary;
@@ -24,7 +25,7 @@ final class WorstOfBatch {
     void offer(int point, int replication, Trial trial, String command) {
         RunRank rank = RunRank.of(trial.summary(), trial.scalars());
         if (isWorst(point, replication, rank)) {
-            RunAccount account = RunAccount.of(trial.result()).withCommand(command);
+            RunAccount account = Summarizer.accountOf(trial.result()).withCommand(command);
             keep(
                     point,
                     new RankedRun(

@@ -10,6 +10,7 @@ import dsqlsim.report.DiffReport;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.TerminalReport;
 import dsqlsim.report.WorkloadPeriod;
 import dsqlsim.report.WorkloadPeriod.PeriodKind;
@@ -69,7 +70,7 @@ class DiffAgreesTest {
         String flags = row.command().replace("dsqlsim run system.yaml ", "") + " --json -";
         RunResult run = ResultJson.read(
                 CommandAnswer.of(text, "run", flags.split(" ", -1)).text());
-        Summary plain = Summary.of(run);
+        Summary plain = Summarizer.summaryOf(run);
         assertThat(screen).contains(row.command());
         // The price is the highest of the side's runs.
         plain.inputs()
@@ -77,7 +78,7 @@ class DiffAgreesTest {
                         .containsIgnoringWhitespaces(each.text().split("about \\S+ a month", -1)));
         assertThat(matches(SETTING, screen)).containsAll(matches(SETTING, String.join(" ", plain.assumed())));
         if (side.downtime() != null) {
-            assertThat(StudySummary.of(run).downtime().seconds())
+            assertThat(Summarizer.studyOf(run).downtime().seconds())
                     .as("RTO of %s", row.command())
                     .isEqualTo(side.downtime().seconds());
         }

@@ -6,9 +6,9 @@ import dsqlsim.compare.RecoveryRanges;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.FailoverGap;
 import dsqlsim.report.Story;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.Outages;
-import dsqlsim.report.internal.Summary;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.ScenarioReader;
 import java.util.List;
@@ -85,7 +85,7 @@ class NamedAssumptionTest {
                         "membership.detect=6s",
                         "adjudicator.takeover-timeout=10s")
                 .result;
-        assertThat(Summary.of(result).cause().get(0)).contains("connections.connect-timeout");
+        assertThat(Summarizer.summaryOf(result).cause().get(0)).contains("connections.connect-timeout");
     }
 
     @Test
@@ -139,12 +139,13 @@ class NamedAssumptionTest {
                         "engine.connect-cpu=" + connectCpu,
                         "workload=[{name: app, arrivals: 120/s, deadline: 2s, transactions: {writes: 1}}]")
                 .result;
-        assertThat(Summary.of(result).text().contains("connection storm")).isEqualTo(storm);
-        assertThat(Summary.of(result).text()).doesNotContain("the reader");
+        assertThat(Summarizer.summaryOf(result).text().contains("connection storm"))
+                .isEqualTo(storm);
+        assertThat(Summarizer.summaryOf(result).text()).doesNotContain("the reader");
     }
 
     private static String assumed(RunResult result) {
-        return String.join(" ", Summary.of(result).assumed());
+        return String.join(" ", Summarizer.summaryOf(result).assumed());
     }
 
     @ParameterizedTest

@@ -10,6 +10,7 @@ import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Figures;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.WorkloadInterval;
 import dsqlsim.report.internal.ClientRoute;
 import dsqlsim.report.internal.OutageSpan;
@@ -36,7 +37,7 @@ final class RecordedFacts {
     RecordedFacts(LoggedRun run, Map<String, Integer> compared) {
         this.run = run;
         this.result = run.result;
-        this.summary = Summary.of(result);
+        this.summary = Summarizer.summaryOf(result);
         this.compared = compared;
     }
 

@@ -10,6 +10,7 @@ import dsqlsim.cli.ShellCommand;
 import dsqlsim.report.Extent;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.Summary;
 import dsqlsim.report.internal.Summary.SummaryLine;
@@ -159,7 +160,7 @@ class RowsAgreeTest {
             }
             waits.add(row.at("/effect/waited-for").asText());
             for (String document : List.of(terminal, Files.readString(markdown).replace("\\", ""))) {
-                checkLines(document, Summary.of(run), isExact(row));
+                checkLines(document, Summarizer.summaryOf(run), isExact(row));
             }
         }
         Pattern.compile("(?m)^\\[\\d+] .*")
@@ -171,7 +172,7 @@ class RowsAgreeTest {
     }
 
     private static void checkPeriodsAndMisses(JsonNode row, RunResult run, String terminal) {
-        Summary summary = Summary.of(run);
+        Summary summary = Summarizer.summaryOf(run);
         assertThat(terminal).startsWith(summary.subject().replace(" (simulated)", ""));
         for (JsonNode state : row.get("states")) {
             assertThat(summary.table())
@@ -197,7 +198,7 @@ class RowsAgreeTest {
 
     private static void checkFigures(JsonNode row, RunResult run, String command) throws Exception {
         JsonNode rto = row.at("/effect/rto");
-        Extent plain = Summary.of(run).downtime();
+        Extent plain = Summarizer.summaryOf(run).downtime();
         if (rto.path("kind").asText().equals("measured")) {
             double seconds = rto.get("seconds").asDouble();
             assertThat(plain.seconds())

@@ -6,6 +6,7 @@ import dsqlsim.event.EventTypes;
 import dsqlsim.report.RunReport;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.SystemEvent;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.TerminalReport;
 import dsqlsim.report.internal.EventPhrases;
 import dsqlsim.report.internal.Summary;
@@ -43,7 +44,7 @@ class TimelineRecordsTest implements AnswerProperty {
                         + "faults: [{id: chaos, at: 5s, for: 60s, random: {kinds: [crash], mtbf: 3s, mttr: 1s}}]")
                 .result;
         check(result);
-        assertThat(Summary.of(result).timeline())
+        assertThat(Summarizer.summaryOf(result).timeline())
                 .filteredOn(each -> each.text().startsWith("fault begins: chaos (crash, "))
                 .hasSizeBetween(2, 6)
                 .anyMatch(each -> FOLD.matcher(each.text()).find());
@@ -62,7 +63,7 @@ class TimelineRecordsTest implements AnswerProperty {
     }
 
     private static void check(RunResult result) {
-        Summary summary = Summary.of(result);
+        Summary summary = Summarizer.summaryOf(result);
         String screen = TerminalReport.render(RunReport.brief(result, List.of()), false, 100);
         List<TimelineLine> lines = summary.timeline();
         List<SystemEvent> shown = result.events().stream()

@@ -9,9 +9,9 @@ import dsqlsim.ledger.internal.DnsCache;
 import dsqlsim.report.OpenQuestions.PendingChange;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.SystemEvent;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.internal.RecoverySteps;
 import dsqlsim.report.internal.RecoverySteps.AwaitedTimer;
-import dsqlsim.report.internal.Summary;
 import dsqlsim.report.internal.TimelineLine;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
@@ -78,7 +78,7 @@ class TimelineTimersTest implements AnswerProperty {
                 + system.faults()
                         .another("second", 1000 * system.choices.between(30, 60), "zone-outage", "region-outage");
         RunResult result = new LoggedRun(text).result;
-        List<TimelineLine> lines = Summary.of(result).timeline();
+        List<TimelineLine> lines = Summarizer.summaryOf(result).timeline();
         List<String> printed = new ArrayList<>();
         for (TimelineLine line : lines) {
             for (AwaitedTimer timer : timers(result, line)) {
@@ -197,12 +197,12 @@ class TimelineTimersTest implements AnswerProperty {
         String start = line.text().replaceFirst(" after .*", "");
         if (start.matches(".* (is still (down|degraded)|has no confirmed recovery)")) {
             // The line stands at the run's end. The longer timer must prevent the recovery too.
-            return run -> Summary.of(run).timeline().stream()
+            return run -> Summarizer.summaryOf(run).timeline().stream()
                             .anyMatch(each -> each.text().startsWith(start))
                     ? (run.equals(result) ? line.at() : Double.POSITIVE_INFINITY)
                     : 0;
         }
-        return run -> Summary.of(run).timeline().stream()
+        return run -> Summarizer.summaryOf(run).timeline().stream()
                 .filter(each -> each.text().startsWith(start))
                 .mapToDouble(TimelineLine::at)
                 .findFirst()

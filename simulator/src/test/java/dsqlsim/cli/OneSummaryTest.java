@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.kit.RunOutcome;
 import dsqlsim.lab.LabEngine;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.internal.Summary;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.ScenarioReader;
@@ -116,7 +117,7 @@ class OneSummaryTest {
         new CommandLine(new RunCommand()).setOut(new PrintWriter(terminal)).execute(file, "--html", html.toString());
         web = new ObjectMapper().readTree(LabEngine.run(file, text, List.of(), share -> {}));
         RunOutcome outcome = Dsqlsim.scenario(file).run();
-        Summary summary = Summary.of(outcome.result());
+        Summary summary = Summarizer.summaryOf(outcome.result());
 
         List<String> facts = new ArrayList<>(List.of(summary.status().text(), summary.subject(), summary.headline()));
         facts.addAll(summary.cause());

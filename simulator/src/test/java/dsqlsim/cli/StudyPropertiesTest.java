@@ -11,6 +11,7 @@ import dsqlsim.report.Impact;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunStatus;
 import dsqlsim.report.Story;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.SweepReport;
 import dsqlsim.report.SweepResult;
 import dsqlsim.report.TerminalReport;
@@ -18,7 +19,6 @@ import dsqlsim.report.Timeline;
 import dsqlsim.report.internal.BaselineOutcome;
 import dsqlsim.report.internal.DiffOutcome;
 import dsqlsim.report.internal.SteadyChanges;
-import dsqlsim.report.internal.StudySummary;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
@@ -137,7 +137,7 @@ class StudyPropertiesTest {
                 assertThat(row.summary())
                         .usingRecursiveComparison()
                         .ignoringFields("first.warnings", "worst")
-                        .isEqualTo(StudySummary.of(run));
+                        .isEqualTo(Summarizer.studyOf(run));
                 assertThat(run.warnings()).containsAll(row.summary().first().warnings());
                 assertThat(row.summary().status()).isEqualTo(RunStatus.of(run));
                 assertThat(row.scalars()).isEqualTo(run.replications().scalars());

@@ -11,9 +11,9 @@ import dsqlsim.report.RunReport;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.TerminalReport;
 import dsqlsim.report.WorkloadResult;
-import dsqlsim.report.internal.Summary;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
@@ -68,7 +68,7 @@ class FirstBlockTest {
                         "###",
                         "no partial or duplicate transaction");
         assertThat(PassStatus.of(result).label()).isEqualTo("NOTHING EXPECTED");
-        assertThat(Summary.of(result).text()).containsSubsequence("Cause:", "fault begins", "Period");
+        assertThat(Summarizer.summaryOf(result).text()).containsSubsequence("Cause:", "fault begins", "Period");
 
         String page = HtmlReport.render(result);
         String body = page.substring(page.indexOf("<body"), page.indexOf("</main>"));

@@ -11,6 +11,7 @@ import dsqlsim.report.MarkdownReport;
 import dsqlsim.report.RunReport;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SettledState.SettledStatus;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.TerminalReport;
 import dsqlsim.report.WorkloadPeriod;
 import dsqlsim.report.internal.Summary;
@@ -48,7 +49,7 @@ class SummaryTest {
     }
 
     private static List<WorkloadPeriod> periods(RunResult result, int workload) {
-        return Summary.of(result).states().get(workload).periods();
+        return Summarizer.summaryOf(result).states().get(workload).periods();
     }
 
     private static String any(SplittableRandom random, String... choices) {
@@ -80,7 +81,7 @@ class SummaryTest {
             List<String> warnings = new ArrayList<>(plain.warnings());
             for (int added = 0; added < 10; added++) {
                 RunResult result = plain.toBuilder().warnings(warnings).build();
-                Summary summary = Summary.of(result);
+                Summary summary = Summarizer.summaryOf(result);
                 String screen = screen(result);
                 // The line to paste is never broken.
                 assertThat(screen.lines())
@@ -141,7 +142,7 @@ class SummaryTest {
                 .extracting(WorkloadPeriod::status)
                 .containsExactly(SettledStatus.SETTLED, SettledStatus.NOT_RECOVERED, SettledStatus.NOT_RECOVERED);
         assertThat(periods(result, 1)).hasSize(3).allMatch(each -> each.status() == SettledStatus.SETTLED);
-        Summary summary = Summary.of(result);
+        Summary summary = Summarizer.summaryOf(result);
         assertThat(summary.text())
                 .containsPattern(
                         "(?s)api recovers after [0-9.]+ s.*ohio is still down after.*us-east-2 is readmitted \\(due by");
@@ -166,7 +167,7 @@ class SummaryTest {
     @Test
     void theHeadlineNamesReadsAndTheMissingObjective() throws InvalidScenario {
         RunResult result = run("workload.0.transactions=[{name: a, reads: 3}, {name: b, writes: 1}]");
-        assertThat(Summary.of(result).headline())
+        assertThat(Summarizer.summaryOf(result).headline())
                 .containsIgnoringCase("reads")
                 .containsIgnoringCase("writes")
                 .contains("objectives.region");
@@ -189,7 +190,7 @@ class SummaryTest {
                 "workload.0.routing.failover=[us-east-2]",
                 "workload.0.timeout=2s",
                 "faults=[{at: 10s, partition: {" + cut + "}}]");
-        String text = Summary.of(result).text();
+        String text = Summarizer.summaryOf(result).text();
         assertThat(List.of(
                         text.contains("clients can still cross"),
                         text.contains("'clients: true'"),
@@ -204,7 +205,7 @@ class SummaryTest {
                 "duration=50s",
                 "faults=[{at: 5s, for: 20s, region-outage: us-west-2}, {at: 15s, region-outage: us-east-2}]");
         assertThat(HtmlReport.render(result)).containsPattern("before \\S+ us-east-2 down");
-        assertThat(Summary.of(result).text())
+        assertThat(Summarizer.summaryOf(result).text())
                 .containsSubsequence(
                         "a quorum with no spare",
                         "1 of 3 journal replicas is available: no quorum",
@@ -220,7 +221,7 @@ class SummaryTest {
         RunResult result = run("faults=[{at: 10s, " + length + "pause: {role: journal}}]");
         var counts = result.workloads().get(0).transactions();
         assertThat((counts.gaveUp() + counts.late())
-                        / Summary.of(result).downtime().seconds())
+                        / Summarizer.summaryOf(result).downtime().seconds())
                 .isBetween(16.0, 24.0);
         assertThat(screen(result)).containsPattern("Late requests +" + counts.late() + " +the slowest ");
     }
@@ -242,7 +243,7 @@ class SummaryTest {
         RunResult result = run(
                 "topology={architecture: dsql-single-region, regions: [us-east-1]}",
                 "faults=[{at: 10s, zone-outage: us-east-1a}]");
-        assertThat(Summary.of(result).text())
+        assertThat(Summarizer.summaryOf(result).text())
                 .contains("us-east-1a down", "2 of 3 journal replicas", "Application servers");
     }
 
@@ -261,7 +262,7 @@ class SummaryTest {
                 "workload.0.timeout=2s",
                 "workload.0.routing.failover=[us-east-2]",
                 "workload+={name: reads, region: us-east-2, arrivals: 20/s, transactions: {reads: 4}}");
-        Summary summary = Summary.of(result);
+        Summary summary = Summarizer.summaryOf(result);
         String assumed = String.join(" ", summary.assumed());
         assertThat(summary.text()).contains(expected);
         for (var fault : result.faults()) {
@@ -282,7 +283,7 @@ class SummaryTest {
                 .mapToLong(each -> each.anomalies().getOrDefault("stale-read", 0L))
                 .max()
                 .orElseThrow();
-        assertThat(Summary.of(result).text())
+        assertThat(Summarizer.summaryOf(result).text())
                 .contains(
                         "found " + stale + " stale reads",
                         "no lost update",
@@ -296,13 +297,14 @@ class SummaryTest {
                 "topology={architecture: aurora-multi-az, regions: [us-east-1]}",
                 "faults=[]",
                 "workload.0.connections.max-age=0s");
-        assertThat(Summary.of(result).inputs().toString()).contains("for 2 instances at", "max-age: 0s");
+        assertThat(Summarizer.summaryOf(result).inputs().toString()).contains("for 2 instances at", "max-age: 0s");
     }
 
     @Test
     void plannedStepsBlameNoClient() throws InvalidScenario {
         Scenario scenario = Library.load("cluster-life-cycle", List.of());
-        assertThat(Summary.of(Experiment.run(scenario, scenario.topology().design(), 1, Options.STANDARD))
+        assertThat(Summarizer.summaryOf(
+                                Experiment.run(scenario, scenario.topology().design(), 1, Options.STANDARD))
                         .text())
                 .contains("creates the cluster", "deletes the cluster")
                 .doesNotContain("timeout", "unexplained", "ohio: 0 s");
@@ -311,7 +313,9 @@ class SummaryTest {
     @Test
     void aQueueIsNotCalledUnavailable() throws InvalidScenario {
         RunResult result = run("workload.0.connections.pool=1");
-        assertThat(Summary.of(result).headline()).contains("requests queued").doesNotContain("unavailable");
+        assertThat(Summarizer.summaryOf(result).headline())
+                .contains("requests queued")
+                .doesNotContain("unavailable");
     }
 
     @Test

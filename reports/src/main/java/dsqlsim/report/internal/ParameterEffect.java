@@ -11,13 +11,4 @@ import dsqlsim.report.RunStatus;
  * @param status null if it is that of the baseline
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record ParameterEffect(double change, String mean, int runs, RunStatus status) {
-    public static ParameterEffect of(String metric, Significance test) {
-        String name = metric.equals("rpo") ? StudySummary.DATA_AT_RISK : metric;
-        StudySummary end = test.b().summary();
-        double change =
-                test.trend(name) * Math.abs(test.b().mean(name) - test.a().mean(name));
-        RunStatus status = end.status() == test.a().summary().status() ? null : end.status();
-        return new ParameterEffect(change, test.b().text(name), end.runs(), status);
-    }
-}
+public record ParameterEffect(double change, String mean, int runs, RunStatus status) {}

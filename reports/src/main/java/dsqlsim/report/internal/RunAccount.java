@@ -4,8 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Figures;
-import dsqlsim.report.RunReport;
-import dsqlsim.report.RunResult;
 import dsqlsim.report.RunStatus;
 import dsqlsim.report.internal.Summary.SummaryLine;
 import java.util.List;
@@ -76,11 +74,6 @@ public record RunAccount(
             @JsonProperty("commit-mean") Double commitMean,
             @JsonProperty("read-p99") Double readP99,
             @JsonProperty("write-p99") Double writeP99) {}
-
-    /** Returns the account of a result's first run. */
-    public static RunAccount of(RunResult result) {
-        return RunReport.account(result);
-    }
 
     public RunRank rank() {
         return new RunRank(

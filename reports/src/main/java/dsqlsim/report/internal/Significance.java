@@ -1,6 +1,7 @@
 package dsqlsim.report.internal;
 
 import dsqlsim.report.Replications.Scalar;
+import dsqlsim.report.RunStatus;
 import dsqlsim.report.Timeline.Series;
 import dsqlsim.report.WorkloadPeriod;
 import dsqlsim.report.WorkloadResult.LatencyStats;
@@ -382,5 +383,13 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
             sum += (RANKS[i] - RANKS[i - 1]) * distance * distance;
         }
         return sum;
+    }
+
+    public ParameterEffect effectOn(String metric) {
+        String name = metric.equals("rpo") ? StudySummary.DATA_AT_RISK : metric;
+        StudySummary end = b().summary();
+        double change = trend(name) * Math.abs(b().mean(name) - a().mean(name));
+        RunStatus status = end.status() == a().summary().status() ? null : end.status();
+        return new ParameterEffect(change, b().text(name), end.runs(), status);
     }
 }

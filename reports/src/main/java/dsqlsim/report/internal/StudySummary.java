@@ -147,8 +147,7 @@ public record StudySummary(
     }
 
     /** Summarizes a result of any release. */
-    public static StudySummary of(RunResult of) {
-        Summary all = Summary.of(of);
+    public static StudySummary of(RunResult of, Summary all) {
         FirstRun first = new FirstRun(all.states(), of.warnings(), of.run().estimate(), attemptsByPart(of));
         if (of.replications().summary() != null) {
             return of.replications().summary().with(first);

@@ -4,8 +4,6 @@ import dsqlsim.report.Extent;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Headline;
 import dsqlsim.report.PassStatus;
-import dsqlsim.report.RunReport;
-import dsqlsim.report.RunResult;
 import dsqlsim.report.WorkloadPeriod;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,10 +48,6 @@ public record Summary(
 
     /** The periods of one workload, in the order of time. {@code pool} is null without a limit. */
     public record WorkloadStates(String workload, Integer pool, List<WorkloadPeriod> periods) {}
-
-    public static Summary of(RunResult result) {
-        return RunReport.summary(result, List.of());
-    }
 
     /** Returns the cause, the findings and the assumptions under their labels. */
     public List<SummaryLine> explanation() {

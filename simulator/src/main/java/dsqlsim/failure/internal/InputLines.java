@@ -3,7 +3,7 @@ package dsqlsim.failure.internal;
 import dsqlsim.ledger.Kind;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.report.RunResult;
-import dsqlsim.report.internal.RunAccount;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.internal.Summary.SummaryLine;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
@@ -43,6 +43,6 @@ public final class InputLines {
                 moment.topology().design(),
                 moment.seed(),
                 Options.STANDARD.withoutChecks().withoutControlRuns());
-        return RunAccount.of(result.toBuilder().cost(null).build()).inputs();
+        return Summarizer.accountOf(result.toBuilder().cost(null).build()).inputs();
     }
 }

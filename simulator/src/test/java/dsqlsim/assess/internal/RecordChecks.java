@@ -12,11 +12,11 @@ import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.Summarizer;
 import dsqlsim.report.TerminalReport;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.Outages;
-import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.Summary.SummaryLine;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
@@ -58,12 +58,12 @@ public final class RecordChecks {
 
     /** Checks that reports have the System, Load and Clients lines of a plain run, apart from its price. */
     public static void checkInputs(Scenario scenario, List<String> reports) {
-        List<SummaryLine> lines =
-                RunAccount.of(run(scenario.facing(List.of()).lasting(scenario.warmupNanos() + 1_000_000_000L)))
-                        .inputs()
-                        .stream()
-                        .filter(each -> List.of("System", "Load", "Clients").contains(each.label()))
-                        .toList();
+        List<SummaryLine> lines = Summarizer.accountOf(
+                        run(scenario.facing(List.of()).lasting(scenario.warmupNanos() + 1_000_000_000L)))
+                .inputs()
+                .stream()
+                .filter(each -> List.of("System", "Load", "Clients").contains(each.label()))
+                .toList();
         assertThat(lines).hasSizeGreaterThanOrEqualTo(3);
         lines.forEach(each -> assertInAll(reports, each.text().replaceFirst("; about .*", "")));
     }
