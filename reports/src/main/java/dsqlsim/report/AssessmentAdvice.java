@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
+import dsqlsim.report.internal.Frozen;
 import java.util.List;
 import java.util.stream.Stream;
 

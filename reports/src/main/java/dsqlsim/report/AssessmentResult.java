@@ -8,6 +8,7 @@ import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.RiskResult.BoundedFigure;
 import dsqlsim.report.RiskResult.RiskOfDesign;
 import dsqlsim.report.RunResult.ScenarioSource;
+import dsqlsim.report.internal.Frozen;
 import dsqlsim.report.internal.Summary.SummaryLine;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,11 @@ package dsqlsim.report;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.internal.Frozen;
+import dsqlsim.report.internal.assess.AssessmentWords;
+import dsqlsim.report.internal.assess.CellChange;
+import dsqlsim.report.internal.words.DatabaseName;
+import dsqlsim.report.internal.words.FailureTitles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

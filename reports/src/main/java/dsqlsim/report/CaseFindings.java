@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.internal.RunAccount;
+import dsqlsim.report.internal.summary.StateReport;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;

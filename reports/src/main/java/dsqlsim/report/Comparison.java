@@ -4,6 +4,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.RunResult.ScenarioSource;
+import dsqlsim.report.internal.Frozen;
+import dsqlsim.report.internal.facts.FaultWords;
+import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -149,8 +152,12 @@ public record Comparison(
         return repeat == 1 ? "1 run" : "worst of " + Figures.count(repeat) + " runs";
     }
 
-    /** Names the runs behind a figure that comes from {@link #results}. */
-    String firstRuns() {
+    /**
+     * Names the runs behind a figure that comes from {@link #results}.
+     *
+     * @hidden
+     */
+    public String firstRuns() {
         return repeat == 1 ? "run 1" : "runs 1 to " + Figures.count(repeat);
     }
 
@@ -209,8 +216,12 @@ public record Comparison(
                 && passing().isEmpty();
     }
 
-    /** True if the faults did nothing to a design, which therefore proves nothing. */
-    boolean isSpared(WorstCase design) {
+    /**
+     * True if the faults did nothing to a design, which therefore proves nothing.
+     *
+     * @hidden
+     */
+    public boolean isSpared(WorstCase design) {
         int faults = hardest(design).faults().size();
         return faults > 0
                 && designs.stream()

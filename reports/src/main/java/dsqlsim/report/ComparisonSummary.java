@@ -5,6 +5,15 @@ import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.RunAccount.RunEffect;
+import dsqlsim.report.internal.facts.DegradationLabel;
+import dsqlsim.report.internal.facts.FaultWords;
+import dsqlsim.report.internal.facts.FigureOverRuns;
+import dsqlsim.report.internal.study.ComparisonColumns;
+import dsqlsim.report.internal.study.DowntimeByFault;
+import dsqlsim.report.internal.study.MissCauses;
+import dsqlsim.report.internal.summary.StateReport;
+import dsqlsim.report.internal.words.DatabaseName;
+import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -70,8 +79,12 @@ public final class ComparisonSummary {
                         + ".";
     }
 
-    /** Older files have the objectives only in the results. */
-    List<StatedObjective> stated() {
+    /**
+     * Older files have the objectives only in the results.
+     *
+     * @hidden
+     */
+    public List<StatedObjective> stated() {
         if (!comparison.objectives().isEmpty()) {
             return comparison.objectives();
         }
@@ -85,8 +98,12 @@ public final class ComparisonSummary {
                 .toList();
     }
 
-    /** Objectives, load, faults and statistic. */
-    String conditions() {
+    /**
+     * Objectives, load, faults and statistic.
+     *
+     * @hidden
+     */
+    public String conditions() {
         return objectives() + " " + title() + ".";
     }
 
@@ -284,8 +301,12 @@ public final class ComparisonSummary {
 
     // ---- uncertainty
 
-    /** Returns a sentence if the worst run of the recommended architecture, or else of the first one, waited for an assumed timer. */
-    Optional<String> assumption() {
+    /**
+     * Returns a sentence if the worst run of the recommended architecture, or else of the first one, waited for an assumed timer.
+     *
+     * @hidden
+     */
+    public Optional<String> assumption() {
         WorstCase design = comparison.passing().stream().findFirst().orElse(worst.get(0));
         return Optional.ofNullable(design.findingsOrNone().run())
                 .map(RunAccount::effect)

@@ -1,6 +1,9 @@
 package dsqlsim.report;
 
 import dsqlsim.report.Plot.LegendEntry;
+import dsqlsim.report.internal.TableOf;
+import dsqlsim.report.internal.page.TimelinePicture;
+import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -176,18 +179,30 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
             this(id, title, titled, lead, blocks, most, false);
         }
 
-        /** The same, collapsed on a page. */
-        Section collapsed() {
+        /**
+         * The same, collapsed on a page.
+         *
+         * @hidden
+         */
+        public Section collapsed() {
             return new Section(id, title, titled, lead, blocks, most, true);
         }
 
-        /** One without a title on a first screen. */
-        Section(String id, String title, List<? extends ReportBlock> blocks) {
+        /**
+         * One without a title on a first screen.
+         *
+         * @hidden
+         */
+        public Section(String id, String title, List<? extends ReportBlock> blocks) {
             this(id, title, Importance.DETAIL, "", List.copyOf(blocks), Integer.MAX_VALUE);
         }
 
-        /** One whose title and gist are one line on a first screen. */
-        Section(String id, String title, String lead, List<? extends ReportBlock> blocks) {
+        /**
+         * One whose title and gist are one line on a first screen.
+         *
+         * @hidden
+         */
+        public Section(String id, String title, String lead, List<? extends ReportBlock> blocks) {
             this(id, title, Importance.FIRST, lead, List.copyOf(blocks), Integer.MAX_VALUE);
         }
 
@@ -240,28 +255,42 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
 
     /** A sentence or a few, or less in a cell of a table. */
     public record ReportText(Importance importance, List<Phrase> phrases) implements ReportBlock {
-        ReportText(Tone tone, String text) {
+        /** @hidden */
+        public ReportText(Tone tone, String text) {
             this(Importance.FIRST, List.of(new Phrase(text, tone, "")));
         }
 
-        ReportText(String text) {
+        /** @hidden */
+        public ReportText(String text) {
             this(Tone.PLAIN, text);
         }
 
-        /** One that a page has as a drawing. */
-        static ReportText drawn(String text, String drawing) {
+        /**
+         * One that a page has as a drawing.
+         *
+         * @hidden
+         */
+        public static ReportText drawn(String text, String drawing) {
             return new ReportText(Importance.FIRST, List.of(new Phrase(text, Tone.PLAIN, drawing)));
         }
 
-        /** The same, and more in another tone. */
-        ReportText then(Tone tone, String text) {
+        /**
+         * The same, and more in another tone.
+         *
+         * @hidden
+         */
+        public ReportText then(Tone tone, String text) {
             List<Phrase> all = new ArrayList<>(phrases);
             all.add(new Phrase(text, tone, ""));
             return new ReportText(importance, List.copyOf(all));
         }
 
-        /** The same for those with more room, or less. */
-        ReportText only(Importance other) {
+        /**
+         * The same for those with more room, or less.
+         *
+         * @hidden
+         */
+        public ReportText only(Importance other) {
             return new ReportText(other, phrases);
         }
     }
@@ -294,8 +323,12 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
             return Importance.FIRST;
         }
 
-        /** The figures as a table, with a column for objectives if there are any. */
-        ReportTable table() {
+        /**
+         * The figures as a table, with a column for objectives if there are any.
+         *
+         * @hidden
+         */
+        public ReportTable table() {
             TableOf<Headline> table = new TableOf<>(figures)
                     .name("Metric", Headline::label)
                     .figure(

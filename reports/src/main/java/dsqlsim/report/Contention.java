@@ -2,6 +2,8 @@ package dsqlsim.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dsqlsim.report.internal.Frozen;
+import dsqlsim.report.internal.summary.ContentionReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,8 +58,12 @@ public record Contention(
                 + "). Transactions that run out of retries lower availability and can delay recovery");
     }
 
-    /** The share of all attempts that lost to another transaction. */
-    double blamedShare() {
+    /**
+     * The share of all attempts that lost to another transaction.
+     *
+     * @hidden
+     */
+    public double blamedShare() {
         long attempts =
                 transactions.stream().mapToLong(TransactionAborts::attempts).sum();
         return (double) pairs.stream().mapToLong(PairAborts::aborts).sum() / Math.max(1, attempts);
@@ -81,7 +87,8 @@ public record Contention(
             aborted = Frozen.map(aborted);
         }
 
-        long abortedTotal() {
+        /** @hidden */
+        public long abortedTotal() {
             return aborted.values().stream()
                     .mapToLong(each -> each == null ? 0 : each)
                     .sum();

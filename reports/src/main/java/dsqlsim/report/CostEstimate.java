@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dsqlsim.report.internal.Frozen;
 import java.util.List;
 
 /**
@@ -45,8 +46,12 @@ public record CostEstimate(
         return sum;
     }
 
-    /** Names the prices, such as {@code us-east-1 list prices}. The region of the largest item stands for all. */
-    String priceBasis() {
+    /**
+     * Names the prices, such as {@code us-east-1 list prices}. The region of the largest item stands for all.
+     *
+     * @hidden
+     */
+    public String priceBasis() {
         Item largest = null;
         for (Item each : items) {
             if (largest == null || each.amount() > largest.amount()) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.RecoveryPhase;
+import dsqlsim.report.internal.words.Words;
 
 /**
  * A period in which the database answered, but some requests failed or were late.

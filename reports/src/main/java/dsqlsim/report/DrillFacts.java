@@ -3,6 +3,8 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dsqlsim.report.internal.Frozen;
+import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,8 +54,12 @@ public record DrillFacts(
                         + ": the measuring machine was too busy";
     }
 
-    /** Describes the audit and the conditions of the run. */
-    String sentences() {
+    /**
+     * Describes the audit and the conditions of the run.
+     *
+     * @hidden
+     */
+    public String sentences() {
         List<String> all = new ArrayList<>();
         if (audit == null) {
             all.add("The writes could not be read back.");

@@ -1,6 +1,8 @@
 package dsqlsim.report;
 
 import dsqlsim.report.WorkloadResult.ErrorCount;
+import dsqlsim.report.internal.TableOf;
+import dsqlsim.report.internal.facts.FigureOverRuns;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,6 +3,8 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dsqlsim.report.internal.Frozen;
+import dsqlsim.report.internal.words.Words;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;

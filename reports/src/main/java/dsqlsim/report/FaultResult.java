@@ -3,6 +3,8 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dsqlsim.report.internal.Frozen;
+import dsqlsim.report.internal.words.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -667,8 +669,12 @@ public record FaultResult(
                     + (high == null ? "no recovery" : Figures.duration(high));
         }
 
-        /** Returns both ends with the parameters of the slow one, and says if they include an objective. The objective may be null. */
-        String describe(Double objectiveSeconds) {
+        /**
+         * Returns both ends with the parameters of the slow one, and says if they include an objective. The objective may be null.
+         *
+         * @hidden
+         */
+        public String describe(Double objectiveSeconds) {
             List<String> values = slowEnd.entrySet().stream()
                     .map(each -> Words.settingName(each.getKey()) + " = " + each.getValue())
                     .toList();
@@ -677,8 +683,12 @@ public record FaultResult(
                     + against(objectiveSeconds);
         }
 
-        /** Returns a clause if the fast end meets an objective and the slow end misses it. The objective may be null. */
-        String against(Double objectiveSeconds) {
+        /**
+         * Returns a clause if the fast end meets an objective and the slow end misses it. The objective may be null.
+         *
+         * @hidden
+         */
+        public String against(Double objectiveSeconds) {
             boolean includes =
                     objectiveSeconds != null && low <= objectiveSeconds && (high == null || high > objectiveSeconds);
             return includes ? ", which includes the objective" : "";

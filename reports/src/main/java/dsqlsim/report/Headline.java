@@ -1,6 +1,8 @@
 package dsqlsim.report;
 
 import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.internal.summary.RunFigures;
+import dsqlsim.report.internal.summary.StateCards;
 import java.util.List;
 
 /**
@@ -39,8 +41,12 @@ public record Headline(
         return TONES.stream().filter(found::contains).findFirst().orElse(Tone.PLAIN);
     }
 
-    /** The same figure against an objective in seconds; unchanged if {@code allowed} is null. */
-    Headline against(Double allowed, Verdict verdict) {
+    /**
+     * The same figure against an objective in seconds; unchanged if {@code allowed} is null.
+     *
+     * @hidden
+     */
+    public Headline against(Double allowed, Verdict verdict) {
         if (allowed == null) {
             return this;
         }

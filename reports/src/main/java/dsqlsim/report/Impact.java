@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.RunResult.ScenarioSource;
+import dsqlsim.report.internal.Frozen;
 import dsqlsim.report.internal.ParameterEffect;
 import dsqlsim.report.internal.StudySummary;
 import java.util.List;

@@ -4,6 +4,7 @@ import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.internal.Summary;
+import dsqlsim.report.internal.terminal.Ink;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,6 +3,7 @@ package dsqlsim.report;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.RunResult.RunVerdict;
+import dsqlsim.report.internal.summary.VerdictReasons;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

@@ -13,6 +13,7 @@ import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.ReportTable.CellKind;
 import dsqlsim.report.ReportTable.TableColumn;
+import dsqlsim.report.internal.terminal.Ink;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.report.internal.terminal.Ink;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.internal.RecoveryPhase;
+import dsqlsim.report.internal.facts.PhaseFigures;
 import java.util.stream.Collectors;
 
 /** The parts of a recovery time, as text and as a bar. */

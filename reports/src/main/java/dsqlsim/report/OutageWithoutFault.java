@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dsqlsim.report.internal.facts.FigureOverRuns;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -21,15 +22,23 @@ public record OutageWithoutFault(
         @JsonProperty(required = true) double unserved,
         @JsonInclude(JsonInclude.Include.NON_NULL) String unjudged) {
 
-    /** The workload with the longest such outage; empty if none had one. */
-    static Optional<WorkloadResult> worst(RunResult result) {
+    /**
+     * The workload with the longest such outage; empty if none had one.
+     *
+     * @hidden
+     */
+    public static Optional<WorkloadResult> worst(RunResult result) {
         return result.workloads().stream()
                 .filter(each -> each.outageWithoutFault() != null)
                 .max(Comparator.comparingDouble(each -> each.outageWithoutFault().seconds));
     }
 
-    /** The reason why such an outage fails the run; empty if none does. */
-    static Optional<String> failure(RunResult result) {
+    /**
+     * The reason why such an outage fails the run; empty if none does.
+     *
+     * @hidden
+     */
+    public static Optional<String> failure(RunResult result) {
         return worst(result).map(each -> each.outageWithoutFault().unjudged);
     }
 

@@ -1,5 +1,7 @@
 package dsqlsim.report;
 
+import dsqlsim.report.internal.drawing.Scale;
+import dsqlsim.report.internal.drawing.Svg;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

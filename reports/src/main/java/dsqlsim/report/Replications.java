@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dsqlsim.report.internal.Frozen;
 import dsqlsim.report.internal.StudySummary;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -160,8 +161,12 @@ public record Replications(
             return new Samples(Arrays.copyOf(values, count));
         }
 
-        /** These, where null is a missing one; what was reckoned without a number is refused, not taken for missing. */
-        static Samples of(List<Double> values) {
+        /**
+         * These, where null is a missing one; what was reckoned without a number is refused, not taken for missing.
+         *
+         * @hidden
+         */
+        public static Samples of(List<Double> values) {
             if (values instanceof Samples samples) {
                 return samples;
             }

@@ -2,6 +2,12 @@ package dsqlsim.report;
 
 import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.Timeline.Series;
+import dsqlsim.report.internal.facts.FigureOverRuns;
+import dsqlsim.report.internal.page.AnswerPicture;
+import dsqlsim.report.internal.study.ComparisonPicture;
+import dsqlsim.report.internal.summary.RunFigures;
+import dsqlsim.report.internal.terminal.Ink;
+import dsqlsim.report.internal.words.Words;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

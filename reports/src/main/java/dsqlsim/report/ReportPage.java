@@ -3,6 +3,7 @@ package dsqlsim.report;
 import dsqlsim.report.ComposedReport.ReportHead;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.internal.OptionalLibrary;
+import dsqlsim.report.internal.Resources;
 import gg.jte.generated.precompiled.JtereportGenerated;
 import gg.jte.html.HtmlTemplateOutput;
 import gg.jte.html.OwaspHtmlTemplateOutput;

@@ -38,8 +38,12 @@ public record ReportTable(
         this(importance, title, columns, rows, most, alike, false);
     }
 
-    /** The same, with each row as a block on a narrow page. */
-    ReportTable asRecords() {
+    /**
+     * The same, with each row as a block on a narrow page.
+     *
+     * @hidden
+     */
+    public ReportTable asRecords() {
         return new ReportTable(importance, title, columns, rows, most, alike, true);
     }
 
@@ -61,27 +65,44 @@ public record ReportTable(
     /** A column of a table. */
     public record TableColumn(String title, CellKind kind, Importance importance) {}
 
-    /** The same for those with more room, or less. */
-    ReportTable only(Importance other) {
+    /**
+     * The same for those with more room, or less.
+     *
+     * @hidden
+     */
+    public ReportTable only(Importance other) {
         return new ReportTable(other, title, columns, rows, most, alike, records);
     }
 
-    ReportTable titled(String other) {
+    /** @hidden */
+    public ReportTable titled(String other) {
         return new ReportTable(importance, other, columns, rows, most, alike, records);
     }
 
-    /** The same with fewer rows on a first screen. */
-    ReportTable atMost(int number) {
+    /**
+     * The same with fewer rows on a first screen.
+     *
+     * @hidden
+     */
+    public ReportTable atMost(int number) {
         return new ReportTable(importance, title, columns, rows, number, alike, records);
     }
 
-    /** The same, where columns after the first are alike. */
-    ReportTable sideBySide() {
+    /**
+     * The same, where columns after the first are alike.
+     *
+     * @hidden
+     */
+    public ReportTable sideBySide() {
         return new ReportTable(importance, title, columns, rows, most, true);
     }
 
-    /** The same with its rows as columns: for many figures of few things. */
-    ReportTable turned() {
+    /**
+     * The same with its rows as columns: for many figures of few things.
+     *
+     * @hidden
+     */
+    public ReportTable turned() {
         List<TableColumn> heads = new ArrayList<>(List.of(columns.get(0)));
         rows.forEach(row ->
                 heads.add(new TableColumn(row.get(0).phrases().get(0).text(), CellKind.FIGURE, Importance.FIRST)));

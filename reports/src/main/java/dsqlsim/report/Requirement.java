@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.report.internal.Frozen;
 import java.util.List;
 
 /**

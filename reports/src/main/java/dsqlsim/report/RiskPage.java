@@ -5,6 +5,9 @@ import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ReportPage.Template;
 import dsqlsim.report.RiskResult.RiskOfDesign;
 import dsqlsim.report.internal.OptionalLibrary;
+import dsqlsim.report.internal.Resources;
+import dsqlsim.report.internal.study.RiskHeadline;
+import dsqlsim.report.internal.study.RiskPicture;
 import gg.jte.generated.precompiled.JteriskGenerated;
 import java.util.List;
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.Comparison.LeftOut;
 import dsqlsim.report.RunResult.ScenarioSource;
+import dsqlsim.report.internal.Frozen;
 import dsqlsim.report.internal.Summary.SummaryLine;
 import java.util.List;
 import java.util.Map;
@@ -94,8 +95,12 @@ public record RiskResult(
                 format, scenario, seed, version, failures, designs, leftOut, others, reproduce, primary, inputs);
     }
 
-    /** The designs that have figures. */
-    List<RiskOfDesign> ran() {
+    /**
+     * The designs that have figures.
+     *
+     * @hidden
+     */
+    public List<RiskOfDesign> ran() {
         return designs.stream().filter(each -> each.error() == null).toList();
     }
 

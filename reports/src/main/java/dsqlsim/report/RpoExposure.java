@@ -37,8 +37,12 @@ public record RpoExposure(
         return sentence(ExtentKind.MEASURED);
     }
 
-    /** Returns the cause as a clause. */
-    String because() {
+    /**
+     * Returns the cause as a clause.
+     *
+     * @hidden
+     */
+    public String because() {
         return switch (cause) {
             case BACKUP_AGE -> "the fault can come just before the next backup";
             case WRITE_CONFLICTS -> "both sides of the partition accept writes to the same tables";
@@ -46,7 +50,8 @@ public record RpoExposure(
         };
     }
 
-    String sentence(ExtentKind kind) {
+    /** @hidden */
+    public String sentence(ExtentKind kind) {
         String amount = kind == ExtentKind.UNTIL_REPAIR
                 ? "The data at risk grows until the repair"
                 : (kind == ExtentKind.MEASURED ? "Up to " : "At least ") + Figures.duration(seconds)

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import dsqlsim.report.internal.BaselineOutcome;
+import dsqlsim.report.internal.Frozen;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -740,7 +741,8 @@ public record RunResult(
             this(id, value, source, confidence, overridden, standard, false);
         }
 
-        boolean statedByUser() {
+        /** @hidden */
+        public boolean statedByUser() {
             return overridden && !assumed;
         }
     }

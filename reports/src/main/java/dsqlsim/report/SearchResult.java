@@ -10,6 +10,7 @@ import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.JUnitReport.Ending;
 import dsqlsim.report.JUnitReport.JUnitCase;
+import dsqlsim.report.internal.TableOf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.internal.words.Words;
 import java.util.List;
 
 /**

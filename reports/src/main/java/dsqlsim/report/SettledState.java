@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.internal.AbortSample;
+import dsqlsim.report.internal.Frozen;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -179,15 +180,23 @@ public record SettledState(
             this(attempts, abortRate, commitP50, commitP99, served, connections, null, null);
         }
 
-        /** Returns the interval of a state that has an abort rate, also for an older file. */
-        List<Double> interval() {
+        /**
+         * Returns the interval of a state that has an abort rate, also for an older file.
+         *
+         * @hidden
+         */
+        public List<Double> interval() {
             return abortRateInterval != null && abortRateInterval.size() == 2
                     ? abortRateInterval
                     : AbortSample.of(this).interval();
         }
 
-        /** Returns 0 if the intervals overlap. That is stricter than a test at 5 %, because a report compares many pairs. */
-        int compareAborts(StateFigures other) {
+        /**
+         * Returns 0 if the intervals overlap. That is stricter than a test at 5 %, because a report compares many pairs.
+         *
+         * @hidden
+         */
+        public int compareAborts(StateFigures other) {
             if (abortRate == null || other.abortRate == null) {
                 return 0;
             }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.Replications.Interval;
 import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.RunResult.ScenarioSource;
+import dsqlsim.report.internal.Frozen;
 import dsqlsim.report.internal.SampledRuns;
 import dsqlsim.report.internal.StudySummary;
 import java.io.Serializable;
@@ -168,7 +169,8 @@ public record SweepResult(
             }
         }
 
-        SampledRuns series() {
+        /** @hidden */
+        public SampledRuns series() {
             return new SampledRuns(scalars, summary);
         }
 
@@ -177,8 +179,12 @@ public record SweepResult(
             return met + missed + violated + failed;
         }
 
-        /** Returns true if a run ended before the downtime or data loss that a metric measures was final. */
-        boolean isLowerBound(String metric) {
+        /**
+         * Returns true if a run ended before the downtime or data loss that a metric measures was final.
+         *
+         * @hidden
+         */
+        public boolean isLowerBound(String metric) {
             return series().isOpen(metric)
                     || (openLosses > 0 && LOSS_METRIC.matcher(metric).matches());
         }

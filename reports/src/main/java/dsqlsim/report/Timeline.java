@@ -3,6 +3,7 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dsqlsim.report.internal.ClientRoute;
+import dsqlsim.report.internal.Frozen;
 import dsqlsim.report.internal.RecoverySteps;
 import dsqlsim.report.internal.ReplicaHistory;
 import java.util.List;

@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import dsqlsim.report.ReportPage.Template;
 import dsqlsim.report.internal.OptionalLibrary;
+import dsqlsim.report.internal.Resources;
 import gg.jte.generated.precompiled.JtevalidationGenerated;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -13,8 +13,12 @@ public enum Verdict {
     @JsonProperty("unknown")
     UNKNOWN;
 
-    /** Missed if any is, else unknown if any is. */
-    static Verdict worst(Stream<Verdict> verdicts) {
+    /**
+     * Missed if any is, else unknown if any is.
+     *
+     * @hidden
+     */
+    public static Verdict worst(Stream<Verdict> verdicts) {
         Verdict worst = Judge.worst(verdicts.toList());
         return worst == null ? MET : worst;
     }

@@ -45,8 +45,12 @@ public final class VerdictWords {
         return verdict.name().toLowerCase(Locale.ROOT);
     }
 
-    /** The status of an objective; if only its RTO or only its RPO failed, with that name. */
-    static String of(ObjectiveResult objective) {
+    /**
+     * The status of an objective; if only its RTO or only its RPO failed, with that name.
+     *
+     * @hidden
+     */
+    public static String of(ObjectiveResult objective) {
         boolean rto = objective.rtoVerdict() == Verdict.MET;
         boolean rpo = objective.rpoVerdict() == Verdict.MET;
         String half = objective.verdict() == Verdict.MET || rto == rpo ? "" : rto ? " (RPO)" : " (RTO)";
@@ -79,8 +83,12 @@ public final class VerdictWords {
         };
     }
 
-    /** As above; without a sample it counts as missed. */
-    static Tone tone(Verdict verdict) {
+    /**
+     * As above; without a sample it counts as missed.
+     *
+     * @hidden
+     */
+    public static Tone tone(Verdict verdict) {
         return switch (verdict) {
             case MET -> Tone.GOOD;
             case MISSED -> Tone.BAD;

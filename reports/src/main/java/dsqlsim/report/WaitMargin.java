@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dsqlsim.report.internal.Frozen;
 import java.util.Map;
 
 /**

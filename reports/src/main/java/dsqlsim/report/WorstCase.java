@@ -1,11 +1,13 @@
 package dsqlsim.report;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.internal.Frozen;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -297,8 +299,12 @@ public record WorstCase(
         return findings == null ? CaseFindings.NONE : findings;
     }
 
-    /** Returns the downtime if the runs show an outage, but not its end. */
-    Optional<Extent> openDowntime() {
+    /**
+     * Returns the downtime if the runs show an outage, but not its end.
+     *
+     * @hidden
+     */
+    public Optional<Extent> openDowntime() {
         return Optional.ofNullable(findingsOrNone().downtime())
                 .filter(each -> !each.is(ExtentKind.MEASURED) && each.seconds() > 0);
     }
@@ -311,8 +317,13 @@ public record WorstCase(
         return new ServiceReturn(recovered && rto == null ? (Double) 0.0 : rto, null);
     }
 
-    /** True if service returned, and a degradation makes up part of the RTO. */
-    boolean isDegraded() {
+    /**
+     * True if service returned, and a degradation makes up part of the RTO.
+     *
+     * @hidden
+     */
+    @JsonIgnore
+    public boolean isDegraded() {
         ServiceReturn service = findingsOrNone().service();
         return service != null
                 && service.after() != null
@@ -337,8 +348,12 @@ public record WorstCase(
         return failed;
     }
 
-    /** Returns the downtime in seconds; infinite if service did not recover. */
-    static double outage(RecoveryTime time) {
+    /**
+     * Returns the downtime in seconds; infinite if service did not recover.
+     *
+     * @hidden
+     */
+    public static double outage(RecoveryTime time) {
         return time.seconds() == null ? Double.POSITIVE_INFINITY : time.seconds();
     }
 

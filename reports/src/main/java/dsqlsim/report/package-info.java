@@ -1,6 +1,6 @@
 /**
  * The results of all commands, and their rendering. This package does not simulate, so it can also show stored results. Despite its name,
- * it also holds the result records and the rules that judge them. Most of its types are released, so it is not split.
+ * it also holds the result records and the rules that judge them. The code that is not released is in the layers below {@code internal}.
  *
  * <p>A record is the content of a JSON file. A report turns it into one {@code ComposedReport} of sentences, tables and pictures, which a
  * renderer prints. In each list below, the first file is the place to start.
@@ -16,19 +16,10 @@
  *   <li>Records of one fault: {@code FaultResult}, {@code FaultResultBuilder}, {@code FaultDetail}, {@code Downtime}, {@code Degradation},
  *       {@code OutageEvidence}, {@code OpenQuestions}, {@code RpoExposure}, {@code MistakeResult}, {@code SettledState},
  *       {@code ParameterWait}, {@code WaitMargin}.
- *   <li>Summary: {@code Summarizer}, {@code SummaryScreen}, {@code WorkloadFigures}, {@code CommitChange},
- *       {@code Gist}, {@code RunCaveats}, {@code VerdictDoubt},
- *       {@code AssumedParameters}, {@code ServiceScope}, {@code PeriodTitle}, {@code SafetyWords}, {@code EventTimeline},
- *       {@code MeasuredEvents}, {@code ReplicaEvents}, {@code TimelineEntry}.
- *       The values are in {@code Summary}, in {@code internal}.
- *   <li>Report: {@code RunReport}, {@code FaultReport}, {@code WorkloadReport}, {@code ContentionReport}, {@code ScalingReport},
- *       {@code IntervalTable},
- *       {@code StateReport}, {@code StateTable}, {@code StateCards}, {@code ErrorTable}, {@code RunFigures}, {@code ClockFigure},
- *       {@code OutageParts}, {@code MistakeStory}, {@code ServiceRecovery}, {@code SuspectedPart}, {@code VerdictWords}.
- *   <li>Page: {@code HtmlReport}, {@code PageChapters}, {@code ChartData}, {@code CoarseTimeline}, {@code Availability}, {@code TimeAway},
- *       {@code StateLane}.
- *   <li>Pictures: {@code FailoverPicture}, {@code TopologyPicture}, {@code TopologyMoment}, {@code TimelinePicture},
- *       {@code ReplicationStrip}, {@code SpaceTimePicture}, {@code MermaidSequence}, {@code AnswerPicture}.
+ *   <li>Summary: {@code Gist}. The values are in {@code Summary}, in {@code internal}.
+ *   <li>Report: {@code RunReport}, {@code ErrorTable}, {@code OutageParts}, {@code ServiceRecovery}, {@code VerdictWords}.
+ *   <li>Page: {@code HtmlReport}.
+ *   <li>Pictures: {@code MermaidSequence}.
  * </ul>
  *
  * <h2>assess</h2>
@@ -36,28 +27,23 @@
  * <ul>
  *   <li>Records: {@code AssessmentResult}, {@code AssessmentStage}, {@code AssessmentAdvice}, {@code BaselineChanges},
  *       {@code EffectDetail}, {@code CellDrill}.
- *   <li>Report: {@code AssessmentReport}, {@code AssessmentSections}, {@code FirstPage}, {@code MatrixSections}, {@code MatrixLines},
- *       {@code FindingSections}, {@code OptionSections}, {@code DrillSections}, {@code CellChange}, {@code AssessmentWords}.
- *   <li>Pictures: {@code AssessmentPictures}, {@code DowntimePicture}.
+ *   <li>Report: {@code AssessmentReport}.
  * </ul>
  *
  * <h2>compare and decide</h2>
  *
  * <ul>
  *   <li>Records: {@code Comparison}, {@code ComparisonBuilder}, {@code WorstCase}, {@code WorstCaseBuilder}, {@code CaseFindings}.
- *   <li>Report: {@code ComparisonReport}, {@code ComparisonSummary}, {@code ComparisonColumns}, {@code DowntimeByFault},
- *       {@code MissCauses}.
- *   <li>Pictures: {@code ComparisonPicture}, {@code RtoBars}, {@code SmallMultiples}.
+ *   <li>Report: {@code ComparisonReport}, {@code ComparisonSummary}.
  * </ul>
  *
  * <h2>Other commands</h2>
  *
  * <ul>
  *   <li>{@code diff}, and {@code run --without}: {@code Diff}, {@code DiffReport}.
- *   <li>{@code sweep}: {@code SweepResult}, {@code SweepReport}, {@code SweepPicture}, {@code StudyPlan}, {@code PeriodTable}.
- *   <li>Shared by the reports of many runs: {@code RunRows}, {@code SharedLines}.
+ *   <li>{@code sweep}: {@code SweepResult}, {@code SweepReport}, {@code StudyPlan}.
  *   <li>{@code assumptions --impact}: {@code Impact}, {@code ImpactReport}.
- *   <li>{@code risk}: {@code RiskResult}, {@code RiskReport}, {@code RiskHeadline}, {@code RiskPage}, {@code RiskPicture}.
+ *   <li>{@code risk}: {@code RiskResult}, {@code RiskReport}, {@code RiskPage}.
  *   <li>{@code explore --objectives}: {@code SearchResult}.
  *   <li>{@code drill}: {@code DrillFacts}.
  *   <li>{@code validate}: {@code ValidationReport}.
@@ -66,19 +52,17 @@
  * <h2>Shared by several commands</h2>
  *
  * <ul>
- *   <li>Verdicts: {@code Judge}, {@code Verdict}, {@code StatedObjective}, {@code Ruling}, {@code VerdictReasons}, {@code MeasuredRange},
- *       {@code RunShare}, {@code RunStatus}, {@code PassStatus}. After the judge, {@code QualifiedVerdicts} and {@code FaultDeadlines} can
- *       lower the verdict of a run, and {@code TargetTrial} that of an assessment. All three are in the simulator.
- *   <li>Figures: {@code WorstOutage}, {@code Extent}, {@code ServiceReturn}, {@code DataLoss}, {@code FigureOverRuns},
- *       {@code MetricDifference}, {@code RowSize}.
- *   <li>Words: {@code Story}, {@code Figures}, {@code FailureTitles}, {@code DatabaseName}, {@code DegradationLabel}. In {@code internal},
- *       {@code RecoveryPhase} lists the phases of an outage with their parameters, and {@code OutageCause} names its cause.
+ *   <li>Verdicts: {@code Judge}, {@code Verdict}, {@code StatedObjective}, {@code Ruling}, {@code MeasuredRange}, {@code RunShare},
+ *       {@code RunStatus}, {@code PassStatus}. After the judge, {@code QualifiedVerdicts} and {@code FaultDeadlines} can lower the verdict
+ *       of a run, and {@code TargetTrial} that of an assessment. All three are in the simulator.
+ *   <li>Figures: {@code Extent}, {@code ServiceReturn}, {@code MetricDifference}.
+ *   <li>Words: {@code Story}, {@code Figures}. In {@code internal}, {@code RecoveryPhase} lists the phases of an outage with their
+ *       parameters, and {@code OutageCause} names its cause.
  *   <li>Composition: {@code ComposedReport}, {@code ReportTable}, {@code Headline}.
  *   <li>Renderers: {@code ReportFormat}, {@code TerminalReport}, {@code MarkdownReport}, {@code ReportPage}, {@code JUnitReport},
  *       {@code ResultJson}.
- *   <li>Terminal layout: {@code Screen}, {@code TextTable}, {@code SideBySide}, {@code Ink}.
- *   <li>Drawing: {@code Svg}, {@code Plot}, {@code Scale}, {@code BarChart}, {@code AnswerCanvas}, {@code FontOutlines}.
- *   <li>Utilities: {@code FileOutput}, {@code Resources}, {@code Frozen}.
+ *   <li>Drawing: {@code Plot}.
+ *   <li>Utilities: {@code FileOutput}.
  * </ul>
  */
 package dsqlsim.report;

@@ -6,6 +6,7 @@ import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.RunResult.ScenarioSource;
+import dsqlsim.report.internal.assess.CellChange;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

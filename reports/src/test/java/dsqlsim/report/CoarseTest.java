@@ -3,6 +3,7 @@ package dsqlsim.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.Timeline.Series;
+import dsqlsim.report.internal.facts.CoarseTimeline;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;

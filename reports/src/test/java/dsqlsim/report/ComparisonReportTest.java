@@ -8,6 +8,7 @@ import dsqlsim.report.Comparison.PromiseResult;
 import dsqlsim.report.Comparison.PromiseVerdict;
 import dsqlsim.report.Replications.Interval;
 import dsqlsim.report.Replications.Scalar;
+import dsqlsim.report.internal.page.ReplicationStrip;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.Timeline.Series;
+import dsqlsim.report.internal.page.ChartData;
+import dsqlsim.report.internal.page.TimelinePicture;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -7,6 +7,7 @@ import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Replications.Interval;
 import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
+import dsqlsim.report.internal.facts.FigureOverRuns;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.report.internal.Resources;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.Timeline.SystemMap;
+import dsqlsim.report.internal.facts.StateLane;
+import dsqlsim.report.internal.facts.TopologyMoment;
+import dsqlsim.report.internal.page.TopologyPicture;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

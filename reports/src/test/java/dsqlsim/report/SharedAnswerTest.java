@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.report.internal.drawing.FontOutlines;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -2,7 +2,8 @@ package dsqlsim.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.report.SpaceTimePicture.SquashedTime;
+import dsqlsim.report.internal.page.SpaceTimePicture;
+import dsqlsim.report.internal.page.SpaceTimePicture.SquashedTime;
 import java.io.IOException;
 import java.util.List;
 import java.util.TreeSet;

@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.report.internal.drawing.Svg;
 import java.util.Locale;
 import java.util.Random;
 import java.util.stream.DoubleStream;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.report.ReportFormat.CsvReport;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.Timeline.Series;
+import dsqlsim.report.internal.terminal.Ink;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

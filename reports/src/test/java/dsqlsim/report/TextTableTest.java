@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.report.internal.terminal.TextTable;
 import org.junit.jupiter.api.Test;
 
 class TextTableTest {

@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.report.internal.words.Words;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -6,7 +6,7 @@ import dsqlsim.explore.ViolationStory;
 import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.report.Judge;
 import dsqlsim.report.Ruling;
-import dsqlsim.report.Summarizer;
+import dsqlsim.report.internal.summary.Summarizer;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import java.util.List;

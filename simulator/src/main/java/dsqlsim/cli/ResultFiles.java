@@ -8,7 +8,7 @@ import dsqlsim.report.HtmlReport;
 import dsqlsim.report.ReportFormat;
 import dsqlsim.report.Requirement;
 import dsqlsim.report.RunResult;
-import dsqlsim.report.internal.RunOverview;
+import dsqlsim.report.internal.page.RunOverview;
 import dsqlsim.run.HistoryRecorder;
 import dsqlsim.run.Options;
 import dsqlsim.run.TransactionLog;

@@ -12,7 +12,7 @@ import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.report.Judge;
 import dsqlsim.report.Requirement;
 import dsqlsim.report.RunResult;
-import dsqlsim.report.Summarizer;
+import dsqlsim.report.internal.summary.Summarizer;
 import dsqlsim.run.Options;
 import dsqlsim.run.ProgramVersion;
 import dsqlsim.run.Reproduction;

@@ -4,7 +4,7 @@ import dsqlsim.measure.MetricCatalog;
 import dsqlsim.measure.ReplicationScalars;
 import dsqlsim.report.MetricDifference;
 import dsqlsim.report.Replications.Interval;
-import dsqlsim.report.internal.Significance;
+import dsqlsim.report.internal.significance.Significance;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

@@ -31,7 +31,7 @@ import dsqlsim.report.WorkloadResult.Attempts;
 import dsqlsim.report.WorkloadResult.Failures;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import dsqlsim.report.WorkloadResult.Transactions;
-import dsqlsim.report.internal.ChanceQueueNote;
+import dsqlsim.report.internal.words.ChanceQueueNote;
 import dsqlsim.txn.Incident;
 import dsqlsim.txn.Operation;
 import dsqlsim.txn.Outcome;

@@ -1,7 +1,7 @@
 package dsqlsim.risk;
 
 import dsqlsim.kernel.Randomness;
-import dsqlsim.report.internal.Significance;
+import dsqlsim.report.internal.significance.Significance;
 import dsqlsim.risk.EpisodeKind.EpisodeFigures;
 import dsqlsim.risk.EpisodeOutcome.AwayTime;
 import dsqlsim.risk.Episodes.Hazard;

@@ -1,10 +1,10 @@
 package dsqlsim.study;
 
 import dsqlsim.report.ResultJson;
-import dsqlsim.report.Summarizer;
 import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.RunRank;
 import dsqlsim.report.internal.StudySummary;
+import dsqlsim.report.internal.summary.Summarizer;
 import dsqlsim.run.Trial;
 import dsqlsim.study.StudyRun.RunFinding;
 import java.util.ArrayList;

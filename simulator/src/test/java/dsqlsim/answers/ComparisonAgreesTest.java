@@ -15,7 +15,7 @@ import dsqlsim.report.MarkdownReport;
 import dsqlsim.report.ReportPage;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorstCase;
-import dsqlsim.report.internal.BilledInstances;
+import dsqlsim.report.internal.words.BilledInstances;
 import dsqlsim.testing.Campaign;
 import dsqlsim.testing.FullOnly;
 import java.nio.file.Path;

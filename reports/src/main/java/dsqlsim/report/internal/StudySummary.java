@@ -276,7 +276,7 @@ public record StudySummary(
     }
 
     /** Returns the real transactions that a simulated one stands for. */
-    double scale() {
+    public double scale() {
         return details().estimate == null ? 1 : details().estimate.scale();
     }
 
@@ -286,7 +286,7 @@ public record StudySummary(
     }
 
     /** Returns the simulated attempts of one run in the phase and the transaction that a metric names; 0 if they are unknown. */
-    double sample(String metric) {
+    public double sample(String metric) {
         double sample = sample() / runs;
         Map<String, Long> parts = details().attempts == null ? Map.of() : details().attempts;
         for (String part :

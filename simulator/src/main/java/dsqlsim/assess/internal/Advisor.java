@@ -17,7 +17,7 @@ import dsqlsim.assess.internal.matrix.TimerMargins;
 import dsqlsim.assess.internal.matrix.Trials;
 import dsqlsim.report.AssessmentAdvice;
 import dsqlsim.report.AssessmentAdvice.OptionMerit;
-import dsqlsim.report.internal.BilledInstances;
+import dsqlsim.report.internal.words.BilledInstances;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

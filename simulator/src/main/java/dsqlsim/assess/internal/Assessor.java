@@ -17,7 +17,7 @@ import dsqlsim.fault.Disruption;
 import dsqlsim.report.AssessmentAdvice;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentStage;
-import dsqlsim.report.internal.BilledInstances;
+import dsqlsim.report.internal.words.BilledInstances;
 import dsqlsim.run.Tasks;
 import dsqlsim.run.internal.scale.RunFidelity;
 import dsqlsim.workload.ApplicationSpec.SwitchKind;

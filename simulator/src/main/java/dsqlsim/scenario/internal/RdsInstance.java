@@ -1,7 +1,7 @@
 package dsqlsim.scenario.internal;
 
-import dsqlsim.report.internal.ArchitectureNames;
 import dsqlsim.report.internal.RdsDeployment;
+import dsqlsim.report.internal.words.ArchitectureNames;
 import dsqlsim.scenario.Scenario;
 
 /** Recognizes RDS for PostgreSQL in a scenario. */

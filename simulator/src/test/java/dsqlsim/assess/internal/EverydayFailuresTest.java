@@ -15,7 +15,7 @@ import dsqlsim.assess.internal.remedy.FindingCause;
 import dsqlsim.assess.internal.remedy.TopologyAwareDriver;
 import dsqlsim.report.EffectDetail;
 import dsqlsim.report.Verdict;
-import dsqlsim.report.internal.FailureNames;
+import dsqlsim.report.internal.words.FailureNames;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -17,7 +17,7 @@ import dsqlsim.assess.internal.remedy.SystemChange.ChangeEffort;
 import dsqlsim.assess.internal.remedy.ThirdPeer;
 import dsqlsim.report.AssessmentAdvice.OptionMerit;
 import dsqlsim.report.Figures;
-import dsqlsim.report.internal.ArchitectureNames;
+import dsqlsim.report.internal.words.ArchitectureNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -17,7 +17,7 @@ import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.Figures;
 import dsqlsim.report.internal.AbortSample;
-import dsqlsim.report.internal.FailureNames;
+import dsqlsim.report.internal.words.FailureNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

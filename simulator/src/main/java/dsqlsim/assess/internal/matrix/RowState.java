@@ -4,7 +4,7 @@ import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.EffectDetail;
 import dsqlsim.report.SettledState;
 import dsqlsim.report.SettledState.SettledStatus;
-import dsqlsim.report.internal.FailureNames;
+import dsqlsim.report.internal.words.FailureNames;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;

@@ -8,7 +8,7 @@ import dsqlsim.assess.internal.matrix.Refit;
 import dsqlsim.assess.internal.matrix.SystemFile;
 import dsqlsim.assess.internal.remedy.SystemChange.ChangeEffort;
 import dsqlsim.fault.Disruption;
-import dsqlsim.report.internal.ArchitectureNames;
+import dsqlsim.report.internal.words.ArchitectureNames;
 import dsqlsim.scenario.internal.RdsInstance;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,0 +1,98 @@
+package dsqlsim.report.internal.facts;
+
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.Figures;
+import dsqlsim.report.OutageEvidence;
+import dsqlsim.report.OutageParts;
+import dsqlsim.report.internal.Frozen;
+import dsqlsim.report.internal.Outages;
+import dsqlsim.report.internal.RecoveryPhase;
+import dsqlsim.report.internal.drawing.Svg;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Formats the phases of an outage. */
+public final class PhaseFigures {
+    private PhaseFigures() {}
+
+    /** The label of a phase with its contended row or saturated resource. */
+    public static String label(String part, RecoveryTime time) {
+        OutageEvidence evidence =
+                time.downtime() == null ? null : time.downtime().evidence();
+        String subject = evidence == null ? null : evidence.subjects().get(part);
+        String link =
+                RecoveryPhase.CONTENTION.is(part) ? " on " : RecoveryPhase.CATCH_UP.is(part) ? " in the " : " of the ";
+        return OutageParts.label(part) + (subject == null ? "" : link + subject);
+    }
+
+    /** Returns the phase of the cause, such as {@code detection, 2.9 s of 3.7 s}; empty if the phases do not show it. */
+    public static Optional<String> longest(FaultResult fault, RecoveryTime time) {
+        RecoveryPhase phase = Outages.phase(time);
+        double seconds = Outages.phaseSeconds(time);
+        Map<String, Double> parts = Outages.parts(time);
+        boolean open = Outages.isOpen(fault, time);
+        boolean shorter = phase != RecoveryPhase.longest(parts);
+        if (seconds == 0 || (shorter && !open)) {
+            return Optional.empty();
+        }
+        return Optional.of(label(phase.id(), time) + ", " + Figures.duration(seconds) + " of "
+                + Figures.duration(total(time)) + (open ? " so far" : "")
+                + (shorter
+                        ? ", and not over"
+                        : seconds > phase.secondsIn(parts) ? ", with the steps that ran meanwhile" : ""));
+    }
+
+    /** Returns the same for a table: {@code detection, 2.9 s}. */
+    public static Optional<String> brief(FaultResult fault, RecoveryTime time) {
+        return longest(fault, time)
+                .map(known ->
+                        label(Outages.phase(time).id(), time) + ", " + Figures.duration(Outages.phaseSeconds(time))
+                                + (Outages.isOpen(fault, time) ? " so far" : ""));
+    }
+
+    /** Returns the phases of an outage that did not end; none for any other. */
+    public static Map<String, Double> soFar(RecoveryTime time) {
+        return time.downtime() == null || time.downtime().evidence() == null
+                ? Map.of()
+                : time.downtime().evidence().soFar();
+    }
+
+    /** The same as a bar beside those of others, of which the {@code longest} takes all the room, with the colour of each part: markup for a page. */
+    public static String bar(RecoveryTime time, double longest) {
+        StringBuilder bar = new StringBuilder();
+        StringBuilder key = new StringBuilder();
+        Outages.parts(time).forEach((name, seconds) -> {
+            String style = "class=\"part " + (RecoveryPhase.of(name).isPresent() ? name : "other") + "\"";
+            bar.append("<span " + style + " style=\"width:" + percent(seconds, total(time)) + "%\"></span>");
+            key.append("<span class=\"key\"" + setting(name, time) + "><i " + style + "></i>"
+                    + Svg.escaped(label(name, time)) + " " + Figures.duration(seconds) + "</span> ");
+        });
+        String whole = longest == 0
+                ? ""
+                : "<span class=\"bar\" aria-hidden=\"true\"><span class=\"whole\" style=\"width:"
+                        + percent(total(time), longest) + "%\">" + bar + "</span></span>";
+        return whole + "<span class=\"parts\">" + key + "</span>";
+    }
+
+    /** Returns the setting that decided the length of a phase, as the attribute of a tooltip; empty without one. */
+    private static String setting(String phase, RecoveryTime time) {
+        return Frozen.list(Outages.evidence(time).waits()).stream()
+                .filter(each -> phase.equals(each.phase()) && each.setting() != null)
+                .map(each -> " title=\"" + Svg.escaped(each.setting()) + "\"")
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Returns the seconds of all phases, also for an outage that did not end. */
+    public static double total(RecoveryTime time) {
+        return Outages.parts(time).values().stream().reduce(0.0, Double::sum);
+    }
+
+    /** One decimal. */
+    private static String percent(double length, double whole) {
+        double share = whole <= 0 ? 0 : Math.max(0, Math.min(1, length / whole));
+        return String.format(Locale.ROOT, "%.1f", 100 * share);
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * The outages, data losses and states of a result. Start at {@code WorstOutage}.
+ *
+ * <ul>
+ *   <li>Figures: {@code DataLoss}, {@code FigureOverRuns}, {@code PhaseFigures}, {@code VerdictDoubt}, {@code SuspectedPart}.
+ *   <li>Descriptions: {@code FaultWords}, {@code DegradationLabel}, {@code MistakeStory}, {@code PeriodTitle}, {@code ServiceScope}.
+ *   <li>States over time: {@code CoarseTimeline}, {@code Availability}, {@code TimeAway}, {@code StateLane}, {@code TopologyMoment}.
+ * </ul>
+ */
+package dsqlsim.report.internal.facts;

@@ -1,0 +1,243 @@
+package dsqlsim.report.internal.page;
+
+import dsqlsim.event.EventTypes;
+import dsqlsim.json.JsonArray;
+import dsqlsim.json.JsonObject;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.FaultResult.FaultWindow;
+import dsqlsim.report.Figures;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.Story;
+import dsqlsim.report.Timeline;
+import dsqlsim.report.Timeline.Heatmap;
+import dsqlsim.report.Timeline.Series;
+import dsqlsim.report.internal.facts.Availability;
+import dsqlsim.report.internal.facts.CoarseTimeline;
+import dsqlsim.report.internal.facts.StateLane;
+import dsqlsim.report.internal.facts.StateLane.Windows;
+import dsqlsim.report.internal.facts.TimeAway;
+import dsqlsim.report.internal.facts.TopologyMoment;
+import dsqlsim.report.internal.summary.ClockFigure;
+import dsqlsim.report.internal.summary.StateTable;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** The data of the page's charts: the timeline, the faults and the events, as JSON that is safe inside a page. */
+public final class ChartData {
+    /** So that a page stays below 2 MB, most of which is the chart library. */
+    private static final int POINTS_MAX = 60_000;
+
+    private static final List<String> DRAWN = List.of(
+            Series.OFFERED,
+            Series.COMMITTED,
+            Series.ABORTED,
+            Series.FAILED,
+            Series.AVAILABILITY,
+            Series.AVAILABILITY_TIME,
+            Series.LATENCY_P50,
+            Series.LATENCY_P90,
+            Series.LATENCY_P99,
+            Series.WATERMARK_LAG,
+            Series.REPLICA_LAG,
+            Series.CLOCK_BOUND);
+    /** Events that come often, and tell little by themselves. */
+    public static final Set<String> FREQUENT = Set.of(
+            EventTypes.CANDIDACY,
+            EventTypes.ELECTED,
+            EventTypes.PROMISE_EXPIRED,
+            EventTypes.FENCED,
+            EventTypes.SPLIT_STEP,
+            EventTypes.REPLICA_STEP,
+            EventTypes.STEPPED_DOWN); // Looked up, never iterated.
+
+    private static final int MARKS_MAX = 60;
+    static final String LATENCY = " latency: p50 solid, p99 dashed (log scale)";
+
+    private ChartData() {}
+
+    /** Returns the charts of a run. The clocks come first if they matter to it. */
+    public static List<PageChart> charts(RunResult result) {
+        List<PageChart> charts = new ArrayList<>(List.of(
+                new PageChart("throughput", "Throughput, transactions per second", "transaction", true),
+                new PageChart("abort-rate", "Abort rate", "abort-rate", true),
+                new PageChart("availability", Availability.title(result.timeline()), "availability", true),
+                new PageChart("latency", "Transaction" + LATENCY, "latency", true),
+                new PageChart("heat", "Latency distribution: a stronger colour means more", "latency", false),
+                new PageChart("lanes", "Shard leaders by region. Red: none, evicted or drained", "gap", false),
+                new PageChart(
+                        "lag",
+                        "Storage watermark lag, slowest zone of each region; dashed: slowest replica",
+                        "watermark",
+                        false)));
+        boolean clocks = ClockFigure.of(result).isPresent();
+        charts.add(
+                clocks ? 0 : charts.size(),
+                new PageChart("bound", "Clock error bound, largest in each region", "clock-bound", clocks));
+        return charts;
+    }
+
+    /** The timeline as the page shows it: joined into longer buckets when there are too many. */
+    public static CoarseTimeline shown(Timeline timeline) {
+        Timeline drawn = drawn(timeline);
+        int series = Math.max(1, drawn.series().size());
+        return CoarseTimeline.atMost(drawn, Math.max(100, POINTS_MAX / series));
+    }
+
+    private static Timeline drawn(Timeline timeline) {
+        List<Series> series = timeline.series().stream()
+                .filter(one -> DRAWN.contains(one.name()))
+                .toList();
+        return new Timeline(timeline.bucket(), timeline.from(), series);
+    }
+
+    public static String json(RunResult result) {
+        CoarseTimeline coarse = shown(result.timeline());
+        JsonObject data = new JsonObject();
+        data.put("bucket", coarse.bucket());
+        data.put("from", result.timeline().from());
+        data.put("warmup", result.run().warmup());
+        data.put("availability", Availability.series(result.timeline()));
+        data.put("series", series(coarse.all()));
+        data.put("workloads", workloads(result));
+        data.put("heatmaps", heatmaps(result.timeline()));
+        data.put("lanes", lanes(result, coarse.end()));
+        data.put("faults", faults(result, coarse.end()));
+        data.put("levels", levels(result));
+        data.put("events", events(result));
+        return embedded(data.toString());
+    }
+
+    /** Returns the steady abort rates of the table of periods: start, end, rate and workload. */
+    private static JsonArray levels(RunResult result) {
+        JsonArray levels = new JsonArray();
+        StateTable.states(result)
+                .forEach(states -> states.periods().stream()
+                        .filter(each ->
+                                each.status().isSteady() && each.figures().abortRate() != null)
+                        .forEach(each -> levels.add(JsonArray.of(
+                                each.from(), each.to(), each.figures().abortRate(), states.workload()))));
+        return levels;
+    }
+
+    private static JsonArray series(Timeline timeline) {
+        JsonArray all = new JsonArray();
+        for (Series series : timeline.series()) {
+            JsonArray values = new JsonArray();
+            series.values().forEach(value -> values.add(value == null ? null : rounded(value)));
+            JsonObject one = all.addObject();
+            one.with("name", series.name()).with("workload", series.workload()).with("region", series.region());
+            one.put("values", values);
+        }
+        return all;
+    }
+
+    /** The states of the picture of the places, with their times. */
+    public static String places(TopologyPicture picture, List<TopologyMoment> moments, int first, double end) {
+        JsonObject data = new JsonObject();
+        data.with("first", first).with("end", end);
+        JsonArray all = data.array("moments");
+        for (TopologyMoment moment : moments) {
+            JsonObject one = all.addObject().with("at", moment.at()).with("text", moment.text());
+            JsonObject marks = one.object("marks");
+            picture.markings(moment).forEach((key, each) -> {
+                if (!each.style().equals("up")) {
+                    marks.put(key, JsonArray.of(each.style(), each.label()));
+                }
+            });
+        }
+        return embedded(data.toString());
+    }
+
+    private static JsonArray workloads(RunResult result) {
+        JsonArray all = new JsonArray();
+        result.workloads()
+                .forEach(each -> all.addObject().with("name", each.name()).with("region", each.region()));
+        return all;
+    }
+
+    /** Only what is not empty: column, row, count. */
+    private static JsonArray heatmaps(Timeline timeline) {
+        JsonArray all = new JsonArray();
+        for (Heatmap map : timeline.heatmaps()) {
+            JsonObject one = all.addObject();
+            one.with("workload", map.workload()).with("bucket", map.bucket());
+            JsonArray bounds = one.array("bounds");
+            map.bounds().forEach(bound -> bounds.add(rounded(bound)));
+            JsonArray cells = one.array("cells");
+            for (int column = 0; column < map.counts().size(); column++) {
+                for (int row = 0; row < map.counts().get(column).size(); row++) {
+                    if (map.counts().get(column).get(row) > 0) {
+                        cells.add(JsonArray.of(
+                                column, row, map.counts().get(column).get(row)));
+                    }
+                }
+            }
+        }
+        return all;
+    }
+
+    private static JsonArray lanes(RunResult result, double end) {
+        JsonArray all = new JsonArray();
+        for (StateLane lane : StateLane.of(result, end)) {
+            JsonObject one = all.addObject();
+            one.put("name", lane.name());
+            JsonArray stretches = one.array("stretches");
+            lane.stretches()
+                    .forEach(each -> stretches
+                            .addObject()
+                            .with("from", each.from())
+                            .with("to", each.to())
+                            .with("what", each.what())
+                            .with("region", each.region()));
+        }
+        return all;
+    }
+
+    private static BigDecimal rounded(double value) {
+        BigDecimal rounded = Figures.rounded(BigDecimal.valueOf(value), 4).stripTrailingZeros();
+        return rounded.scale() < 0 ? rounded.setScale(0) : rounded;
+    }
+
+    private static JsonArray faults(RunResult result, double end) {
+        JsonArray faults = new JsonArray();
+        for (FaultResult fault : result.faults()) {
+            JsonObject one = faults.addObject();
+            one.put("id", fault.id());
+            one.put("what", Story.what(fault));
+            JsonArray windows = one.array("windows");
+            for (FaultWindow window : Windows.shaded(fault)) {
+                windows.add(JsonArray.of(window.at(), window.healed() == null ? end : window.healed()));
+            }
+            TimeAway.of(fault, end).ifPresent(outage -> {
+                one.put("outage", JsonArray.of(outage.from(), outage.to()));
+                one.put("label", outage.label());
+            });
+            TimeAway.degraded(fault)
+                    .ifPresent(period -> one.object("degraded")
+                            .with("from", period.from())
+                            .with("to", period.to())
+                            .with("label", period.label()));
+        }
+        return faults;
+    }
+
+    private static JsonArray events(RunResult result) {
+        JsonArray events = new JsonArray();
+        result.events().stream()
+                .filter(event -> event.fault() == null && !FREQUENT.contains(event.type()))
+                .limit(MARKS_MAX)
+                .forEach(event -> events.addObject().with("at", event.at()).with("what", Story.happened(event)));
+        return events;
+    }
+
+    /** Nothing in it can end the script element it stands in, or a line of JavaScript. */
+    private static String embedded(String json) {
+        return json.replace("<", "\\u003c")
+                .replace(">", "\\u003e")
+                .replace("&", "\\u0026")
+                .replace("\u2028", "\\u2028")
+                .replace("\u2029", "\\u2029");
+    }
+}

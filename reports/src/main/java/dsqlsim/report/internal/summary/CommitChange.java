@@ -1,0 +1,109 @@
+package dsqlsim.report.internal.summary;
+
+import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.Figures;
+import dsqlsim.report.Headline;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.WorkloadInterval;
+import dsqlsim.report.WorkloadInterval.IntervalService;
+import dsqlsim.report.WorkloadResult;
+import dsqlsim.report.WorkloadResult.LatencyStats;
+import dsqlsim.report.internal.facts.FigureOverRuns;
+import dsqlsim.report.internal.facts.PeriodTitle;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The mean commit latency of one workload before the faults and in a later state. Both figures are rows of the {@link IntervalTable}.
+ *
+ * @param workload the workload's name and a colon; empty if the run has only one
+ * @param state the name of the later row
+ */
+public record CommitChange(String workload, double beforeSeconds, double afterSeconds, String state) {
+    /** A shorter row is a transition if its state also has a longer one. */
+    private static final double TRANSITION_SECONDS = 5;
+
+    /** The mean of fewer commits says little about a state. */
+    private static final int COMMITS_MIN = 5;
+
+    /** Returns the card of the largest increase, or of the first state if none is clearly slower; empty without both figures. */
+    static Optional<Headline> card(RunResult result) {
+        return all(result).stream()
+                .reduce((a, b) -> b.ratio() > StateReport.LATENCY_RATIO * Math.max(1, a.ratio()) ? b : a)
+                .map(each -> new Headline(
+                        "Commit mean",
+                        "latency",
+                        Figures.duration(each.beforeSeconds) + " -> " + Figures.duration(each.afterSeconds),
+                        each.workload + "before -> " + each.state + FigureOverRuns.firstRun(result),
+                        Tone.PLAIN));
+    }
+
+    /** Returns a space and a sentence on a latency that at least doubled; empty without one. */
+    public static String doubled(RunResult result) {
+        return all(result).stream()
+                .filter(each -> each.ratio() >= 2)
+                .reduce((a, b) -> b.ratio() > StateReport.LATENCY_RATIO * a.ratio() ? b : a)
+                .map(each -> " The mean commit latency" + FigureOverRuns.firstRun(result) + " rose from "
+                        + Figures.duration(each.beforeSeconds) + " to " + Figures.duration(each.afterSeconds) + " ("
+                        + each.workload + each.state + ").")
+                .orElse("");
+    }
+
+    private double ratio() {
+        return afterSeconds / beforeSeconds;
+    }
+
+    private static List<CommitChange> all(RunResult result) {
+        double first =
+                result.faults().stream().mapToDouble(FaultResult::at).min().orElse(0);
+        List<CommitChange> changes = new ArrayList<>();
+        for (WorkloadResult workload : result.workloads()) {
+            String name = result.workloads().size() > 1 ? workload.name() + ": " : "";
+            List<WorkloadInterval> rows = workload.intervals().stream()
+                    .filter(each -> each.service() == IntervalService.SERVED)
+                    .filter(each -> commits(each).count() >= COMMITS_MIN)
+                    .toList();
+            List<WorkloadInterval> later =
+                    rows.stream().filter(each -> each.to() > first).toList();
+            rows.stream()
+                    .filter(each -> each.to() <= first && commits(each).mean() > 0)
+                    .max(Comparator.comparingDouble(CommitChange::seconds))
+                    .ifPresent(before ->
+                            changes.addAll(changes(result, name, commits(before).mean(), later)));
+        }
+        return changes;
+    }
+
+    private static List<CommitChange> changes(
+            RunResult result, String workload, double beforeSeconds, List<WorkloadInterval> rows) {
+        Map<String, List<WorkloadInterval>> states = new LinkedHashMap<>();
+        for (WorkloadInterval row : rows) {
+            states.computeIfAbsent(PeriodTitle.between(result, row.from(), row.to()), state -> new ArrayList<>())
+                    .add(row);
+        }
+        List<CommitChange> changes = new ArrayList<>();
+        states.forEach((state, own) -> {
+            own.sort(Comparator.comparingDouble(CommitChange::seconds).reversed());
+            own.subList(1, own.size()).removeIf(each -> seconds(each) < TRANSITION_SECONDS);
+            for (WorkloadInterval row : own) {
+                String span = own.size() == 1 ? "" : ", " + IntervalTable.span(row.from(), row.to());
+                changes.add(
+                        new CommitChange(workload, beforeSeconds, commits(row).mean(), state + span));
+            }
+        });
+        return changes;
+    }
+
+    private static double seconds(WorkloadInterval row) {
+        return row.to() - row.from();
+    }
+
+    private static LatencyStats commits(WorkloadInterval row) {
+        return row.latency().getOrDefault(WorkloadInterval.COMMIT, LatencyStats.NONE);
+    }
+}

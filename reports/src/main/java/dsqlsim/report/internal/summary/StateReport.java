@@ -1,0 +1,266 @@
+package dsqlsim.report.internal.summary;
+
+import dsqlsim.report.ComposedReport.Importance;
+import dsqlsim.report.ComposedReport.ReportBlock;
+import dsqlsim.report.ComposedReport.ReportText;
+import dsqlsim.report.ComposedReport.Section;
+import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.Figures;
+import dsqlsim.report.ReportTable;
+import dsqlsim.report.ReportTable.CellKind;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.SettledState;
+import dsqlsim.report.SettledState.SettledStatus;
+import dsqlsim.report.SettledState.StateChange;
+import dsqlsim.report.SettledState.StateFigures;
+import dsqlsim.report.WorstCase;
+import dsqlsim.report.internal.AbortSample;
+import dsqlsim.report.internal.TableOf;
+import dsqlsim.report.internal.facts.FigureOverRuns;
+import dsqlsim.report.internal.words.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The state before and after faults, as a table and as single figures. */
+public final class StateReport {
+    public static final String NO_CHANGE = "no measurable change";
+
+    /** A narrower interval is usable, however few aborts it rests on. */
+    private static final double USABLE_WIDTH = 0.001;
+
+    /** This many independent aborts give a rate to within about a quarter. */
+    private static final int ABORTS_WANTED = 70;
+
+    /** Samples within this ratio are equally good. It is no round number, because the ratios of loads often are. */
+    private static final double SAMPLE_RATIO = 2.2;
+
+    /** Median latencies within this ratio can differ by chance. */
+    static final double LATENCY_RATIO = 1.1;
+
+    private record StateRow(String subject, String state, StateFigures figures, Integer pool) {}
+
+    private StateReport() {}
+
+    /** The section of a run: its table, and advice on the size of its sample. */
+    public static Section of(RunResult result) {
+        List<ReportBlock> blocks = new ArrayList<>(IntervalTable.blocks(result));
+        if (result.run().measured() == null) {
+            advice(worst(result), result.replications().count()).ifPresent(blocks::add);
+        }
+        return new Section("states", "Workloads by period", blocks);
+    }
+
+    private static String period(double from, double to) {
+        return Figures.instant(Math.rint(from)) + " to " + Figures.instant(Math.rint(to));
+    }
+
+    /** Returns the state around a fault, with the abort rates of all runs; null if it has none. */
+    static SettledState pooled(RunResult result, FaultResult fault) {
+        return result.replications()
+                .settled()
+                .getOrDefault(fault.id(), fault.findings().settled());
+    }
+
+    /** Returns the label of the runs behind the abort rates of a state; empty for a single run. */
+    static String runs(RunResult result, SettledState state) {
+        return state.runs() == null
+                ? FigureOverRuns.firstRun(result)
+                : " (" + Figures.count(state.runs()) + " runs pooled)";
+    }
+
+    /** Names the number of runs that would narrow an interval which is wider than its rate. A workload without aborts needs none. */
+    private static Optional<ReportText> advice(SettledState state, int runs) {
+        return rated(state)
+                .filter(each -> state.status().isSteady() && hasAborts(each))
+                .map(each -> runs * Math.max(shortfall(each.before()), shortfall(each.after())))
+                .filter(needed -> needed > runs)
+                .map(needed -> new ReportText(
+                        Tone.SOFT,
+                        "An abort rate rests on few aborts. To narrow its interval, use --repeat "
+                                + 5 * (long) Math.ceil(needed / 5) + "."));
+    }
+
+    /** Returns the factor by which the sample of a state must grow; 0 if its interval is usable. */
+    private static double shortfall(StateFigures state) {
+        double width = state.interval().get(1) - state.interval().get(0);
+        double aborts = state.abortRate() * AbortSample.of(state).effectiveAttempts();
+        return width > Math.max(state.abortRate(), USABLE_WIDTH) ? ABORTS_WANTED / Math.max(1, aborts) : 0;
+    }
+
+    public static boolean hasAborts(StateChange change) {
+        return change.before().abortRate() > 0 || change.after().abortRate() > 0;
+    }
+
+    /** The section of a comparison: the worst workload of each architecture. */
+    public static Section of(List<WorstCase> designs) {
+        List<StateRow> rows = new ArrayList<>();
+        List<ReportBlock> blocks = new ArrayList<>();
+        for (WorstCase design : designs) {
+            SettledState state = design.findingsOrNone().settled();
+            Optional.ofNullable(state).flatMap(StateReport::worst).ifPresent(change -> {
+                rows.add(new StateRow(design.architecture(), "before", change.before(), change.pool()));
+                rows.add(new StateRow(design.architecture(), label(state), change.after(), change.pool()));
+                if (!state.status().isSteady()) {
+                    blocks.add(explanation(design.architecture(), state).only(Importance.DETAIL));
+                }
+            });
+        }
+        List<String> unchanged = designs.stream()
+                .filter(each -> rated(each.findingsOrNone().settled())
+                        .filter(change -> hasAborts(change) && change.abortTrend() == 0)
+                        .isPresent())
+                .map(WorstCase::architecture)
+                .toList();
+        if (!unchanged.isEmpty()) {
+            blocks.add(
+                    0,
+                    new ReportText(
+                            Tone.SOFT, "The abort rate shows " + NO_CHANGE + " on " + Words.listed(unchanged) + "."));
+        }
+        blocks.add(0, table("architecture", rows));
+        return new Section(
+                "states", "Before and after (worst workload of one sample run; abort rates pool the runs)", "", blocks);
+    }
+
+    private static ReportTable table(String subject, List<StateRow> rows) {
+        return new TableOf<>(rows)
+                .name(subject, StateRow::subject)
+                .name("state", StateRow::state)
+                .figure("abort rate", each -> abortRate(each.figures))
+                .figure("95 % CI", each -> interval(each.figures))
+                .duration("commit p50", each -> each.figures.commitP50())
+                .duration("p99", each -> each.figures.commitP99())
+                .only(Importance.DETAIL)
+                .figure("served", each -> Figures.share(each.figures.served(), each.figures.attempts()))
+                .column(CellKind.FIGURE, "connections needed", each -> connections(each.figures, each.pool))
+                .table("Before and after");
+    }
+
+    static ReportText connections(StateFigures figures, Integer pool) {
+        boolean lacking = pool != null && orZero(figures.connections()) > pool;
+        return new ReportText(lacking ? Tone.BAD : Tone.PLAIN, needed(figures.connections(), pool));
+    }
+
+    public static String needed(Double connections, Integer pool) {
+        return connections == null
+                ? Figures.NONE
+                : Figures.count((long) Math.ceil(connections)) + (pool == null ? "" : " of " + Figures.count(pool));
+    }
+
+    private static ReportText explanation(String subject, SettledState state) {
+        return new ReportText(
+                Tone.SOFT,
+                subject + " has no settled state: " + state.status().reason() + "."
+                        + (state.to() > state.from()
+                                ? " Its figures cover " + period(state.from(), state.to()) + "."
+                                : ""));
+    }
+
+    public static String label(SettledState state) {
+        return label(state.status(), isPartlyServed(state));
+    }
+
+    static String label(SettledStatus status, boolean partlyServed) {
+        return switch (status) {
+            case SETTLED -> "settled";
+            case REPAIRED -> "after the repair";
+            case NOT_RECOVERED -> partlyServed ? "still degraded" : "not recovered";
+            case QUEUE_GROWS -> "queue grows";
+            case TOO_SHORT -> "not yet settled";
+        };
+    }
+
+    /** True if every workload still completes transactions, and some workload commits writes. */
+    private static boolean isPartlyServed(SettledState state) {
+        return state.workloads().stream().allMatch(each -> orZero(each.after().served()) > 0)
+                && state.workloads().stream().anyMatch(each -> each.after().commitP50() != null);
+    }
+
+    /** Returns the worst pooled state after a fault of a run; null without one. */
+    static SettledState worst(RunResult result) {
+        return result.faults().stream()
+                .map(each -> pooled(result, each))
+                .filter(Objects::nonNull)
+                .reduce(StateReport::worse)
+                .orElse(null);
+    }
+
+    /** Returns the workload that a summary shows. It is the first, unless another is measurably worse. */
+    public static Optional<StateChange> worst(SettledState state) {
+        return state.workloads().stream().reduce((a, b) -> isWorse(b, a) ? b : a);
+    }
+
+    /** Compares by a rise of the abort rate, its level, the size of its sample and the commit latency. Differences within chance are ties. */
+    static boolean isWorse(StateChange a, StateChange b) {
+        int[] orders = {
+            Boolean.compare(a.abortTrend() > 0, b.abortTrend() > 0),
+            a.after().compareAborts(b.after()),
+            Boolean.compare(a.after().commitP50() != null, b.after().commitP50() != null),
+            compare((double) a.after().attempts(), (double) b.after().attempts(), SAMPLE_RATIO),
+            compare(orZero(a.after().commitP50()), orZero(b.after().commitP50()), LATENCY_RATIO)
+        };
+        for (int order : orders) {
+            if (order != 0) {
+                return order > 0;
+            }
+        }
+        return false;
+    }
+
+    private static int compare(double a, double b, double tieRatio) {
+        return Boolean.compare(a > tieRatio * b, b > tieRatio * a);
+    }
+
+    /** Returns the worse of two states. A period that was merely too short hides no other finding. */
+    public static SettledState worse(SettledState a, SettledState b) {
+        if (severity(a) != severity(b)
+                || a.workloads().isEmpty()
+                || b.workloads().isEmpty()) {
+            return severity(b) > severity(a) ? b : a;
+        }
+        return isWorse(worst(b).orElseThrow(), worst(a).orElseThrow()) ? b : a;
+    }
+
+    private static int severity(SettledState state) {
+        return switch (state.status()) {
+            case TOO_SHORT -> 0;
+            case SETTLED, REPAIRED -> 1;
+            case NOT_RECOVERED, QUEUE_GROWS -> 2;
+        };
+    }
+
+    public static double orZero(Double value) {
+        return value == null ? 0 : value;
+    }
+
+    public static String abortRate(StateFigures figures) {
+        return Figures.share(figures.abortRate(), figures.attempts());
+    }
+
+    static String withInterval(StateFigures figures) {
+        return abortRate(figures) + " (" + interval(figures) + ")";
+    }
+
+    public static String interval(StateFigures figures) {
+        return figures.abortRate() == null ? Figures.NONE : AbortSample.text(figures.interval());
+    }
+
+    /** Returns the worst workload; empty if the state is null or that workload lacks an abort rate. */
+    public static Optional<StateChange> rated(SettledState state) {
+        return Optional.ofNullable(state)
+                .flatMap(StateReport::worst)
+                .filter(each ->
+                        each.before().abortRate() != null && each.after().abortRate() != null);
+    }
+
+    /** Returns both abort rates of the worst workload, or only the later one if no change is measurable. */
+    public static Optional<String> abortRates(SettledState state) {
+        return rated(state)
+                .map(each -> each.abortTrend() == 0
+                        ? abortRate(each.after())
+                        : abortRate(each.before()).replace(" %", " -> ") + abortRate(each.after()));
+    }
+}

@@ -1,0 +1,431 @@
+package dsqlsim.report.internal.summary;
+
+import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.ErrorTable;
+import dsqlsim.report.ExpectationResult;
+import dsqlsim.report.Extent;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.Figures;
+import dsqlsim.report.Gist;
+import dsqlsim.report.Headline;
+import dsqlsim.report.Judge;
+import dsqlsim.report.OutageEvidence.DecidingWait;
+import dsqlsim.report.PassStatus;
+import dsqlsim.report.Replications;
+import dsqlsim.report.Requirement;
+import dsqlsim.report.RpoExposure;
+import dsqlsim.report.Ruling;
+import dsqlsim.report.RunEstimate;
+import dsqlsim.report.RunInputs;
+import dsqlsim.report.RunInputs.WorkloadInputs;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.SafetyResult;
+import dsqlsim.report.SafetyResult.SafetyVerdict;
+import dsqlsim.report.Story;
+import dsqlsim.report.Verdict;
+import dsqlsim.report.VerdictWords;
+import dsqlsim.report.internal.AssumedWaits;
+import dsqlsim.report.internal.DetectorNotes;
+import dsqlsim.report.internal.OutageCause;
+import dsqlsim.report.internal.PoolNotes;
+import dsqlsim.report.internal.RunAccount;
+import dsqlsim.report.internal.RunAccount.RunEffect;
+import dsqlsim.report.internal.StudySummary;
+import dsqlsim.report.internal.Summary;
+import dsqlsim.report.internal.Summary.SummaryLine;
+import dsqlsim.report.internal.TimelineLine;
+import dsqlsim.report.internal.facts.DataLoss;
+import dsqlsim.report.internal.facts.FaultWords;
+import dsqlsim.report.internal.facts.FigureOverRuns;
+import dsqlsim.report.internal.facts.MistakeStory;
+import dsqlsim.report.internal.facts.PeriodTitle;
+import dsqlsim.report.internal.facts.PhaseFigures;
+import dsqlsim.report.internal.facts.ServiceScope;
+import dsqlsim.report.internal.facts.SuspectedPart;
+import dsqlsim.report.internal.facts.WorstOutage;
+import dsqlsim.report.internal.words.BilledInstances;
+import dsqlsim.report.internal.words.DatabaseName;
+import dsqlsim.report.internal.words.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Computes the {@link Summary} of a result. A fact belongs in it only if it can change the reader's decision. */
+public final class Summarizer {
+    /** The parameters that say what a database other than DSQL consists of. */
+    private static final List<String> COMPONENTS =
+            List.of("aurora.readers", "self-managed.standby", "self-managed.failover");
+
+    private final RunResult result;
+
+    public Summarizer(RunResult result) {
+        this.result = result;
+    }
+
+    public static Summary summaryOf(RunResult result) {
+        return new Summarizer(result).summary(List.of());
+    }
+
+    /** Returns the account of a result's first run. */
+    public static RunAccount accountOf(RunResult result) {
+        return new Summarizer(FigureOverRuns.first(result)).account();
+    }
+
+    /** Summarizes a result of any release. */
+    public static StudySummary studyOf(RunResult result) {
+        return StudySummary.of(result, summaryOf(result));
+    }
+
+    public Summary summary(List<Requirement> requirements) {
+        Ruling ruling = Judge.of(result, requirements);
+        boolean tested = !result.faults().isEmpty() && !WorstOutage.hadNoEffect(result, result.faults());
+        List<TimelineLine> timeline = EventTimeline.of(result);
+        StudySummary runs = result.replications().summary();
+        return new Summary(
+                ruling.status(),
+                ruling.reasons(),
+                subject(),
+                Gist.of(result) + (ruling.status() == PassStatus.NO_OBJECTIVES ? missingObjective() : ""),
+                inputs(),
+                runs != null ? runs.downtime() : tested ? downtime() : null,
+                runs != null ? runs.dataAtRisk() : tested ? dataAtRisk() : null,
+                cost(),
+                measures(requirements),
+                StateTable.states(result),
+                IntervalTable.text(result),
+                timeline,
+                WorstOutage.explained(result).map(this::cause).orElse(List.of()),
+                findings(),
+                assumed(timeline),
+                result.warnings().stream().filter(each -> !isAssumption(each)).toList(),
+                RunCaveats.unjudged(result));
+    }
+
+    RunAccount account() {
+        StudySummary run = StudySummary.of(
+                result.run().seed(),
+                result.faults(),
+                result.workloads(),
+                result.expectations(),
+                result.safety(),
+                result.metrics());
+        List<SummaryLine> lines = inputs();
+        result.faults().stream()
+                .filter(each -> each.objective() != null)
+                .map(this::objective)
+                .distinct()
+                .forEach(each -> add(lines, "Objective", each));
+        add(
+                lines,
+                "Objective",
+                String.join(
+                        "; ",
+                        result.expectations().stream()
+                                .map(ExpectationResult::text)
+                                .toList()));
+        Optional<WorstOutage> outage =
+                WorstOutage.explained(result).filter(each -> each.cause().isPresent());
+        Optional<DecidingWait> wait =
+                outage.map(each -> OutageCause.waitOf(each.time())).filter(each -> each.setting() != null);
+        RunEffect effect = new RunEffect(
+                run.status(),
+                run.downtime(),
+                run.close(),
+                outage.map(each -> (hasSeveralFaults() ? PeriodTitle.described(each.fault()) + ": " : "")
+                                + OutageCause.of(result, each.time()).clause())
+                        .orElse(null),
+                outage.flatMap(each -> PhaseFigures.brief(each.fault(), each.time()))
+                        .orElse(null),
+                wait.map(DecidingWait::setting).orElse(null),
+                wait.map(DecidingWait::value).orElse(null),
+                wait.filter(each -> AssumedWaits.isAssumed(result, each.setting()))
+                        .isPresent(),
+                misses());
+        return new RunAccount(
+                run.seed(),
+                DatabaseName.of(result),
+                result.run().reproduce(),
+                lines,
+                assumed(EventTimeline.of(result)),
+                effect,
+                WorkloadFigures.effects(result),
+                IntervalTable.steady(result),
+                List.of());
+    }
+
+    private List<String> misses() {
+        List<String> sentences = new ArrayList<>();
+        for (FaultResult fault : result.faults()) {
+            String of = hasSeveralFaults() ? " of " + fault.id() + ": " : ": ";
+            WorstOutage.of(result, List.of(fault))
+                    .filter(each -> WorstOutage.missesRto(fault) && each.cause().isPresent())
+                    .ifPresent(each -> sentences.add(
+                            "RTO" + of + OutageCause.of(result, each.time()).clause() + "."));
+            if (fault.objective() != null && fault.objective().rpoVerdict() == Verdict.MISSED) {
+                RpoExposure exposure = fault.findings().exposure();
+                sentences.add("RPO" + of
+                        + (exposure == null
+                                ? DataLoss.of(result, List.of(fault)).counts()
+                                : exposure.because()) + ".");
+            }
+        }
+        return sentences;
+    }
+
+    private String objective(FaultResult fault) {
+        List<String> limits = new ArrayList<>();
+        Optional.ofNullable(fault.objective().rto()).ifPresent(each -> limits.add("RTO " + Figures.duration(each)));
+        Optional.ofNullable(fault.objective().rpo()).ifPresent(each -> limits.add("RPO " + Figures.duration(each)));
+        return (hasSeveralFaults() ? fault.disruption() + " faults: " : "") + String.join(", ", limits);
+    }
+
+    private String subject() {
+        RunEstimate estimate = result.run().estimate();
+        String statistic = FigureOverRuns.statistic(result);
+        return result.scenario().name() + " on " + DatabaseName.of(result) + " ("
+                + (estimate == null ? result.run().origin() : estimate.label())
+                + (statistic.isEmpty() ? "" : ", " + statistic) + ")";
+    }
+
+    private String missingObjective() {
+        List<String> keys = result.faults().stream()
+                .filter(each -> !FaultWords.isResponse(each) && each.noEffect() == null)
+                .map(each -> "objectives." + each.disruption())
+                .distinct()
+                .toList();
+        return keys.isEmpty() ? "" : " No objective applies: set " + Words.listed(keys) + ".";
+    }
+
+    /** An outage without an end, in any fault or run, makes the result a lower bound. */
+    private Extent downtime() {
+        List<Extent> all = new ArrayList<>();
+        result.faults().stream().filter(each -> !FaultWords.isResponse(each)).forEach(each -> {
+            all.add(StudySummary.downtimeOf(each));
+            all.add(Extent.of(0, !WorstOutage.isUnknown(each)));
+        });
+        for (Replications.WorstRun each : result.replications().worst()) {
+            Double seconds = each.rto().seconds();
+            double observed =
+                    each.rto().downtime() == null ? 0 : each.rto().downtime().total();
+            all.add(Extent.of(seconds == null ? observed : seconds, seconds != null));
+        }
+        return longest(all, "rto");
+    }
+
+    private Extent dataAtRisk() {
+        return longest(result.faults().stream().map(FaultResult::dataLoss).toList(), "rpo");
+    }
+
+    private Extent longest(List<Extent> extents, String metric) {
+        Extent worst =
+                extents.stream().reduce(Extent.of(FigureOverRuns.highest(result, metric, 0.0), true), Extent::worse);
+        boolean complete = extents.stream().allMatch(each -> each.is(Extent.ExtentKind.MEASURED))
+                && FigureOverRuns.find(result, metric)
+                        .filter(each -> each.never() > 0)
+                        .isEmpty();
+        return worst.is(Extent.ExtentKind.UNTIL_REPAIR) ? worst : Extent.of(worst.seconds(), complete);
+    }
+
+    private Double cost() {
+        return result.cost() == null
+                ? null
+                : FigureOverRuns.highest(result, "cost", result.cost().total());
+    }
+
+    private List<SummaryLine> inputs() {
+        List<SummaryLine> lines = new ArrayList<>();
+        RunInputs inputs = result.scenario().inputs();
+        String cost = cost() == null
+                ? ""
+                : "about " + Figures.value(cost(), result.cost().currency()) + " a month"
+                        + BilledInstances.of(result.cost().items())
+                                .map(each -> " for " + each)
+                                .orElse("");
+        if (inputs == null) {
+            add(lines, "Cost", cost);
+        } else {
+            String database = DatabaseName.of(result);
+            String rds = database.equals(result.run().architecture()) ? "" : database + " in ";
+            add(lines, "System", rds + inputs.system() + components() + (cost.isEmpty() ? "" : "; " + cost));
+            inputs.workloads().forEach(each -> add(lines, "Load", each.name() + ": " + each.load()));
+            boolean alike = inputs.workloads().stream()
+                            .map(Summarizer::clients)
+                            .distinct()
+                            .count()
+                    == 1;
+            inputs.workloads().stream()
+                    .limit(alike ? 1 : Integer.MAX_VALUE)
+                    .forEach(each -> add(lines, "Clients", (alike ? "" : each.name() + ": ") + clients(each)));
+        }
+        for (FaultResult fault : result.faults()) {
+            boolean planned = FaultWords.isOperation(fault) || Story.isMaintenance(fault);
+            boolean unnamed = result.faults().size() == 1
+                    && List.of(fault.kind(), fault.kind() + "-1").contains(fault.id());
+            add(
+                    lines,
+                    planned ? "Action" : "Fault",
+                    (unnamed ? "" : fault.id() + ": ") + Story.what(fault) + outcome(fault));
+        }
+        return lines;
+    }
+
+    private String components() {
+        StringBuilder text = new StringBuilder(ScalingReport.shards(result.scaling()));
+        result.assumptions().stream()
+                .filter(each ->
+                        (COMPONENTS.contains(each.id()) || (each.id().equals("aurora.driver") && each.overridden()))
+                                && result.run().measured() == null)
+                .forEach(each ->
+                        text.append(", " + each.id() + " = " + each.value() + (each.overridden() ? "" : " (default)")));
+        return text.toString();
+    }
+
+    private boolean hasSeveralFaults() {
+        return result.faults().stream()
+                        .filter(each -> !FaultWords.isResponse(each))
+                        .count()
+                > 1;
+    }
+
+    /** The measures show only the worst of several faults, so each states its own RTO. */
+    private String outcome(FaultResult fault) {
+        return !hasSeveralFaults() || FaultWords.isResponse(fault)
+                ? ""
+                : "; RTO " + new RunFigures(result).rto("", List.of(fault)).value()
+                        + (fault.objective() == null ? "" : ", " + VerdictWords.of(fault.objective()));
+    }
+
+    private static String clients(WorkloadInputs workload) {
+        String stated = String.join(", ", workload.stated());
+        return workload.defaults().isEmpty()
+                ? stated
+                : stated + (stated.isEmpty() ? "" : "; ") + "by default: " + String.join(", ", workload.defaults());
+    }
+
+    private List<Headline> measures(List<Requirement> requirements) {
+        RunFigures figures = new RunFigures(result);
+        List<Headline> measures = figures.recovery();
+        measures.addAll(abortRates());
+        figures.commit().ifPresent(measures::add);
+        measures.addAll(figures.requests());
+        List<SafetyResult> checks = result.safety().stream()
+                .filter(each -> each.verdict() != SafetyVerdict.NOT_PROMISED && !each.idle())
+                .toList();
+        if (!checks.isEmpty()) {
+            long passed = checks.stream()
+                    .filter(each -> each.verdict() == SafetyVerdict.OK)
+                    .count();
+            long expected = checks.stream().filter(SafetyResult::expected).count();
+            String note = expected == 0 ? "" : Figures.counted(expected, "expected violation");
+            Verdict verdict = Story.violations(result).isEmpty() ? Verdict.MET : Verdict.MISSED;
+            measures.add(judged("Safety checks", "safety", passed + " of " + checks.size(), note, verdict));
+        }
+        if (!result.expectations().isEmpty()) {
+            String met = Story.expectations(result, Verdict.MET) + " of "
+                    + result.expectations().size();
+            Verdict verdict = Verdict.worst(result.expectations().stream().map(ExpectationResult::verdict));
+            measures.add(judged("Expectations", "", met, "", verdict));
+        }
+        requirements.forEach(each ->
+                measures.add(judged("Requirement", "", "", each.name(), each.isMet() ? Verdict.MET : Verdict.MISSED)));
+        return measures;
+    }
+
+    /** Returns the rate of the worst workload. An expectation judges all workloads together, so it adds their rate. */
+    private List<Headline> abortRates() {
+        List<Headline> rates = new ArrayList<>();
+        boolean limited =
+                result.expectations().stream().anyMatch(each -> each.text().startsWith("abort-rate"));
+        Optional<StateCards> cards = StateCards.of(result).filter(each -> limited || !each.onlyReads());
+        boolean worstRun = result.faults().isEmpty() && FigureOverRuns.isRepeated(result);
+        boolean several = result.workloads().size() > 1;
+        cards.filter(each -> !worstRun).map(StateCards::aborts).ifPresent(rates::add);
+        Double whole =
+                FigureOverRuns.highest(result, "abort-rate", result.metrics().get("abort-rate"));
+        if (whole != null && cards.isPresent() && (worstRun || (limited && several))) {
+            String note = (several ? "all workloads: " : "") + "whole run";
+            rates.add(new Headline("Abort rate", "abort-rate", Figures.share(whole), note, Tone.PLAIN));
+        }
+        return rates;
+    }
+
+    private static Headline judged(String label, String term, String value, String note, Verdict verdict) {
+        PassStatus status = PassStatus.of(verdict);
+        return new Headline(label, term, value, note, status.tone(), "", status);
+    }
+
+    private List<String> cause(WorstOutage outage) {
+        if (outage.fault().kind().equals("delete")) {
+            return List.of("The scenario deletes the cluster.");
+        }
+        List<String> sentences = new ArrayList<>();
+        if (outage.cause().isPresent()) {
+            boolean assumed = AssumedParameters.namesWait(result, outage.time());
+            OutageCause cause =
+                    assumed ? OutageCause.withoutSetting(result, outage.time()) : OutageCause.of(result, outage.time());
+            sentences.add((hasSeveralFaults()
+                            ? Words.capitalized(PeriodTitle.described(outage.fault())) + ": " + cause.clause()
+                            : cause.title())
+                    + (assumed ? PoolNotes.refusals(result, outage.time()) : "") + ".");
+        }
+        PhaseFigures.longest(outage.fault(), outage.time())
+                .ifPresent(each -> sentences.add("Longest phase" + outage.run() + ": " + each + "."));
+        if (outage.cause().isPresent() && WorstOutage.missesRto(outage.fault())) {
+            sentences.add("To test remedies, run 'dsqlsim assess'.");
+        }
+        return sentences.isEmpty() ? List.of() : List.of(String.join(" ", sentences));
+    }
+
+    private List<SummaryLine> findings() {
+        List<SummaryLine> lines = new ArrayList<>();
+        String end = FigureOverRuns.firstRun(result) + ".";
+        add(lines, "Safety", SafetyWords.invariant(result));
+        add(lines, "Safety", SafetyWords.kept(result));
+        add(lines, "Safety", SafetyWords.duplicates(result));
+        if (!FaultWords.incidents(result).isEmpty()) {
+            add(lines, "Safety", "Anomalies without a client error: " + FaultWords.incidents(result) + end);
+        }
+        MistakeStory.of(result).forEach(each -> add(lines, "Restore", each));
+        ServiceScope.of(result).forEach(each -> add(lines, "Recovery", each));
+        lines.addAll(ContentionReport.findings(result));
+        List<String> errors = ErrorTable.errors(result).stream()
+                .filter(each -> each.transactions() > 0)
+                .map(each -> Figures.count(each.transactions()) + " failed: " + ErrorTable.label(each)
+                        + (each.sqlstate() == null ? "" : ", SQLSTATE " + ErrorTable.sqlState(each)))
+                .toList();
+        add(lines, "Errors", errors.isEmpty() ? "" : String.join("; ", errors) + end);
+        ClockFigure.of(result).ifPresent(each -> add(lines, "Clock", each.note()));
+        if (result.run().measured() != null) {
+            add(lines, "Drill", result.run().measured().sentences());
+        }
+        return lines;
+    }
+
+    private List<String> assumed(List<TimelineLine> timeline) {
+        List<String> lines = new ArrayList<>(AssumedParameters.lines(result, timeline));
+        lines.addAll(ServiceScope.crossings(result));
+        if (ServiceScope.coversOnlyDatabase(result)) {
+            lines.add("Application servers are assumed to survive. To model them, give 'application' a 'standby'.");
+        }
+        if (DetectorNotes.decidedAny(result.events())
+                && (SuspectedPart.of(result).isEmpty()
+                        || !SuspectedPart.degraded(result).isEmpty())) {
+            lines.add(Words.capitalized(DetectorNotes.ASSUMPTION) + ".");
+        }
+        result.warnings().stream()
+                .filter(this::isAssumption)
+                .forEach(each -> lines.add(each.endsWith(".") ? each : each + "."));
+        return lines;
+    }
+
+    private boolean isAssumption(String warning) {
+        return result.scenario().inputs() != null
+                && result.scenario().inputs().assumptions().contains(warning);
+    }
+
+    private static void add(List<SummaryLine> lines, String label, String text) {
+        if (!text.isEmpty()) {
+            lines.add(new SummaryLine(label, text));
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package dsqlsim.report.internal.summary;
+
+import dsqlsim.report.ComposedReport;
+import dsqlsim.report.ComposedReport.KeyFigures;
+import dsqlsim.report.ComposedReport.ReportBlock;
+import dsqlsim.report.ComposedReport.ReportHead;
+import dsqlsim.report.ComposedReport.ReportText;
+import dsqlsim.report.ComposedReport.Section;
+import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.Headline;
+import dsqlsim.report.PassStatus;
+import dsqlsim.report.ReportTable;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.internal.Summary;
+import dsqlsim.report.internal.Summary.SummaryLine;
+import dsqlsim.report.internal.facts.FigureOverRuns;
+import dsqlsim.report.internal.facts.WorstOutage;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lays out a summary for the terminal. It leaves out no part of it. */
+public final class SummaryScreen {
+    /** The terminal aligns the labels and tables of the sections with these ids. */
+    public static final List<String> SECTIONS =
+            List.of("run-summary", "inputs", "cause", "assumed", EventTimeline.SECTION);
+
+    public static final String WARNING = "warning:";
+
+    private static final int REPLICATED_SHOWN = 3;
+
+    private final RunResult result;
+    private final Summary summary;
+
+    public SummaryScreen(RunResult result, Summary summary) {
+        this.result = result;
+        this.summary = summary;
+    }
+
+    public static List<ReportText> blocks(List<SummaryLine> lines) {
+        return lines.stream()
+                .map(each -> new ReportText(each.label().equals(WARNING) ? Tone.UNSURE : Tone.STRONG, each.label())
+                        .then(Tone.PLAIN, each.text()))
+                .toList();
+    }
+
+    public ComposedReport compose(List<ReportBlock> strip, Section replications, Section footer) {
+        List<String> reasons = new ArrayList<>(summary.reasons());
+        if (summary.measures().stream().noneMatch(each -> each.status() == PassStatus.UNKNOWN)) {
+            reasons.removeAll(new RunFigures(result).failedObjectives()); // The table of measures has them.
+        }
+        List<SummaryLine> notes = summary.explanation();
+        summary.warnings().forEach(each -> notes.add(new SummaryLine(WARNING, each)));
+        PassStatus status = summary.status();
+        return new ComposedReport(
+                new ReportHead(
+                        summary.headline(),
+                        status.tone(),
+                        status.text(),
+                        summary.subject(),
+                        result.scenario().question(),
+                        "",
+                        reasons),
+                List.of(
+                        part(blocks(summary.inputs())),
+                        part(List.of(new KeyFigures(measures(), FigureOverRuns.statistic(result)).table())),
+                        part(List.of(WorkloadFigures.table(result))),
+                        EventTimeline.section(result, summary.timeline()),
+                        part(IntervalTable.brief(result)),
+                        part(strip),
+                        part(replications.blocks().stream()
+                                .map(each -> each instanceof ReportTable table ? table.atMost(REPLICATED_SHOWN) : each)
+                                .toList()),
+                        part(blocks(notes)),
+                        part(footer.blocks())));
+    }
+
+    private static Section part(List<? extends ReportBlock> blocks) {
+        return new Section("run-summary", "", blocks);
+    }
+
+    /** The headline already names the requests behind the only RTO. */
+    private List<Headline> measures() {
+        boolean named = result.faults().size() == 1
+                && !FigureOverRuns.isRepeated(result)
+                && summary.downtime() != null
+                && (summary.downtime().seconds() > 0
+                        || WorstOutage.isUnknown(result.faults().get(0)));
+        return summary.measures().stream()
+                .map(each -> named && each.definition().equals("rto")
+                        ? new Headline(
+                                each.label(), "rto", each.value(), "", each.tone(), each.objective(), each.status())
+                        : each)
+                .toList();
+    }
+}

@@ -1,0 +1,140 @@
+package dsqlsim.report.internal.summary;
+
+import dsqlsim.report.Downtime;
+import dsqlsim.report.Extent;
+import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.Figures;
+import dsqlsim.report.ReportTable;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.WorkloadInterval;
+import dsqlsim.report.WorkloadResult;
+import dsqlsim.report.WorkloadResult.LatencyStats;
+import dsqlsim.report.internal.RunAccount.WorkloadEffect;
+import dsqlsim.report.internal.TableOf;
+import dsqlsim.report.internal.facts.FaultWords;
+import dsqlsim.report.internal.facts.FigureOverRuns;
+import dsqlsim.report.internal.facts.MistakeStory;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The downtime and the failed and late requests of each workload, for the first block of a report. */
+public final class WorkloadFigures {
+    private WorkloadFigures() {}
+
+    /** Returns a row for each of several workloads. Without a fault it is empty, because the table of requests has the same rows. */
+    public static ReportTable table(RunResult result) {
+        List<FaultResult> faults = tested(result);
+        List<WorkloadResult> rows = faults.isEmpty() || result.workloads().size() == 1 ? List.of() : result.workloads();
+        TableOf<WorkloadResult> table =
+                new TableOf<>(rows).name("Workload" + FigureOverRuns.firstRun(result), WorkloadResult::name);
+        if (faults.stream().anyMatch(each -> !each.workloadRto().isEmpty())) {
+            table.figure(faults.size() == 1 ? "Downtime" : "Downtime (worst fault)", each -> downtime(each, faults));
+        }
+        table.count("Requests", each -> each.transactions().offered())
+                .count("Failed", each -> each.transactions().gaveUp());
+        if (rows.stream().allMatch(each -> each.transactions().late() != null)) {
+            table.count("Late", each -> each.transactions().late());
+        }
+        if (slowest(rows).isPresent()) {
+            table.figure(
+                    "Slowest", each -> slowest(List.of(each)).map(Extent::text).orElse(Figures.NONE));
+        }
+        return table.table("Results by workload");
+    }
+
+    static List<WorkloadEffect> effects(RunResult result) {
+        List<FaultResult> faults = tested(result);
+        boolean known = faults.stream().anyMatch(each -> !each.workloadRto().isEmpty());
+        return result.workloads().stream()
+                .map(each -> new WorkloadEffect(
+                        each.name(),
+                        known ? downtime(each, faults) : null,
+                        each.transactions().gaveUp(),
+                        faults.stream().anyMatch(MistakeStory::servesWrongData)
+                                ? null
+                                : each.transactions().late(),
+                        RunFigures.hasBacklog(result)
+                                ? (Long) each.transactions().open()
+                                : null))
+                .toList();
+    }
+
+    private static List<FaultResult> tested(RunResult result) {
+        return result.faults().stream()
+                .filter(each -> !FaultWords.isResponse(each) && each.noEffect() == null)
+                .toList();
+    }
+
+    /** Returns the summed outages of the worst fault and operation. */
+    private static String downtime(WorkloadResult workload, List<FaultResult> faults) {
+        Extent worst = Extent.of(0, true);
+        String detail = "";
+        boolean complete = true;
+        for (FaultResult fault : faults) {
+            List<RecoveryTime> times = fault.workloadRto().stream()
+                    .filter(each -> workload.name().equals(each.workload()))
+                    .toList();
+            // A fault omits the operations whose recovery time it could not determine.
+            complete &= fault.downtime().is(ExtentKind.MEASURED)
+                    || times.size() >= Math.max(1, operations(workload).size());
+            for (RecoveryTime time : times) {
+                Extent own = total(fault, time);
+                complete &= own.is(ExtentKind.MEASURED);
+                if (!worst.worse(own).equals(worst)) {
+                    worst = own;
+                    detail = detail(time.downtime());
+                }
+            }
+        }
+        return (worst.is(ExtentKind.UNTIL_REPAIR) ? worst : Extent.of(worst.seconds(), complete)).text() + detail;
+    }
+
+    private static Extent total(FaultResult fault, RecoveryTime time) {
+        Extent own = FigureOverRuns.extent(fault, time);
+        boolean unconfirmed = fault.downtime().is(ExtentKind.AT_LEAST)
+                && own.seconds() > 0
+                && own.seconds() >= fault.downtime().seconds();
+        boolean repeated = time.downtime() != null && time.downtime().count() > 1;
+        return new Extent(
+                unconfirmed ? ExtentKind.AT_LEAST : own.kind(),
+                repeated ? time.downtime().total() : own.seconds());
+    }
+
+    private static String detail(Downtime downtime) {
+        if (downtime == null) {
+            return "";
+        }
+        return (downtime.count() > 1 ? " in " + downtime.count() + " outages" : "")
+                + (downtime.partial() ? " (partial)" : "");
+    }
+
+    /** Returns the longest time of a request in the workloads that had late ones. It is a lower bound if that request is still open. */
+    static Optional<Extent> slowest(List<WorkloadResult> workloads) {
+        return workloads.stream()
+                .filter(each -> each.transactions().slowest() != null)
+                .map(each -> {
+                    Double finished = each.latency()
+                            .getOrDefault("transaction", LatencyStats.NONE)
+                            .max();
+                    double seconds = each.transactions().slowest();
+                    return Extent.of(seconds, seconds <= StateReport.orZero(finished));
+                })
+                .reduce(Extent::worse);
+    }
+
+    /** Returns true if a workload completed only reads and had no abort, so that its abort rate says nothing. */
+    static boolean onlyReads(WorkloadResult workload) {
+        return workload.attempts().aborted().total() == 0
+                && operations(workload).equals(List.of(WorkloadInterval.READ));
+    }
+
+    private static List<String> operations(WorkloadResult workload) {
+        return Stream.of(WorkloadInterval.READ, WorkloadInterval.WRITE)
+                .filter(key -> workload.intervals().stream()
+                        .anyMatch(each -> each.latency().containsKey(key)))
+                .toList();
+    }
+}

@@ -1,0 +1,12 @@
+/**
+ * The account of one run. Start at {@code Summarizer}, which computes a {@code Summary}.
+ *
+ * <ul>
+ *   <li>Summary: {@code SummaryScreen}, {@code WorkloadFigures}, {@code CommitChange}, {@code RunCaveats}, {@code AssumedParameters},
+ *       {@code SafetyWords}, {@code VerdictReasons}, {@code SharedLines}.
+ *   <li>Timeline: {@code EventTimeline}, {@code MeasuredEvents}, {@code ReplicaEvents}, {@code TimelineEntry}.
+ *   <li>Sections: {@code FaultReport}, {@code WorkloadReport}, {@code ContentionReport}, {@code ScalingReport}, {@code IntervalTable},
+ *       {@code StateReport}, {@code StateTable}, {@code StateCards}, {@code RunFigures}, {@code ClockFigure}.
+ * </ul>
+ */
+package dsqlsim.report.internal.summary;
