@@ -112,8 +112,12 @@ final class StepsParser {
                 && within(stepsField, name, size.statements(), REPETITIONS_MAX, "run", "statements")
                 && within(stepsField, name, size.pauses(), REPETITIONS_MAX, "run", "work steps")
                 && within(stepsField, name, size.accesses(), ACCESSES_MAX, "make", "row accesses");
+        // Later checks sample this script, so a rejected one has no steps.
         Script script = new Script(
-                let.stream().filter(Objects::nonNull).toList(), steps, fits ? (int) size.limitedWrites() : 0, burst);
+                let.stream().filter(Objects::nonNull).toList(),
+                fits ? steps : List.of(),
+                fits ? (int) size.limitedWrites() : 0,
+                burst);
         int writes = fits ? (int) size.writes() : 0;
         int reads = fits ? (int) size.rows() - writes : 0;
         int statements = fits ? (int) Math.max(1, size.statements()) : 1;

@@ -13,6 +13,9 @@ import java.util.Map;
 
 /** Generates transactions outside a run; see {@link Clients#samplePlans}. */
 final class PlanSamples {
+    /** A statement need not touch a row, so statements have their own limit. Ordinary samples reach the limit of rows first. */
+    private static final long STATEMENTS_PER_ROW_MAX = 20;
+
     private final Keyspace keyspace;
     private final Map<KeysSpec, Ranks> laws = new HashMap<>(); // Looked up, never iterated.
 
@@ -51,10 +54,12 @@ final class PlanSamples {
         int clients = spec.arrivals() instanceof ArrivalsSpec.Closed closed ? closed.count() : 1;
         int clientBits = Arrivals.ClosedArrivals.clientBits(clients);
         List<Plan> sample = new ArrayList<>();
-        for (int i = 0, sampledRows = 0; i < count && sampledRows < rowsMax; i++) {
+        long statementsLeft = STATEMENTS_PER_ROW_MAX * rowsMax;
+        for (int i = 0, sampledRows = 0; i < count && sampledRows < rowsMax && statementsLeft > 0; i++) {
             Plan plan = plans.plan(((long) i << clientBits) | (i % clients));
             sample.add(plan);
             sampledRows += plan.rows.length;
+            statementsLeft -= plan.statements;
         }
         return sample;
     }

@@ -2,7 +2,9 @@ package dsqlsim.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.txn.Plan;
 import dsqlsim.txn.Verb;
+import dsqlsim.workload.Clients;
 import dsqlsim.workload.Keyspace;
 import dsqlsim.workload.Script.RowReference;
 import java.util.List;
@@ -51,13 +53,25 @@ class StepsLanguageTest {
                 "times: 3|16:13: steps: a step needs one of",
                 "read: none; when: w == 1|17:21: when: the operator for equality is '='",
                 "read: stock(1..2, 1..100000)|16:11: steps: transaction 'buy' can touch up to 200000 rows",
-                "read: none; times: t * 2|16:11: steps: transaction 'buy' can run up to 198000 statements"
+                "read: none; times: t * 2|16:11: steps: transaction 'buy' can run up to 198000 statements",
+                "read: none; times: t * 10000|16:11: steps: transaction 'buy' can run up to 990000000 statements"
             })
     void locatesErrorsInSteps(String step, String problem) {
         assertThat(Scenarios.problems(withStep(step)))
                 .singleElement()
                 .asString()
                 .startsWith("case.yaml:" + problem);
+    }
+
+    @Test
+    void onlyVeryLongTransactionsShortenASample() throws InvalidScenario {
+        assertThat(sample("read: none; times: 100")).hasSize(1_000);
+        assertThat(sample("read: none; times: 50000")).hasSizeBetween(1, 20);
+    }
+
+    private static List<Plan> sample(String step) throws InvalidScenario {
+        return Clients.samplePlans(
+                ScenarioReader.read("case.yaml", withStep(step), List.of()).workloads(), 0, 0, 1_000, 20_000);
     }
 
     @Test
