@@ -52,7 +52,8 @@ class ArchitectureTest {
     private static final Pattern LAYER_ROW =
             Pattern.compile("^\\| `(\\w+\\.internal)` \\| ([^|]*) \\|$", Pattern.MULTILINE);
 
-    private static final Pattern LAYER = Pattern.compile("dsqlsim\\.(assess|measure|pgbench|explore)\\.internal\\..+");
+    private static final Pattern LAYER =
+            Pattern.compile("dsqlsim\\.(assess|measure|pgbench|explore|report)\\.internal\\..+");
 
     /** Matches a comment, or a qualified name outside comments. Group 1 is the package of the name. */
     private static final Pattern QUALIFIED_NAME =
@@ -135,7 +136,7 @@ class ArchitectureTest {
         USES.forEach((from, to) -> {
             if (LAYER.matcher(from).matches()) {
                 layers.add(from);
-                if (LAYER.matcher(to).matches()
+                if (to.startsWith(from.substring(0, from.lastIndexOf('.') + 1))
                         && !from.equals(to)
                         && !lower.get(from).contains(to)) {
                     wrong.add(from + " uses " + to);
@@ -144,6 +145,22 @@ class ArchitectureTest {
         });
         assertThat(wrong).isEmpty();
         assertThat(layers).isEqualTo(layerRows().stream().flatMap(List::stream).collect(Collectors.toSet()));
+    }
+
+    /** The stored types in {@code report.internal} are below all layers. They can hold the parts of a {@code ComposedReport}. */
+    @Test
+    void storedTypesCallNoReport() {
+        assertThat(USES.get("dsqlsim.report.internal"))
+                .isNotEmpty()
+                .noneMatch(each -> LAYER.matcher(each).matches());
+        noClasses()
+                .that()
+                .resideInAPackage("dsqlsim.report.internal")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(
+                        "dsqlsim\\.report\\.(?!Composed)(\\w+Report|\\w+Page|ReportFormat|Gist|Story|ComparisonSummary)")
+                .check(CODE);
     }
 
     private static SetMultimap<String, String> lowerLayers() {
@@ -176,7 +193,12 @@ class ArchitectureTest {
                         each.getTargetClass().getBaseComponentType().getPackageName());
             }
         }
-        Path sources = Path.of("src/main/java");
+        addNamedPackages(Path.of("src/main/java"), used);
+        addNamedPackages(Path.of("../reports/src/main/java"), used);
+        return used;
+    }
+
+    private static void addNamedPackages(Path sources, SetMultimap<String, String> used) {
         try (Stream<Path> files = Files.walk(sources)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String from = sources.relativize(file.getParent()).toString().replace(File.separatorChar, '.');
@@ -189,7 +211,6 @@ class ArchitectureTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return used;
     }
 
     /** The components' types are public only for each other. Other packages reach DSQL through {@code Architecture}. */

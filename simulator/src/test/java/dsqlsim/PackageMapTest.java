@@ -132,8 +132,14 @@ class PackageMapTest {
     }
 
     @Test
-    void thePackageReportListsAllItsFiles() throws IOException {
-        Path folder = Path.of("../reports/src/main/java/dsqlsim/report");
+    void thePackageReportAndItsLayersListAllTheirFiles() throws IOException {
+        try (Stream<Path> all = Files.walk(Path.of("../reports/src/main/java/dsqlsim/report"))) {
+            assertThat(all.filter(each -> Files.isDirectory(each) && !each.endsWith("internal")))
+                    .allSatisfy(PackageMapTest::listsAllItsFiles);
+        }
+    }
+
+    private static void listsAllItsFiles(Path folder) throws IOException {
         Set<String> missing = new TreeSet<>();
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -47,6 +47,7 @@ import java.util.Objects;
     "reproduce",
     "results"
 })
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public record Comparison(
         @JsonProperty(value = "dsqlsim-comparison", required = true)
         int format,

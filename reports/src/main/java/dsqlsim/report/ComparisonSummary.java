@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The first screen of a comparison: the status, the answer, and the worst figures of each architecture. */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public final class ComparisonSummary {
     private static final double NOTABLE_ABORT_RATE = 0.01;
 

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
  *
  * @param head null where a report goes on that was begun before
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public record ComposedReport(ReportHead head, List<Section> sections) {
     private static final int FAILURES_SHOWN = 5;
     /** The characters in two lines of a page's heading. */

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param injected the {@code occ-data} aborts that a {@code conflict} fault caused
  * @param weight the typical aborts of {@code rows} per simulated one; null (and left out) unless an estimate sampled them
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public record Contention(
         @JsonProperty(required = true) List<TransactionAborts> transactions,
         @JsonProperty(required = true) List<TableAborts> tables,

@@ -14,6 +14,7 @@ import java.util.List;
  * @param total of all items
  * @param backupPlan false if the scenario states no backup plan, so that none is billed; null in results before 0.6.0
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public record CostEstimate(
         @JsonProperty(required = true) String currency,
         @JsonProperty(required = true) double month,

@@ -20,6 +20,7 @@ import java.util.List;
  * @param commands a clause for each of the user's commands, which says whether it ran and how it ended
  */
 @JsonPropertyOrder({"on-schedule", "longest-delay", "interrupted", "load-scale", "audit", "rto-error", "commands"})
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public record DrillFacts(
         @JsonProperty(value = "on-schedule", required = true)
         boolean onSchedule,

@@ -51,6 +51,7 @@ import java.util.function.Function;
     "no-effect",
     "detail"
 })
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public record FaultResult(
         @JsonProperty(required = true) String id,
         @JsonProperty(required = true) String kind,

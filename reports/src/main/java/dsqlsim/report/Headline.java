@@ -14,6 +14,7 @@ import java.util.List;
  * @param objective the limit that the scenario states; empty if there is none
  * @param status the result against that limit; null if there is none
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public record Headline(
         String label, String definition, String value, String note, Tone tone, String objective, PassStatus status) {
     private static final List<Tone> TONES = List.of(Tone.BAD, Tone.UNSURE, Tone.GOOD);

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param unserved the share of transactions that failed or waited too long
  * @param unjudged the reason why it fails the run; null (and left out) if the scenario has no objectives
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public record OutageWithoutFault(
         @JsonProperty(required = true) double from,
         @JsonProperty(required = true) double seconds,

@@ -19,6 +19,7 @@ import java.util.RandomAccess;
  * @param settled by the id of a fault, the first run's states with the pooled abort rates of the first 10,000 runs; left out if empty
  * @param summary the status and the worst measures of all runs; null (and left out) for one run, and in older files
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public record Replications(
         @JsonProperty(required = true) int count,
         @JsonProperty(required = true) List<Scalar> scalars,

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param alike true if there is a column for each of several designs or workloads after the first
  * @param records true if a narrow page shows each row as a block with a line for each column
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public record ReportTable(
         Importance importance,
         String title,

@@ -31,6 +31,7 @@ import java.util.Map;
     "primary",
     "inputs"
 })
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public record RiskResult(
         @JsonProperty(value = "dsqlsim-risk", required = true)
         int format,

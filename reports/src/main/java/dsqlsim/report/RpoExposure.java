@@ -9,6 +9,7 @@ import dsqlsim.report.Extent.ExtentKind;
  * @param cause {@code replication-lag}, {@code backup-age} or {@code write-conflicts}
  * @param setting the model parameter that determines the span
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public record RpoExposure(
         @JsonProperty(required = true) double seconds,
         @JsonProperty(required = true) String cause,

@@ -57,6 +57,7 @@ import java.util.Optional;
     "twin",
     "warnings"
 })
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public record RunResult(
         @JsonProperty(value = "dsqlsim-result", required = true)
         int format,

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param runs the number of runs that the abort rates pool; null (and left out) for one
  */
 @JsonPropertyOrder({"status", "from", "to", "runs", "workloads"})
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public record SettledState(
         @JsonProperty(required = true) SettledStatus status,
         @JsonProperty(required = true) double from,

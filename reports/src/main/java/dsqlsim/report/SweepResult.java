@@ -41,6 +41,7 @@ import java.util.regex.Pattern;
     "warnings",
     "reproduce"
 })
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public record SweepResult(
         @JsonProperty(value = "dsqlsim-sweep", required = true)
         int format,

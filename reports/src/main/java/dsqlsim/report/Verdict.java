@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.stream.Stream;
 
 /** The verdict on an expectation or an objective. */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public enum Verdict {
     @JsonProperty("met")
     MET,

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Verdicts and operations as words and colours of the page. */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public final class VerdictWords {
     /** The definitions on a run's page by the heads of columns that they define. */
     private static final Map<String, String> DEFINITIONS = Map.ofEntries(

@@ -59,6 +59,7 @@ import java.util.stream.Stream;
     "detail",
     "findings"
 })
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public record WorstCase(
         @JsonProperty(required = true) String architecture,
         @JsonProperty(required = true) String struck,
