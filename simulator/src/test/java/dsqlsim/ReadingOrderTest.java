@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whoever follows docs/contributors/ARCHITECTURE.md, SAFETY.md or a package map finds every type and method that it names. */
@@ -20,6 +21,7 @@ class ReadingOrderTest {
     private static final Pattern TYPE = Pattern.compile("\\b(?:class|record|enum|interface) ([A-Z]\\w*)");
 
     @Test
+    @Tag("slow")
     void everyTypeAndMethodThatIsNamedExists() throws IOException {
         Map<String, String> sources =
                 new HashMap<>(Map.of("FastMath", "", "Math", "", "StrictMath", "")); // Looked up, never iterated.

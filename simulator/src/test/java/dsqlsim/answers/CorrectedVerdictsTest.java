@@ -67,6 +67,7 @@ class CorrectedVerdictsTest {
     }
 
     @Test
+    @Tag("slow")
     void aSweepCountsOpenOutagesInItsMean() throws Exception {
         String text = AURORA + "faults: [{at: 60s, crash: {role: writer}}]";
         assertThat(CommandAnswer.of(
@@ -124,6 +125,7 @@ class CorrectedVerdictsTest {
     }
 
     @Test
+    @Tag("slow")
     void aSweepWarnsOfADataLossThatStillGrows() throws Exception {
         String text = """
                 dsqlsim: 1
@@ -163,6 +165,7 @@ class CorrectedVerdictsTest {
     }
 
     @Test
+    @Tag("slow")
     void aRareTypeThatHungHasRecoveredWhenItIsAnswered() throws InvalidScenario {
         for (int seed = 1; seed <= 40; seed++) {
             assertThat(
@@ -216,6 +219,7 @@ class CorrectedVerdictsTest {
 
     @ParameterizedTest
     @CsvSource({"0s, application", "0s, zone", "0s, region", "2s, application"})
+    @Tag("slow")
     void aHarmlessLoadDoesNotExcuseASwitchover(String work, String disruption) throws InvalidScenario {
         String load = "{id: peak, at: 15s, for: 10s, disruption: " + disruption + ", load: {factor: x1.1}}";
         String switchover = "{at: 20s, switchover: {to: eu-west-2}}";
@@ -296,6 +300,7 @@ class CorrectedVerdictsTest {
 
     @ParameterizedTest
     @CsvSource({"at: 10s", "at: 30s", "'at: 10s, for: 42s'"})
+    @Tag("slow")
     void aBacklogCountsForTheFaultThatCausedIt(String timing) throws InvalidScenario {
         String text = """
                 dsqlsim: 1

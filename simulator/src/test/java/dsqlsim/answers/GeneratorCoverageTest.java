@@ -25,6 +25,7 @@ class GeneratorCoverageTest {
             .toList();
 
     @Test
+    @Tag("slow")
     void theSampleHasEachValidPair() {
         Set<String> missing = new TreeSet<>();
         MANY.forEach(each -> missing.addAll(each.choices.pairs()));

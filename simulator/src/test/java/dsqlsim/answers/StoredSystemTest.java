@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StoredSystemTest {
@@ -33,6 +34,7 @@ class StoredSystemTest {
     }
 
     @Test
+    @Tag("slow")
     void everyFileIsAScenario() throws Exception {
         try (Stream<Path> files = Files.walk(StoredSystem.FOLDER)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,7 @@ class AttributeFatesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"shop", "aurora-modules", "aurora-global", "dsql-for-each", "state"})
+    @Tag("slow")
     void aNewAttributeInEveryBlockOfARealPlanIsReported(String name) throws IOException {
         JsonNode root = new ObjectMapper()
                 .readTree(

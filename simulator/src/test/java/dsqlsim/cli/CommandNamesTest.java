@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class CommandNamesTest {
     }
 
     @Test
+    @Tag("slow")
     void groupedHelpListsEveryOptionOnce() {
         assertThat(output("help", "run")).containsSubsequence("Reports:", "--html", "Repetition:", "--batches");
         commandLine()

@@ -7,6 +7,7 @@ import dsqlsim.scenario.Scenario;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -27,6 +28,7 @@ class LongRunTest {
     }
 
     @Test
+    @Tag("slow")
     void aRunOfOverAMinuteIsAnnounced() throws Exception {
         assertThat(notice("arrivals: 2000/s", "off")).contains("add --estimate");
         assertThat(notice("arrivals: 2000/s", "on")).isEmpty();

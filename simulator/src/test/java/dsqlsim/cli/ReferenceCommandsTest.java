@@ -61,6 +61,7 @@ class ReferenceCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void referencesAreWrittenFromTheCode() throws IOException {
         for (String command : new String[] {"faults", "metrics", "assumptions", "regions", "schema", "list"}) {
             Path json = folder.resolve(command + ".json");

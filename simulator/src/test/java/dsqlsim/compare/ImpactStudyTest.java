@@ -9,12 +9,14 @@ import dsqlsim.report.TerminalReport;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ImpactStudyTest {
     private static final String LATENCY = "latency.statement.p50";
 
     @Test
+    @Tag("slow")
     void theWidestSwingIsOnTopAndBothEndsAreTold() throws InterruptedException {
         Impact impact = study("query-processor.statement-time", 1);
         Impact.Tornado tornado = impact.metrics().get(0);
@@ -36,6 +38,7 @@ class ImpactStudyTest {
     }
 
     @Test
+    @Tag("slow")
     void anEndThatTheTopologyForbidsIsNamed() throws InterruptedException {
         Impact impact = study("adjudicator.lease", 1);
         assertThat(impact.refused()).extracting(Impact.Refused::id).contains("adjudicator.lease");
@@ -49,6 +52,7 @@ class ImpactStudyTest {
     }
 
     @Test
+    @Tag("slow")
     void threadsNeverShow() throws InterruptedException {
         assertThat(ResultJson.text(study("journal.", 1))).isEqualTo(ResultJson.text(study("journal.", 2)));
     }

@@ -231,6 +231,7 @@ class JudgedCasesTest {
     }
 
     @Test
+    @Tag("slow")
     void aPartialFailureIsNotShownOrWeightedLikeADeadDatabase() throws Exception {
         Scenario scenario = Tiny.read(COUNTER + """
           - name: shop

@@ -69,6 +69,7 @@ class RunDiffTest {
     }
 
     @Test
+    @Tag("slow")
     void replicationsArePaired() throws InterruptedException {
         Diff diff = twin(Tiny.scenario(), "crash", 3).diff();
         assertThat(diff.a().replications()).isEqualTo(3);

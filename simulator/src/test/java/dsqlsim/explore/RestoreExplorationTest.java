@@ -12,6 +12,7 @@ import dsqlsim.ledger.PlantedBug;
 import dsqlsim.txn.Observer;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the generated scenarios that have restores. {@code -Ddsqlsim.restores=N} runs N of them on each architecture. */
@@ -19,6 +20,7 @@ class RestoreExplorationTest {
     private static final int RUNS = Integer.getInteger("dsqlsim.restores", 3);
 
     @Test
+    @Tag("slow")
     void restoresAmongOtherFaultsViolateNothing() throws Exception {
         List<String> events = new ArrayList<>();
         Observer notes = new Observer() {

@@ -11,6 +11,7 @@ import dsqlsim.history.HistoryChecker.Judgement.HistoryVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +90,7 @@ class HistoryInputTest {
 
     /** Quadratic checking would need minutes for this size. */
     @Test
+    @Tag("slow")
     void aLongHistoryOfOneRowIsJudged() {
         List<Txn> txns = new ArrayList<>();
         for (int t = 1; t <= 30_000; t++) {

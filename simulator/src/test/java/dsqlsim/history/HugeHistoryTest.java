@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Thousands of transactions that all wait for each other, as those on which a search of all cycles never ends. */
@@ -21,6 +22,7 @@ class HugeHistoryTest {
     private final List<List<String>> state = new ArrayList<>();
 
     @Test
+    @Tag("slow")
     void aKnotOfAlmostAllIsNamedByAShortCycle() {
         for (int key = 0; key < KEYS; key++) {
             state.add(new ArrayList<>());

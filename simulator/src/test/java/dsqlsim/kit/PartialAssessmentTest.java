@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsqlsim.report.AssessmentStage;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PartialAssessmentTest {
     @Test
+    @Tag("slow")
     void anAssertionFailsOnWhatWasNotAssessed() {
         AssessmentOutcome outcome = Dsqlsim.yaml("""
                 dsqlsim: 1

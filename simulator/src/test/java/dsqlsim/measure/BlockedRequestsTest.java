@@ -16,6 +16,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +51,7 @@ class BlockedRequestsTest {
                 "DNS_FAILURE|" + AURORA + "||{at: 8s, for: 60s, dns: {what: stale}}, {at: 10s, crash: {role: writer}}",
                 "FAULT|" + AURORA + "||{at: 8s, region-outage: us-east-1}"
             })
+    @Tag("slow")
     void theCauseIsWhatBlockedTheWrites(RecoveryPhase cause, String topology, String settings, String faults)
             throws InvalidScenario {
         RunResult result = run(topology, settings == null ? "" : settings, faults, "");
@@ -58,6 +60,7 @@ class BlockedRequestsTest {
     }
 
     @Test
+    @Tag("slow")
     void slowServiceIsNotCalledUnavailable() throws InvalidScenario {
         RunResult result = run(
                 PEERS,

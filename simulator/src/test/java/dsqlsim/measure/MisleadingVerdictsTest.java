@@ -12,6 +12,7 @@ import dsqlsim.report.Story;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.InvalidScenario;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Scenarios in which one sample, or one fault on its own, suggests the wrong verdict or advice. */
@@ -271,6 +272,7 @@ class MisleadingVerdictsTest {
     }
 
     @Test
+    @Tag("slow")
     void occasionalFailuresCallForRetries() throws InvalidScenario {
         RunResult result = run(
                 "topology={regions: [us-east-1]}",

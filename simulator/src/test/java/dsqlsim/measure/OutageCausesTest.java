@@ -111,6 +111,7 @@ class OutageCausesTest {
     }
 
     @Test
+    @Tag("slow")
     void aLoadBelowTheServedShareIsReported() throws InvalidScenario {
         RunResult result = run(
                 ONE_REGION,
@@ -174,6 +175,7 @@ class OutageCausesTest {
     }
 
     @Test
+    @Tag("slow")
     void conflictsThatHappenWithoutTheFaultAreNotChargedToIt() throws InvalidScenario {
         for (int seed = 1; seed <= 6; seed++) {
             RunResult result = run(

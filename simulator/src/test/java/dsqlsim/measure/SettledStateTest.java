@@ -121,6 +121,7 @@ class SettledStateTest {
     }
 
     @Test
+    @Tag("slow")
     void aLateRequestAtTheEndIsNotServedAndAFaultDoesNotSpoilTheEarlierPeriod() {
         assertThat(periodsWith("[{at: 6s, region-outage: us-east-1}]"))
                 .extracting(each -> each.figures().served())
@@ -128,6 +129,7 @@ class SettledStateTest {
     }
 
     @Test
+    @Tag("slow")
     void aGrowingQueueIsNoSettledState() {
         RunResult result = unsettled(
                 regionLoss(30, "arrivals: 50/s, connections: {pool: 3}", "at: 5s"), SettledStatus.QUEUE_GROWS);
@@ -182,6 +184,7 @@ class SettledStateTest {
     }
 
     @Test
+    @Tag("slow")
     void thePhaseEndsAtTheRepairOrTheNextFault() {
         Dsqlsim repaired = regionLoss(24, "arrivals: 50/s", "at: 5s, for: 15s");
         assertThat(state(repaired.run().result()).to()).isEqualTo(20);

@@ -10,11 +10,13 @@ import dsqlsim.report.WorstCase;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RestoreComparisonTest {
     /** The scenario has one region, so three architectures do not fit. */
     @Test
+    @Tag("slow")
     void aComparisonCompletesLongRestoresAndFailsRejectedOnes() throws Exception {
         Scenario scenario = RestoreRuns.scenario(
                 "aurora-multi-az",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.RunResult;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,6 +39,7 @@ class DistantPeersTest {
         "'region-outage: us-east-2', us-east-1, 0",
         "'region-outage: us-east-1', us-west-2, 2"
     })
+    @Tag("slow")
     void commitsContinueWithTwoRegions(String fault, String survivor, double seconds) {
         RunResult result = Told.safe(Told.run(CLUSTER, "duration=20s", "faults=[{at: 4s, " + fault + "}]"));
         assertThat(Told.rto(result, survivor, "write")).isBetween(seconds, 3 * seconds);

@@ -100,6 +100,7 @@ class FailoverPageTest {
     }
 
     @Test
+    @Tag("slow")
     void aHotRowIsNamed() {
         assertThat(page(6, DSQL, "arrivals: 50/s, keys: {space: 2}", "region-outage: us-west-2"))
                 .containsPattern("main/[01] causes [5-9][0-9] % of aborts");

@@ -65,6 +65,7 @@ class HistoryRecorderTest {
     }
 
     @Test
+    @Tag("slow")
     void everyAttemptSaysOfWhichTransactionItIsATry() throws Exception {
         assertThat(recorded(100_000).registers("crossed").txns()).allSatisfy(each -> {
             assertThat(each.origin().region()).isEqualTo("us-east-1");

@@ -6,6 +6,7 @@ import static dsqlsim.run.Told.safe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.RunResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Transactions that are too large or too old are refused, by whoever notices. */
 class LimitsTest {
     @Test
+    @Tag("slow")
     void aTransactionThatGrewTooOldOnItsWayIsRefusedByTheLeader() {
         RunResult result = safe(run(
                 ONE_REGION,

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -174,6 +175,7 @@ class LwwTest {
 
     /** With a rate of 2/s and a lag of 0.5 s a read misses 1 - 1/e; the count of missed versions has mean 1. */
     @Test
+    @Tag("slow")
     void readsAreStaleAsOftenAsTheLagSays() {
         VersionsBehind behind = new VersionsBehind();
         RunResult result = Told.run(Options.STANDARD.observing(behind), STALE, "active-active-lww.lag=500ms");

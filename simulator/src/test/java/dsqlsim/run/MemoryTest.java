@@ -6,6 +6,7 @@ import dsqlsim.architecture.Architectures;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A longer run keeps no more than a shorter one, once both have lasted as long as anything is kept. */
@@ -32,6 +33,7 @@ class MemoryTest {
     }
 
     @Test
+    @Tag("slow")
     void fourTimesTheTimeKeepsNoMore() {
         Map<String, Long> shorter = after("150s");
         Map<String, Long> longer = after("600s");

@@ -151,6 +151,7 @@ class OutageDefinitionTest {
     }
 
     @Test
+    @Tag("slow")
     void slowServiceIsNoOutageUnlessTheObjectiveLimitsLatency() {
         assertThat(farFailover("{rto: 20s}").objective().verdict()).isEqualTo(Verdict.MET);
         RecoveryTime time = rto(farFailover("{rto: 20s}"), "ap-south-1", "write");
@@ -221,6 +222,7 @@ class OutageDefinitionTest {
     }
 
     @Test
+    @Tag("slow")
     void clientsWithoutABaselineAreJudged() {
         RunResult result =
                 twoRegions("workload.two.arrivals=6/min", "faults=[{id: f, at: 2s, region-outage: us-east-2}]");

@@ -136,6 +136,7 @@ class OwnWorkloadTest {
     }
 
     @Test
+    @Tag("slow")
     void separatesInjectedAbortsAndRestrictsMetricsToPhases() {
         RunResult result =
                 scenario(DSQL, """

@@ -9,6 +9,7 @@ import dsqlsim.report.RunReport;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.TerminalReport;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +58,7 @@ class PgbenchReportTest {
 
     @ParameterizedTest
     @CsvSource({"1, 0.98965, 0.01", "100, 0.50215, 0.05"})
+    @Tag("slow")
     void aHundredClientsAbortAsReported(int scale, double reported, double tolerance) {
         RunResult result = onDsql("""
                 tables:

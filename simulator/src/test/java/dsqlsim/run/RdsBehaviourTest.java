@@ -9,6 +9,7 @@ import dsqlsim.scenario.Scenario;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,6 +64,7 @@ class RdsBehaviourTest {
     }
 
     @Test
+    @Tag("slow")
     void failoversFollowTheMeasurementsAndReachTheDocumentedTime() {
         List<Double> seconds = IntStream.rangeClosed(1, 41)
                 .mapToObj(seed -> downtime(Told.run(RDS, "duration=5m", "seed=" + seed)))

@@ -11,6 +11,7 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The controller and its report, on servers so small that a few hundred transactions a second saturate them. */
@@ -122,6 +123,7 @@ class ScalingTest {
     }
 
     @Test
+    @Tag("slow")
     void aPoolThatStaysTooSmallIsNoOverload() throws InvalidScenario {
         RunResult result =
                 run("duration=10s", "faults=[" + SURGE + "]", "workload.app.transactions={writes: 1, work: 95ms}");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.report.RunResult;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +42,7 @@ class SchemaChangeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"conflict: {share: 100%, code: OC001}", "schema-change: {}"})
+    @Tag("slow")
     void writersAndReadersAreRefusedOncePerConnection(String fault) {
         RunResult result = run(
                 "{architecture: dsql-single-region, regions: [ap-northeast-2]}",
@@ -102,6 +104,7 @@ class SchemaChangeTest {
 
     /** Changes follow each other closely, so that some fall between the votes and the append of a commit. */
     @Test
+    @Tag("slow")
     void bothRegionsAreRefusedAndNoCommitUsesAnOldCatalog() {
         String load = "{region: %s, clients: 5, transactions: {writes: 2, shards: 2, blind: true}, retry: none}";
         RunResult result = run(

@@ -6,12 +6,14 @@ import static dsqlsim.run.Told.safe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.RunResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What slow or cut links between zones may cost, and what not. */
 class SlowLinksTest {
     /** Each grant of 60 ms has used up 40 when it comes: what is left must still hold a commit. */
     @Test
+    @Tag("slow")
     void aLeaderWhoseGrantsComeLateLeadsLessAndGoesOnCommitting() {
         RunResult result = safe(
                 run(ONE_REGION, "faults=[{id: slow, at: 2s, for: 5s, impair: {isolate: [us-east-1a], delay: 20ms}}]"));

@@ -11,6 +11,7 @@ import dsqlsim.txn.Observer;
 import dsqlsim.txn.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,6 +103,7 @@ class StorageSplitTest {
     }
 
     @Test
+    @Tag("slow")
     void faultOfTheNewPartitionStopsOnlyItsRows() {
         RunLog log = run(
                 4,

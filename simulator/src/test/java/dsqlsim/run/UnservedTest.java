@@ -7,6 +7,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.ScenarioReader;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,6 +34,7 @@ class UnservedTest {
 
     /** Fourteen connections do for 300 transactions a second; without the lost region each takes longer, and they don't do any more. */
     @Test
+    @Tag("slow")
     void aPoolThatIsTooSmallIsNamed() throws InvalidScenario {
         String pool = "workload.virginia.connections={pool: 14}";
         assertThat(run(pool, "workload.virginia.timeout=10s").warnings())

@@ -180,6 +180,7 @@ class VerdictEvidenceTest {
     }
 
     @Test
+    @Tag("slow")
     void theRtoIsUnknownIfTheRunEndsTooEarly() {
         for (String at : new String[] {"7.2s", "5s"}) {
             RunResult result = twoRegions(
@@ -207,6 +208,7 @@ class VerdictEvidenceTest {
     }
 
     @Test
+    @Tag("slow")
     void aFaultIsNotBlamedForASystemThatWasFailingBefore() {
         RunResult result = oneRegion(
                 "duration=25s",

@@ -83,6 +83,7 @@ class MultiAzTest {
 
     /** It has records under way when it falls asleep; its successor finds them, and goes on. */
     @Test
+    @Tag("slow")
     void aWriterThatSleptDoesNotInstallWhatItsSuccessorFound() {
         Ran ran = Ran.of(TEXT + """
                 faults:
@@ -115,6 +116,7 @@ class MultiAzTest {
     }
 
     @Test
+    @Tag("slow")
     void aDeadCopyIsRebuiltOnlyFromAReadQuorum() {
         String faults = """
                 faults:
@@ -141,6 +143,7 @@ class MultiAzTest {
 
     /** 1 - 1/e of reads miss an update of 2/s under a lag of 0.5 s; half of them when the lag at each read is exponential. */
     @Test
+    @Tag("slow")
     void readsAtAReaderAreAsStaleAsTheoryHasIt() {
         String reading = """
                 preset: ideal

@@ -5,11 +5,13 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dsqlsim.world.Message;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A handler may keep a message for as long as it likes, because no message of DSQL changes after it is sent. */
 class ImmutableMessagesTest {
     @Test
+    @Tag("slow")
     void everyFieldOfAMessageIsFinal() {
         fields().that()
                 .areDeclaredInClassesThat()

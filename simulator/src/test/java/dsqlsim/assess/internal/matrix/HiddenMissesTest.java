@@ -99,6 +99,7 @@ class HiddenMissesTest {
     }
 
     @Test
+    @Tag("slow")
     void riskWaitsForARareTypeThatFailsAfterTheFailover() throws InterruptedException {
         // Across regions, the statements of a report take longer than the timeout.
         RiskResult risk = risk(GLOBAL + """

@@ -190,6 +190,7 @@ class ServiceRowsTest {
     }
 
     @Test
+    @Tag("slow")
     void aFailoverReplacesASlowWriter() {
         String busy = "engine.capacity: 2, engine.statement-time: 40ms";
         Symptom symptom = symptom(system(ONE_REGION, "timeout: 3s", "infrastructure: {rto: 10m}", busy), "slow");

@@ -10,6 +10,7 @@ import dsqlsim.run.Options;
 import dsqlsim.run.Trial;
 import dsqlsim.scenario.Scenario;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DeterminismCheckTest {
@@ -19,6 +20,7 @@ class DeterminismCheckTest {
     }
 
     @Test
+    @Tag("slow")
     void drawnScenariosRunTheSameTwice() throws Exception {
         for (int number = 0; number < 5; number++) {
             String text = Exploration.drawn(11, number, Budget.ANY);
@@ -29,6 +31,7 @@ class DeterminismCheckTest {
 
     /** Another run's result stands for what chance might have made of this one. */
     @Test
+    @Tag("slow")
     void aRunThatIsNotTheSameIsAFinding() throws Exception {
         String text = Exploration.drawn(11, 0, Budget.ANY);
         CheckedRun.Result other = CheckedRun.run(Exploration.drawn(11, 1, Budget.ANY), Budget.ANY);
@@ -39,6 +42,7 @@ class DeterminismCheckTest {
     }
 
     @Test
+    @Tag("slow")
     void theFirstEventThatDiffersIsNamed() throws Exception {
         Scenario scenario = CheckedRun.read(Exploration.drawn(11, 0, Budget.ANY));
         assertThat(DeterminismCheck.where(run(scenario, 1), run(scenario, 2)))

@@ -56,6 +56,7 @@ class ClientExplorationTest {
     }
 
     @Test
+    @Tag("slow")
     void aClientThatWaitsByItsOwnSettingIsNoViolation() throws InvalidScenario {
         assertThat(CheckedRun.run(CheckedRun.read(WAITING), Budget.SURVIVABLE).violations())
                 .anyMatch(each -> each.check().equals(Violation.STUCK));

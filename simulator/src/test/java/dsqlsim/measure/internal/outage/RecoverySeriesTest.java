@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RecoverySeriesTest {
@@ -33,6 +34,7 @@ class RecoverySeriesTest {
             "boom", "crash", "a crash", "infrastructure", 1_000 * MS, false, 0.99, MeasurePlan.NONE, null);
 
     @Test
+    @Tag("slow")
     void badWindowsAgreeWithTheirDefinition() {
         SplittableRandom random = new SplittableRandom(7);
         int away = 0;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.architecture.dsql.Rows;
 import dsqlsim.architecture.dsql.internal.journal.Entry;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PartitionHistoryTest {
@@ -70,6 +71,7 @@ class PartitionHistoryTest {
     }
 
     @Test
+    @Tag("slow")
     void aReplicaFarBehindStillAppliesWhatTheOthersDid() {
         Entry[] all = new Entry[3_000];
         for (int i = 0; i < all.length; i++) {
