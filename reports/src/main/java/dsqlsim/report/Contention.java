@@ -88,7 +88,11 @@ public record Contention(
             aborted = Frozen.map(aborted);
         }
 
-        /** @hidden */
+        /**
+         * Returns the number of aborted attempts, for all reasons.
+         *
+         * @hidden
+         */
         public long abortedTotal() {
             return aborted.values().stream()
                     .mapToLong(each -> each == null ? 0 : each)

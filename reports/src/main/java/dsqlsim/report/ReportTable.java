@@ -75,7 +75,11 @@ public record ReportTable(
         return new ReportTable(other, title, columns, rows, most, alike, records);
     }
 
-    /** @hidden */
+    /**
+     * Returns this table with another title.
+     *
+     * @hidden
+     */
     public ReportTable titled(String other) {
         return new ReportTable(importance, other, columns, rows, most, alike, records);
     }

@@ -51,7 +51,11 @@ public record RpoExposure(
         };
     }
 
-    /** @hidden */
+    /**
+     * Describes the data at risk.
+     *
+     * @hidden
+     */
     public String sentence(ExtentKind kind) {
         String amount = kind == ExtentKind.UNTIL_REPAIR
                 ? "The data at risk grows until the repair"

@@ -742,7 +742,11 @@ public record RunResult(
             this(id, value, source, confidence, overridden, standard, false);
         }
 
-        /** @hidden */
+        /**
+         * Returns true if the user stated this value.
+         *
+         * @hidden
+         */
         public boolean statedByUser() {
             return overridden && !assumed;
         }

@@ -170,7 +170,11 @@ public record SweepResult(
             }
         }
 
-        /** @hidden */
+        /**
+         * Returns the runs of this point as a sample.
+         *
+         * @hidden
+         */
         public SampledRuns series() {
             return new SampledRuns(scalars, summary);
         }
