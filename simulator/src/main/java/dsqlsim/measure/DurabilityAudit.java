@@ -138,7 +138,8 @@ public final class DurabilityAudit {
             }
         }
         lasting = unrecovered < 0 ? lasting : byFault[unrecovered];
-        lasting.missing(audited.unavailable, audited.present == 0, audited.earliestUnavailable);
+        boolean working = survivors.hasWorkingCopy().orElse(audited.present > 0 || audited.unavailable == 0);
+        lasting.missing(audited.unavailable, !working, audited.earliestUnavailable);
         if (rollbacks != null) {
             rollbacks.finish(byFault, acknowledgedAt -> next(acknowledgedAt, current));
         }

@@ -139,11 +139,11 @@ final class Loss {
         unavailable = Math.max(unavailable, count);
     }
 
-    /** So many of all were out of reach when the run ended, the first of them acknowledged at {@code earliestAt}. */
+    /** Records the commits that were unavailable when the run ended. {@code all} is true if no working copy of the data was left. */
     void missing(long count, boolean all, long earliestAt) {
         unavailable(count);
         stillUnavailable = count;
-        allMissing = all && count > 0;
+        allMissing = all;
         missingFrom = count == 0 ? Long.MAX_VALUE : earliestAt;
     }
 

@@ -15,6 +15,7 @@ import dsqlsim.txn.Observer;
 import dsqlsim.txn.Survivors;
 import dsqlsim.world.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /** The listeners to a run: its measures, or an audit of its commits alone, its checks, its fingerprint, and whoever else was asked to. */
@@ -50,6 +51,11 @@ final class Listeners {
         @Override
         public Found find(long attempt, int journal, long sequence, long commit) {
             return to.find(attempt, journal, sequence, commit);
+        }
+
+        @Override
+        public Optional<Boolean> hasWorkingCopy() {
+            return to.hasWorkingCopy();
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dsqlsim.txn;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /** The surviving parts of an architecture, and the commits that they can still produce: asked by the audit of acknowledged commits. */
@@ -24,6 +25,14 @@ public interface Survivors {
      * @param commit its commit timestamp
      */
     Found find(long attempt, int journal, long sequence, long commit);
+
+    /**
+     * Returns whether a running component holds the data from before the run. An intact copy that awaits a failover counts, but a backup
+     * does not. The default is empty, and then only the run's unavailable commits can show that there is no such copy.
+     */
+    default Optional<Boolean> hasWorkingCopy() {
+        return Optional.empty();
+    }
 
     /** True if journals still keep this entry, so that it can be looked up later as well as now. */
     boolean retains(int journal, long sequence);

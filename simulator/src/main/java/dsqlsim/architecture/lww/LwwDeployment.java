@@ -99,6 +99,11 @@ final class LwwDeployment implements Deployment, WaitSource, Survivors {
         return down ? Found.UNAVAILABLE : Found.LOST;
     }
 
+    @Override
+    public Optional<Boolean> hasWorkingCopy() {
+        return Optional.of(layout.origins.stream().anyMatch(each -> each.up() && !each.isRebuilding()));
+    }
+
     /** False once every replica has it on disk: it is not looked for again. */
     @Override
     public boolean retains(int journal, long sequence) {

@@ -169,6 +169,11 @@ final class SelfManagedDeployment implements Deployment, WaitSource, DeadlineSou
         return down ? Found.UNAVAILABLE : Found.LOST;
     }
 
+    @Override
+    public Optional<Boolean> hasWorkingCopy() {
+        return Optional.of(site.machines.stream().anyMatch(each -> each.up() && each.timeline() >= 0));
+    }
+
     private boolean holds(int timeline, long lsn, int ofTimeline, long ofLsn) {
         return site.timelines.holds(timeline, lsn, ofTimeline, ofLsn);
     }
