@@ -3,6 +3,7 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.report.internal.ObservedOutages;
 import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.summary.StateReport;
 import java.util.List;
@@ -59,13 +60,14 @@ public record CaseFindings(
 
     /** Returns the worst findings of some faults. */
     public static CaseFindings of(List<FaultResult> faults) {
+        List<FaultResult> observed = ObservedOutages.of(faults);
         RpoExposure exposure = null;
         for (FaultResult each : faults) {
             exposure = RpoExposure.greater(exposure, each.findings().exposure());
         }
-        return of(exposure, faults.stream().map(ServiceReturn::of).toList())
+        return of(exposure, observed.stream().map(ServiceReturn::of).toList())
                 .withWorst(
-                        faults.stream().map(FaultResult::downtime),
+                        observed.stream().map(FaultResult::downtime),
                         faults.stream().map(FaultResult::dataLoss),
                         faults.stream().map(each -> each.findings().settled()));
     }

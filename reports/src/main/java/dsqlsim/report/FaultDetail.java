@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.internal.Frozen;
+import dsqlsim.report.internal.ObservedOutages;
 import dsqlsim.report.internal.words.Words;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param open the questions that the run did not answer
  * @param detector by client region, the part of DSQL's detector in its outage: it {@code evicted} the clients' region, {@code kept} a
  *     degraded part, or was {@code off}
+ * @param observed the outages of the run as written, if the fault's own figures differ from them. The type is not API.
  */
 @JsonPropertyOrder({
     "exposure",
@@ -32,7 +34,8 @@ import java.util.Optional;
     "downtime",
     "data-loss",
     "open",
-    "detector"
+    "detector",
+    "observed"
 })
 public record FaultDetail(
         @JsonInclude(JsonInclude.Include.NON_NULL) RpoExposure exposure,
@@ -51,12 +54,27 @@ public record FaultDetail(
         Extent dataLoss,
 
         @JsonInclude(JsonInclude.Include.NON_NULL) OpenQuestions open,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> detector) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> detector,
+        @JsonInclude(JsonInclude.Include.NON_NULL) ObservedOutages observed) {
     /** The detail of a fault without findings. */
     public static final FaultDetail NONE = new FaultDetail(null, null, null);
 
     public FaultDetail {
         detector = Frozen.map(detector);
+    }
+
+    /** Creates the findings of a fault that overlaps no other. */
+    public FaultDetail(
+            RpoExposure exposure,
+            String notCompleted,
+            FailingLoad failingLoad,
+            ServiceRecovery application,
+            SettledState settled,
+            Extent downtime,
+            Extent dataLoss,
+            OpenQuestions open,
+            Map<String, String> detector) {
+        this(exposure, notCompleted, failingLoad, application, settled, downtime, dataLoss, open, detector, null);
     }
 
     /** The findings without those about the detector. */
@@ -93,7 +111,8 @@ public record FaultDetail(
                 downtime,
                 dataLoss,
                 OpenQuestions.NONE.equals(questions) ? null : questions,
-                detector);
+                detector,
+                observed);
     }
 
     /** Returns {@link #open}, or {@link OpenQuestions#NONE} in place of null. */
@@ -104,19 +123,25 @@ public record FaultDetail(
     /** The same with the state before and after the fault. */
     public FaultDetail withSettled(SettledState state) {
         return new FaultDetail(
-                exposure, notCompleted, failingLoad, application, state, downtime, dataLoss, open, detector);
+                exposure, notCompleted, failingLoad, application, state, downtime, dataLoss, open, detector, observed);
     }
 
     /** The same with the two recovery times. */
     public FaultDetail withApplication(ServiceRecovery recovery) {
         return new FaultDetail(
-                exposure, notCompleted, failingLoad, recovery, settled, downtime, dataLoss, open, detector);
+                exposure, notCompleted, failingLoad, recovery, settled, downtime, dataLoss, open, detector, observed);
     }
 
     /** The same with the part of the detector in each region's outage. */
     public FaultDetail withDetector(Map<String, String> kinds) {
         return new FaultDetail(
-                exposure, notCompleted, failingLoad, application, settled, downtime, dataLoss, open, kinds);
+                exposure, notCompleted, failingLoad, application, settled, downtime, dataLoss, open, kinds, observed);
+    }
+
+    /** Returns these findings with other observed outages. Their type is not API. */
+    public FaultDetail withObserved(ObservedOutages outages) {
+        return new FaultDetail(
+                exposure, notCompleted, failingLoad, application, settled, downtime, dataLoss, open, detector, outages);
     }
 
     /** Returns the reason why the fault verifies no RTO, as a clause; null if there is none. */

@@ -350,7 +350,8 @@ public record FaultResult(
                         downtime,
                         dataLoss,
                         old.open(),
-                        old.detector()))
+                        old.detector(),
+                        old.observed()))
                 .build();
     }
 
@@ -428,7 +429,7 @@ public record FaultResult(
      * @param unavailable how many come back only with the part that failed
      * @param seconds the RPO: the time span of the commits that are lost, overwritten or still unavailable; 0 without any. It is a lower
      *     bound if {@code allUnavailable}.
-     * @param allUnavailable whether nothing that was acknowledged could be read anywhere when the run ended
+     * @param allUnavailable whether no working copy of the data existed when the run ended
      * @param transactions the first 100 that are lost
      * @param stillUnavailable how many were unavailable when the run ended
      * @param overwritten how many acknowledged writes were silently overwritten because the fault delayed replication

@@ -4,6 +4,7 @@ import dsqlsim.event.EventTypes;
 import dsqlsim.report.FaultDetail.FailingLoad;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.internal.AssumedWaits;
+import dsqlsim.report.internal.ObservedOutages;
 import dsqlsim.report.internal.assess.AssessmentWords;
 import dsqlsim.report.internal.facts.DataLoss;
 import dsqlsim.report.internal.facts.FaultWords;
@@ -191,15 +192,16 @@ public final class Gist {
                 .ifPresent(fault -> sentences.add(
                         "The RTO" + (result.faults().size() > 1 ? " of the " + PeriodTitle.described(fault) : "")
                                 + " is unknown: " + WorstOutage.reason(fault) + "."));
-        Optional<WorstOutage> worst = WorstOutage.of(result, result.faults()).filter(each -> each.seconds() > 0);
+        Optional<WorstOutage> worst = WorstOutage.ofRun(result).filter(each -> each.seconds() > 0);
         worst.ifPresent(each -> sentences.add(
                 WorstOutage.isUnknown(each.fault()) ? sentences.size() : 0,
                 ofFault(result, each) + each.sentence() + each.other("write") + each.other("read")));
         // A longer degradation must not hide that another fault stopped the service.
-        List<FaultResult> stops =
-                result.faults().stream().filter(each -> !continues(each)).toList();
+        List<FaultResult> stops = ObservedOutages.of(result.faults()).stream()
+                .filter(each -> !continues(each))
+                .toList();
         worst.filter(each -> each.degraded().isPresent() && continues(each.fault()))
-                .flatMap(each -> WorstOutage.of(result, stops))
+                .flatMap(each -> WorstOutage.of(each.result(), stops))
                 .filter(each -> each.seconds() > 0)
                 .ifPresent(each -> sentences.add(FaultWords.title(each.fault()) + ": " + each.sentence()));
         if (sentences.isEmpty() && FailingLoad.of(result).isPresent()) {
@@ -290,7 +292,7 @@ public final class Gist {
     /** The longest partial failure that stayed within the tolerated share. */
     private static Optional<String> degraded(RunResult result) {
         List<WorstOutage> all = new ArrayList<>();
-        result.faults().forEach(fault -> all.addAll(WorstOutage.degraded(result, fault)));
+        ObservedOutages.of(result.faults()).forEach(fault -> all.addAll(WorstOutage.degraded(result, fault)));
         return all.stream()
                 .max(Comparator.comparingDouble(WorstOutage::seconds))
                 .map(each -> each.sentence() + " This is within the tolerated share and does not count as an outage"

@@ -14,6 +14,7 @@ import dsqlsim.report.internal.facts.DataLoss;
 import dsqlsim.report.internal.facts.FaultWords;
 import dsqlsim.report.internal.facts.FigureOverRuns;
 import dsqlsim.report.internal.facts.MistakeStory;
+import dsqlsim.report.internal.facts.RunAsWritten;
 import dsqlsim.report.internal.facts.TopologyMoment;
 import dsqlsim.report.internal.facts.WorstOutage;
 import dsqlsim.report.internal.summary.AssumedParameters;
@@ -243,7 +244,7 @@ public final class Story {
     /** The main unpublished assumption behind the longest outage or pause, with the range of the RTO if {@code --ranges} computed it. */
     public static Optional<String> certainty(RunResult result) {
         return WorstOutage.explained(result)
-                .flatMap(worst -> FaultWords.range(result, worst.fault()))
+                .flatMap(worst -> FaultWords.range(result, RunAsWritten.sameFault(result, worst.fault())))
                 .or(() -> AssumedParameters.first(result, AssumedParameters.ofHeadline(result)));
     }
 

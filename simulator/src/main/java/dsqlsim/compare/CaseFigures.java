@@ -12,6 +12,7 @@ import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import dsqlsim.report.WorstCase;
 import dsqlsim.report.WorstCase.CaseDetail;
+import dsqlsim.report.internal.ObservedOutages;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,16 +81,23 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
         return new CaseFigures(base, faults, outcome.extended() && open, outcome.fromBackup());
     }
 
-    /** Returns the figures of some of the faults. */
+    /** Returns the own figures of some of the faults, without the downtime that others added. */
     CaseFigures only(List<FaultResult> some) {
-        return new CaseFigures(base, some, extended, fromBackup);
+        List<FaultResult> own = some.stream()
+                .map(each -> each.toBuilder()
+                        .detail(each.findings().withObserved(null))
+                        .build())
+                .toList();
+        return new CaseFigures(base, own, extended, fromBackup);
     }
 
     /** False if an outage had not ended, or if the run was too short to measure one and ended with the database down. */
     boolean recovered() {
         boolean unmeasured = base.downAtEnd && faults.stream().anyMatch(each -> each.rtoUnknown() != null);
         return !unmeasured
-                && faults.stream().flatMap(each -> each.rto().stream()).noneMatch(Reasons::away);
+                && ObservedOutages.of(faults).stream()
+                        .flatMap(each -> each.rto().stream())
+                        .noneMatch(Reasons::away);
     }
 
     /**
@@ -98,7 +106,7 @@ record CaseFigures(Base base, List<FaultResult> faults, boolean extended, boolea
      * @param tested true if a fault hit the architecture in any run; otherwise meeting an objective proves nothing
      */
     WorstCase headline(boolean tested) {
-        RecoveryTime longest = faults.stream()
+        RecoveryTime longest = ObservedOutages.of(faults).stream()
                 .flatMap(each -> each.rto().stream())
                 .max(Comparator.comparingDouble(each -> Reasons.away(each) ? Double.POSITIVE_INFINITY : each.seconds()))
                 .orElse(null);

@@ -5,6 +5,7 @@ import static dsqlsim.measure.internal.counts.OutageRules.RULES;
 
 import dsqlsim.event.EventTypes;
 import dsqlsim.measure.MeasurePlan.FaultEntry;
+import dsqlsim.measure.ObservedCharges.Contribution;
 import dsqlsim.measure.internal.ControlRunner;
 import dsqlsim.measure.internal.counts.FaultWindows.Injection;
 import dsqlsim.measure.internal.counts.Period;
@@ -47,6 +48,11 @@ final class FaultExperiments {
     /** By fault; null until it is measured. */
     private final FaultRecovery[] results;
 
+    /** By fault: the result of {@link #observed}; null until it is needed. */
+    private final FaultRecovery[] observed;
+
+    private final List<Contribution> contributions = new ArrayList<>();
+
     private final MeasurePlan plan;
     /** Null if the run cannot be repeated. Timing then decides, and leaves shared outages uncertain. */
     private final ControlRunner runner;
@@ -59,6 +65,7 @@ final class FaultExperiments {
         this.main = main;
         this.plan = outages().plan();
         this.results = new FaultRecovery[plan.faults().size()];
+        this.observed = new FaultRecovery[results.length];
         this.runner = runner;
         this.firstAt = new long[plan.faults().size()];
         for (int fault = 0; fault < firstAt.length; fault++) {
@@ -78,6 +85,19 @@ final class FaultExperiments {
             results[fault] = measure(fault);
         }
         return results[fault];
+    }
+
+    /** The whole outages of the run as written to which a fault contributed. */
+    FaultRecovery observed(int fault) {
+        if (observed[fault] == null) {
+            Set<Integer> all = injected(each -> true);
+            all.forEach(this::of);
+            RunOutages run = main.get(fault);
+            observed[fault] = all.size() < 2
+                    ? of(fault)
+                    : FaultRecovery.of(run, fault, Set.of(), new ObservedCharges(run, fault, contributions));
+        }
+        return observed[fault];
     }
 
     /** The first fault that is charged with a write outage without an end; -1 if there is none. */
@@ -118,6 +138,7 @@ final class FaultExperiments {
                 ? new FaultInRun(fault, main.get(fault), Set.of())
                 : new FaultInRun(fault, outagesIn(control, fault), later);
         FaultRecovery recovery = inContext.recovery();
+        contributions.addAll(inContext.contributed);
         FaultRecovery alone = inContext.hidden && !inContext.sufficient ? inContext.alone() : null;
         FaultRecovery worst = alone != null && alone.isWorseThan(recovery) ? alone : recovery;
         FaultRecovery written = control == null && alone == null ? worst : withEveryOutage(fault);
@@ -191,6 +212,7 @@ final class FaultExperiments {
         private final RunOutages run;
         private final Set<Integer> omitted;
         private final Attribution timing;
+        private final List<Contribution> contributed = new ArrayList<>();
         /** True if the fault began during an outage of clients that it was not charged with. */
         private boolean hidden;
         /** True if the fault alone would have caused such an outage too. */
@@ -228,6 +250,9 @@ final class FaultExperiments {
                         Charge charge = suspects.size() == 1
                                 ? new Charge(since, List.of(own), NEVER)
                                 : contested(series, since, incident, own, decisive);
+                        if (charge != null) {
+                            contributed.add(new Contribution(fault, series.id(), since.period()));
+                        }
                         Charge joint = decisive ? joint(series, outage, own, suspects, charge != null) : null;
                         if (joint != null || charge != null) {
                             charges.add(joint != null ? joint : charge);
@@ -361,14 +386,21 @@ final class FaultExperiments {
                 long leadNanos = Math.max(slackNanos(outage), moved ? RULES.lastingNanos() : 0);
                 if (each.period().overlaps(outage.period()) && each.from() - outage.from() <= leadNanos) {
                     Period common = new Period(Math.max(each.from(), outage.from()), Math.min(each.to(), outage.to()));
-                    Sample there = without.grid().sample(common);
-                    Sample here = run.series(without.id()).grid().sample(common);
+                    Sample there = severity(without, common);
+                    Sample here = severity(run.series(without.id()), common);
                     if (there.requests() == 0 || !here.isHarderThan(there)) {
                         return each;
                     }
                 }
             }
             return null;
+        }
+
+        /** An open loop is compared by its counted requests, because the mere time of an injection can decide whether a stall is inferred. */
+        private Sample severity(MeasuredSeries series, Period period) {
+            return series.id().clients() > 0
+                    ? series.grid().sample(period)
+                    : series.grid().observed(period);
         }
 
         /** True if the other faults cause such outages too, at times that any change of the run shifts. */

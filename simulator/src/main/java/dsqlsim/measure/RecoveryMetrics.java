@@ -1,7 +1,6 @@
 package dsqlsim.measure;
 
 import dsqlsim.event.EventTypes;
-import dsqlsim.measure.JointOutages.JointOutage;
 import dsqlsim.measure.Metric.Argument;
 import dsqlsim.measure.Metric.Better;
 import dsqlsim.measure.Metric.Restriction;
@@ -10,6 +9,7 @@ import dsqlsim.measure.Metric.Unit;
 import dsqlsim.measure.internal.counts.LeaderChanges;
 import dsqlsim.measure.internal.counts.NotedEvents.Mark;
 import dsqlsim.measure.internal.counts.Phases;
+import dsqlsim.measure.internal.downtime.FaultRecovery;
 import dsqlsim.measure.internal.downtime.RecoveryTimes;
 import dsqlsim.measure.internal.outage.SeriesId;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -111,23 +111,18 @@ final class RecoveryMetrics {
     private static Double rto(RunPart part) {
         Double worst = worst(part, times -> times.ofRegions);
         for (int fault : part.faults()) {
-            for (SeriesId series : part.recorder.recoveries.of(fault).times().undetermined) {
+            for (SeriesId series : recovery(part, fault).times().undetermined) {
                 if (isAsked(part, part.recorder.plan.regions().get(series.place()), series.operation())) {
                     return worst != null && worst.isInfinite() ? worst : null;
                 }
             }
         }
-        if (worst != null && part.whole()) {
-            for (JointOutage each : JointOutages.of(part.recorder.recoveries)) {
-                if (isAsked(
-                        part,
-                        part.recorder.plan.regions().get(each.series().place()),
-                        each.series().operation())) {
-                    worst = Math.max(worst, each.seconds());
-                }
-            }
-        }
         return worst;
+    }
+
+    /** A metric of the whole run covers the outages that the run had. During one fault, it covers that fault's own figures. */
+    private static FaultRecovery recovery(RunPart part, int fault) {
+        return part.whole() ? part.recorder.recoveries.observed(fault) : part.recorder.recoveries.of(fault);
     }
 
     private static Double endpointRto(RunPart part) {
@@ -137,7 +132,7 @@ final class RecoveryMetrics {
     /** Returns a lower bound if a longer run could add to a downtime; otherwise null. */
     private static MeasuredRange unconfirmed(RunPart part, boolean ofClients, Double seconds) {
         boolean open = part.faults().stream()
-                .flatMap(fault -> part.recorder.recoveries.of(fault).times().unconfirmed.stream())
+                .flatMap(fault -> recovery(part, fault).times().unconfirmed.stream())
                 .anyMatch(each -> each.ofClients() == ofClients
                         && isAsked(part, part.recorder.plan.regions().get(each.place()), each.operation()));
         return open && seconds != null ? MeasuredRange.atLeast(seconds) : null;
@@ -145,7 +140,7 @@ final class RecoveryMetrics {
 
     private static Double worst(RunPart part, Function<RecoveryTimes, List<RecoveryTime>> times) {
         return part.faults().stream()
-                .map(part.recorder.recoveries::of)
+                .map(fault -> recovery(part, fault))
                 .flatMap(recovery -> times.apply(recovery.times()).stream()
                         .filter(each -> !recovery.times().cutShort.contains(each)))
                 .filter(each -> isAsked(part, each.region(), each.operation()))

@@ -31,6 +31,7 @@ import dsqlsim.report.WorkloadResult.Attempts;
 import dsqlsim.report.WorkloadResult.Failures;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import dsqlsim.report.WorkloadResult.Transactions;
+import dsqlsim.report.internal.ObservedOutages;
 import dsqlsim.report.internal.words.ChanceQueueNote;
 import dsqlsim.txn.Incident;
 import dsqlsim.txn.Operation;
@@ -204,7 +205,6 @@ public final class ResultBuilder {
     /** Warnings to a reader of these numbers; empty as a rule. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(TransactionTypeWarnings.of(recorder.recoveries));
-        warnings.addAll(JointOutages.warnings(recorder.recoveries));
         for (int fault = 0; fault < plan.faults().size(); fault++) {
             String id = plan.faults().get(fault).id();
             recorder.recoveries.of(fault).chanceQueue().ifPresent(each -> warnings.add(ChanceQueueNote.of(id, each)));
@@ -257,8 +257,17 @@ public final class ResultBuilder {
     }
 
     private FaultResult fault(int fault, List<FaultWindow> windows, List<ObjectiveTarget> objectives) {
+        FaultResult own = fault(fault, recorder.recoveries.of(fault), windows, objectives);
+        FaultResult observed = fault(fault, recorder.recoveries.observed(fault), windows, objectives);
+        boolean same = own.rto().equals(observed.rto())
+                && own.workloadRto().equals(observed.workloadRto())
+                && own.degraded().equals(observed.degraded());
+        return same ? own : ObservedOutages.addTo(own, observed);
+    }
+
+    private FaultResult fault(
+            int fault, FaultRecovery recovery, List<FaultWindow> windows, List<ObjectiveTarget> objectives) {
         MeasurePlan.FaultEntry entry = plan.faults().get(fault);
-        FaultRecovery recovery = recorder.recoveries.of(fault);
         Loss loss = recorder.audit.loss(fault);
         FaultVerdicts verdicts = new FaultVerdicts(plan, objectives);
         FaultDetail.FailingLoad failing = recovery.failingLoad().orElse(null);

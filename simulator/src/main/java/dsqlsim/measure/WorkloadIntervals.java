@@ -109,7 +109,7 @@ final class WorkloadIntervals {
     /** An RTO can exceed those periods: it follows the rules of its own objective, and after a mistake it lasts until the restore. */
     private void markRecovery(int fault) {
         String name = recorder.plan.workloads().get(workload).name();
-        for (RecoveryTime each : recorder.recoveries.of(fault).times().ofWorkloads) {
+        for (RecoveryTime each : recorder.recoveries.observed(fault).times().ofWorkloads) {
             if (name.equals(each.workload()) && each.downtime() != null) {
                 Double seconds = each.downtime().longest() == null
                         ? each.seconds()

@@ -19,6 +19,7 @@ import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.Timeline;
+import dsqlsim.report.internal.ObservedOutages;
 import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoverySteps;
 import dsqlsim.report.internal.RecoverySteps.AwaitedTimer;
@@ -106,10 +107,10 @@ final class EventTimers {
             return result;
         }
         result.faults().forEach(fault -> fault.rto().forEach(each -> addWaits(Outages.evidence(each))));
-        result.faults()
-                .forEach(fault -> fault.rto()
-                        .forEach(each ->
-                                OutageWait.cacheExpiry(each, result.events()).ifPresent(awaitedExpiries::add)));
+        List<FaultResult> observed = ObservedOutages.of(result.faults());
+        observed.forEach(fault -> fault.rto().forEach(each -> addWaits(Outages.evidence(each))));
+        observed.forEach(fault -> fault.rto()
+                .forEach(each -> OutageWait.cacheExpiry(each, result.events()).ifPresent(awaitedExpiries::add)));
         List<SystemEvent> events = timed(result.events(), List.copyOf(timers.keySet()));
         Set<PendingChange> pending = new LinkedHashSet<>();
         List<Deadline> due = new ArrayList<>(deadlines);

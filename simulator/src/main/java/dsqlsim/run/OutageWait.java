@@ -10,6 +10,7 @@ import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.ParameterWait;
 import dsqlsim.report.RunResult.SystemEvent;
+import dsqlsim.report.internal.ObservedOutages;
 import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.txn.internal.Deadline;
@@ -97,6 +98,14 @@ final class OutageWait {
 
     /** Returns a fault whose open outages include the step under way, and in which each outage of a client region names its wait. */
     static FaultResult addTo(FaultResult fault, Experiment run, List<SystemEvent> events, List<Deadline> pending) {
+        FaultResult own = explained(fault, run, events, pending);
+        return fault.findings().observed() == null
+                ? own
+                : ObservedOutages.addTo(own, explained(ObservedOutages.of(fault), run, events, pending));
+    }
+
+    private static FaultResult explained(
+            FaultResult fault, Experiment run, List<SystemEvent> events, List<Deadline> pending) {
         BiFunction<List<RecoveryTime>, Boolean, List<RecoveryTime>> explain = (times, named) -> times.stream()
                 .map(each -> each.downtime() == null
                         ? each

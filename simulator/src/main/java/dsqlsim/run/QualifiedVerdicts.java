@@ -54,7 +54,8 @@ final class QualifiedVerdicts {
                         exposure(index, measured),
                         notCompleted(index, measured),
                         pools.advised(measured.findings().failingLoad()))
-                .withOpen(measured.findings().questions());
+                .withOpen(measured.findings().questions())
+                .withObserved(measured.findings().observed());
         FaultResult fault = measured.toBuilder().detail(detail).build();
         boolean diverges = fault.healed() == null
                 && run.faults.exposures.diverges()

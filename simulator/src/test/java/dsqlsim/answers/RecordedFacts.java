@@ -12,6 +12,7 @@ import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.WorkloadInterval;
 import dsqlsim.report.internal.ClientRoute;
+import dsqlsim.report.internal.ObservedOutages;
 import dsqlsim.report.internal.OutageSpan;
 import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
@@ -43,9 +44,9 @@ final class RecordedFacts {
 
     void check() {
         noCommitWithoutQuorum();
-        for (FaultResult fault : result.faults()) {
+        for (FaultResult fault : ObservedOutages.of(result.faults())) {
             for (RecoveryTime time : fault.rto()) {
-                if (time.downtime() != null && Outages.evidence(time).without().isEmpty()) {
+                if (time.downtime() != null) {
                     namedTimerFired(time);
                     noRecoveryAwaitsAPermanentFault(fault, time);
                 }

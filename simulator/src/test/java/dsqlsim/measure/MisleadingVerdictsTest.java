@@ -82,7 +82,7 @@ class MisleadingVerdictsTest {
         assertThat(result.expectations())
                 .extracting(each -> each.verdict())
                 .containsExactly(Verdict.MISSED, Verdict.MET);
-        assertThat(result.warnings()).anyMatch(each -> each.contains("Together they caused an outage of 35"));
+        assertThat(Gist.of(result)).contains("unavailable for 35", "shared between");
     }
 
     @Test

@@ -105,12 +105,13 @@ public record StudySummary(
         for (FaultResult each : faults) {
             reasons.putIfAbsent(Judge.objectives(List.of(each), List.of()), reason(each));
             if (each.noEffect() == null) {
-                down = worse(down, downtimeOf(each));
+                down = worse(down, downtimeOf(ObservedOutages.of(each)));
                 loss = worse(loss, each.dataLoss());
             }
         }
         if (down != null && metrics.get("rto") != null) {
-            down = worse(down, Extent.of(metrics.get("rto"), true)); // Overlapping faults can share a longer outage.
+            // Up to 0.10.0, only this metric covers an outage that faults share.
+            down = worse(down, Extent.of(metrics.get("rto"), true));
         }
         reasons.putIfAbsent(Judge.objectives(List.of(), workloads), "the load fails without any fault");
         expectations.forEach(each -> reasons.putIfAbsent(each.verdict(), "'" + each.text() + "' is not met"));

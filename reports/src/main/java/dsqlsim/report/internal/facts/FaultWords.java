@@ -105,7 +105,11 @@ public final class FaultWords {
         return ranging.stream()
                 .max(Comparator.comparingDouble(RecoveryTime::seconds).thenComparingDouble(FaultWords::most))
                 .map(longest -> widest(longest, ranging))
-                .map(time -> ("The " + outage(time) + " ranges from "
+                .map(time -> ("The " + outage(time)
+                                + RunAsWritten.whyDifferent(fault)
+                                        .map(why -> " (fault " + fault.id() + ", " + why + ")")
+                                        .orElse("")
+                                + " ranges from "
                                 + time.range().coverage() + further(time, ranging)
                                 + time.range().against(objective) + ". "
                                 + assumed(result, time.range().restsOn()))

@@ -6,6 +6,7 @@ import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Figures;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.ServiceReturn;
+import dsqlsim.report.internal.ObservedOutages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -72,7 +73,8 @@ public record TimeAway(double from, double to, String label) {
 
     /** True if any fault of a run has a period of partial service. */
     public static boolean hasDegradation(RunResult result) {
-        return result.faults().stream().anyMatch(each -> degraded(each).isPresent());
+        return ObservedOutages.of(result.faults()).stream()
+                .anyMatch(each -> degraded(each).isPresent());
     }
 
     /** Returns the start of an outage. Older files do not state it, so it counts from the injection if there was only one. */

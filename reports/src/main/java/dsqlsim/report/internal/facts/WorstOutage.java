@@ -46,8 +46,15 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
                 .filter(each -> missesRto(each.fault) || faults.stream().noneMatch(each::isOutlastedBy)));
     }
 
+    /** Returns the longest outage that the run had, even if each fault is charged with only a part of it. */
+    public static Optional<WorstOutage> ofRun(RunResult result) {
+        RunResult observed = RunAsWritten.of(result);
+        return of(observed, observed.faults());
+    }
+
     /** Returns the outage that a report explains: the longest, even if it is open and still within its objective. */
-    public static Optional<WorstOutage> explained(RunResult result) {
+    public static Optional<WorstOutage> explained(RunResult judged) {
+        RunResult result = RunAsWritten.of(judged);
         List<WorstOutage> open = new ArrayList<>();
         for (FaultResult fault : result.faults()) {
             fault.rto().stream()
@@ -197,13 +204,8 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
                 + (names.isEmpty() ? "" : " (" + String.join(", ", names) + ")");
     }
 
-    /** The run as written can have another share than a control run, so {@link #shared} states that one. */
     private String share() {
-        return isPartial() && !isOfControlRun() ? Figures.coarseShare(downtime().unserved()) + " of " : "";
-    }
-
-    private boolean isOfControlRun() {
-        return downtime().evidence() != null && !downtime().evidence().without().isEmpty();
+        return isPartial() ? Figures.coarseShare(downtime().unserved()) + " of " : "";
     }
 
     private boolean isPartial() {
@@ -350,21 +352,20 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
     }
 
     private String shared() {
-        if (downtime() == null) {
-            return "";
-        }
-        if (isOfControlRun()) {
-            String share = isPartial() && degraded().isEmpty()
-                    ? ", in which " + Figures.coarseShare(downtime().unserved()) + " of these requests were not served"
-                    : "";
-            return " This was measured in a control run without "
-                    + Words.listed(downtime().evidence().without()) + share + ".";
-        }
-        if (downtime().sharedWith().isEmpty()) {
+        if (downtime() == null || downtime().sharedWith().isEmpty()) {
             return "";
         }
         List<String> faults = new ArrayList<>(List.of(fault.id()));
         faults.addAll(downtime().sharedWith());
         return " The outage is shared between the faults " + Words.listed(faults) + ".";
+    }
+
+    /** Returns the faults that caused or prolonged this outage. */
+    public List<FaultResult> causes() {
+        List<String> others =
+                time.downtime() == null ? List.of() : time.downtime().sharedWith();
+        return result.faults().stream()
+                .filter(each -> each.id().equals(fault.id()) || others.contains(each.id()))
+                .toList();
     }
 }

@@ -1,5 +1,6 @@
 /**
- * The outages, data losses and states of a result. Start at {@code WorstOutage}.
+ * The outages, data losses and states of a result. Start at {@code WorstOutage}. {@code RunAsWritten} separates the outages of a run from
+ * the figures of overlapping faults.
  *
  * <ul>
  *   <li>Figures: {@code DataLoss}, {@code FigureOverRuns}, {@code PhaseFigures}, {@code VerdictDoubt}, {@code SuspectedPart}.

@@ -15,6 +15,7 @@ import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.Story;
 import dsqlsim.report.Timeline.Series;
 import dsqlsim.report.WorkloadResult;
+import dsqlsim.report.internal.ObservedOutages;
 import dsqlsim.report.internal.drawing.AnswerCanvas;
 import dsqlsim.report.internal.drawing.FontOutlines;
 import dsqlsim.report.internal.facts.CoarseTimeline;
@@ -106,7 +107,7 @@ public final class AnswerPicture {
 
     /** When what was wrong, and for how long the users of a region were away. */
     private void faults(CoarseTimeline coarse, String region, double left, double top, double bottom) {
-        for (FaultResult fault : result.faults()) {
+        for (FaultResult fault : ObservedOutages.of(result.faults())) {
             for (FaultWindow window : Windows.shaded(fault)) {
                 double healed = window.healed() == null ? coarse.end() : window.healed();
                 band("fault", coarse, left, window.at(), healed, top, bottom);

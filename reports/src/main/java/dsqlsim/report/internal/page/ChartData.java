@@ -11,6 +11,7 @@ import dsqlsim.report.Story;
 import dsqlsim.report.Timeline;
 import dsqlsim.report.Timeline.Heatmap;
 import dsqlsim.report.Timeline.Series;
+import dsqlsim.report.internal.ObservedOutages;
 import dsqlsim.report.internal.facts.Availability;
 import dsqlsim.report.internal.facts.CoarseTimeline;
 import dsqlsim.report.internal.facts.StateLane;
@@ -202,7 +203,7 @@ public final class ChartData {
 
     private static JsonArray faults(RunResult result, double end) {
         JsonArray faults = new JsonArray();
-        for (FaultResult fault : result.faults()) {
+        for (FaultResult fault : ObservedOutages.of(result.faults())) {
             JsonObject one = faults.addObject();
             one.put("id", fault.id());
             one.put("what", Story.what(fault));

@@ -10,6 +10,7 @@ import dsqlsim.report.WorkloadPeriod;
 import dsqlsim.report.WorkloadPeriod.PeriodKind;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.internal.ClientRoute;
+import dsqlsim.report.internal.ObservedOutages;
 import dsqlsim.report.internal.ReplicaHistory;
 import dsqlsim.report.internal.Summary.WorkloadStates;
 import dsqlsim.report.internal.drawing.Svg;
@@ -212,7 +213,7 @@ public final class FailoverPicture {
 
     /** Returns true if a route had commits under the faults of a time, and no outage of its workload stopped them at that time. */
     private boolean serves(WorkloadResult load, ClientRoute route, double at) {
-        boolean down = result.faults().stream()
+        boolean down = ObservedOutages.of(result.faults()).stream()
                 .flatMap(each -> Stream.concat(each.rto().stream(), each.workloadRto().stream()))
                 .filter(each ->
                         load.name().equals(each.workload()) && !each.operation().equals("connect"))

@@ -7,6 +7,7 @@ import dsqlsim.report.Figures;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Timeline;
 import dsqlsim.report.Timeline.Series;
+import dsqlsim.report.internal.ObservedOutages;
 import dsqlsim.report.internal.drawing.Scale;
 import dsqlsim.report.internal.drawing.Svg;
 import dsqlsim.report.internal.facts.Availability;
@@ -119,7 +120,7 @@ public final class TimelinePicture {
 
     private void windows(RunResult result, int bottom) {
         double free = 0;
-        for (FaultResult fault : result.faults()) {
+        for (FaultResult fault : ObservedOutages.of(result.faults())) {
             for (FaultWindow window : Windows.shaded(fault)) {
                 band("fault", x(window.at()), x(window.healed() == null ? coarse.end() : window.healed()), bottom);
             }

@@ -9,6 +9,7 @@ import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.Story;
 import dsqlsim.report.Timeline.Series;
 import dsqlsim.report.WorkloadResult;
+import dsqlsim.report.internal.ObservedOutages;
 import dsqlsim.report.internal.drawing.Scale;
 import dsqlsim.report.internal.drawing.Svg;
 import dsqlsim.report.internal.facts.Availability;
@@ -114,7 +115,7 @@ public final class SmallMultiples {
 
     private void frame(Svg svg, RunResult result, int row, String title, Scale scale, String unit) {
         double stop = result.run().simulated();
-        for (FaultResult fault : result.faults()) {
+        for (FaultResult fault : ObservedOutages.of(result.faults())) {
             svg.open("class=\"window\"").title(Story.what(fault));
             for (FaultWindow window : Windows.shaded(fault)) {
                 band(svg, "fault", row, window.at(), window.healed() == null ? stop : window.healed());

@@ -13,6 +13,7 @@ import dsqlsim.report.internal.RecoverySteps;
 import dsqlsim.report.internal.TimelineLine;
 import dsqlsim.report.internal.facts.FaultWords;
 import dsqlsim.report.internal.facts.PeriodTitle;
+import dsqlsim.report.internal.facts.RunAsWritten;
 import dsqlsim.report.internal.facts.WorstOutage;
 import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ public final class AssumedParameters {
                             settings.stream().map(each -> ranged(result, each)).toList()) + ".");
         }
         List<FaultResult> faults = new ArrayList<>(result.faults());
-        WorstOutage.explained(result).ifPresent(each -> faults.add(0, each.fault()));
+        WorstOutage.explained(result).ifPresent(each -> faults.add(0, RunAsWritten.sameFault(result, each.fault())));
         if (faults.stream().noneMatch(WorstOutage::missesRto)) {
             faults.stream()
                     .filter(AssumedWaits::passesRto)
@@ -57,7 +58,7 @@ public final class AssumedParameters {
                     .ifPresent(sentences::add);
         }
         WorstOutage.explained(result)
-                .flatMap(worst -> FaultWords.range(result, worst.fault()))
+                .flatMap(worst -> FaultWords.range(result, RunAsWritten.sameFault(result, worst.fault())))
                 // The full report also lists every parameter that the range varies.
                 .ifPresent(range -> sentences.add(Words.split(range).get(0)));
         return sentences.isEmpty() ? List.of() : List.of(String.join(" ", sentences));

@@ -30,6 +30,7 @@ import dsqlsim.report.internal.facts.DegradationLabel;
 import dsqlsim.report.internal.facts.FaultWords;
 import dsqlsim.report.internal.facts.FigureOverRuns;
 import dsqlsim.report.internal.facts.PhaseFigures;
+import dsqlsim.report.internal.facts.RunAsWritten;
 import dsqlsim.report.internal.facts.WorstOutage;
 import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
@@ -68,6 +69,9 @@ public final class FaultReport {
             WorstOutage.of(result, List.of(fault))
                     .filter(each -> each.seconds() > 0)
                     .ifPresent(each -> blocks.add(new ReportText(each.sentence())));
+            RunAsWritten.whyDifferent(fault)
+                    .ifPresent(why -> blocks.add(
+                            new ReportText("This fault's RTO differs from the downtime of the run (" + why + ").")));
         }
         if (!only && WorstOutage.isUnknown(fault)) {
             blocks.add(new ReportText("The RTO is unknown: " + WorstOutage.reason(fault) + "."));

@@ -13,6 +13,7 @@ import dsqlsim.report.Story;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.internal.ClientRoute;
 import dsqlsim.report.internal.Frozen;
+import dsqlsim.report.internal.ObservedOutages;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.OutageSpan;
 import dsqlsim.report.internal.Outages;
@@ -64,6 +65,8 @@ final class MeasuredEvents {
     private final RunResult result;
     private final double end;
     private final List<TimelineEntry> entries = new ArrayList<>();
+    /** By workload, the outages that have an entry. */
+    private final Map<String, List<OutageSpan>> listed = new LinkedHashMap<>();
 
     MeasuredEvents(RunResult result) {
         this.result = result;
@@ -85,7 +88,10 @@ final class MeasuredEvents {
                 }
             });
         }
-        result.faults().forEach(each -> outages(each, recorded));
+        // A shared outage is listed once, with the fault that has the most downtime.
+        ObservedOutages.of(result.faults()).stream()
+                .sorted(Comparator.comparingDouble(each -> -each.downtime().seconds()))
+                .forEach(each -> outages(each, recorded));
         if (simulated) {
             pending();
             unchanged(recorded);
@@ -101,7 +107,7 @@ final class MeasuredEvents {
 
     /** Returns true if some clients had an outage at a time. */
     static boolean isInOutage(RunResult result, double at) {
-        return result.faults().stream()
+        return ObservedOutages.of(result.faults()).stream()
                 .flatMap(each -> each.rto().stream())
                 .filter(each -> each.from() != null)
                 .flatMap(each -> spans(each, result).stream())
@@ -149,13 +155,10 @@ final class MeasuredEvents {
             }
         }
         latest.forEach((subject, time) -> {
-            List<OutageSpan> shown = spans(time, result);
-            shown.forEach(each -> outage(subject, time, each, fault, recorded));
+            spans(time, result).forEach(each -> outage(subject, time, each, fault, recorded));
             otherOperation(time, fault)
-                    .ifPresent(other -> other.downtime().outages().stream()
-                            .filter(each ->
-                                    shown.stream().noneMatch(one -> one.from() < each.to() && each.from() < one.to()))
-                            .forEach(each -> outage(subject, other, each, fault, recorded)));
+                    .ifPresent(other ->
+                            other.downtime().outages().forEach(each -> outage(subject, other, each, fault, recorded)));
         });
     }
 
@@ -181,6 +184,13 @@ final class MeasuredEvents {
 
     private void outage(
             String subject, RecoveryTime time, OutageSpan span, FaultResult fault, List<TimelineEntry> recorded) {
+        List<OutageSpan> earlier = listed.computeIfAbsent(subject, none -> new ArrayList<>());
+        // A result up to 0.10.0 can hold only the outage of a control run.
+        if (!Outages.evidence(time).without().isEmpty()
+                || earlier.stream().anyMatch(each -> each.from() < span.to() && span.from() < each.to())) {
+            return;
+        }
+        earlier.add(span);
         boolean longest = span.from() == time.from();
         // The longest outage of a fault and an open one are never folded into others.
         String kind = subject + (longest || span.open() ? " " + fault.id() + span.from() : "");
@@ -228,10 +238,8 @@ final class MeasuredEvents {
             if (SILENT.stream().anyMatch(each -> each.is(id))
                     && seconds >= SHARE_MIN * (endOf(time, result) - time.from())) {
                 notes.add(RecoveryPhase.labelOf(id) + " " + Figures.duration(seconds));
-                // The setting behind a queue is a capacity, and the timers of a control run did not run in this one.
-                if (!RecoveryPhase.CATCH_UP.is(id)
-                        && !RecoveryPhase.SATURATION.is(id)
-                        && Outages.evidence(time).without().isEmpty()) {
+                // The setting behind a queue is a capacity.
+                if (!RecoveryPhase.CATCH_UP.is(id) && !RecoveryPhase.SATURATION.is(id)) {
                     timers.addAll(timersOf(id, time, fault));
                 }
             }
@@ -248,10 +256,6 @@ final class MeasuredEvents {
                         Math.abs(each.downtime().total() / time.downtime().total() - 1) > SHARE_MIN)
                 .ifPresent(each -> notes.add(each.operation() + "s: " + (Outages.isOpen(fault, each) ? "at least " : "")
                         + Figures.duration(each.downtime().total())));
-        if (!Outages.evidence(time).without().isEmpty()) {
-            notes.add("measured in a control run without "
-                    + Words.listed(Outages.evidence(time).without()));
-        }
         return notes;
     }
 

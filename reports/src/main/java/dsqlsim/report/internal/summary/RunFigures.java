@@ -13,11 +13,13 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.ServiceReturn;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorkloadResult;
+import dsqlsim.report.internal.ObservedOutages;
 import dsqlsim.report.internal.facts.DataLoss;
 import dsqlsim.report.internal.facts.DegradationLabel;
 import dsqlsim.report.internal.facts.FaultWords;
 import dsqlsim.report.internal.facts.FigureOverRuns;
 import dsqlsim.report.internal.facts.MistakeStory;
+import dsqlsim.report.internal.facts.RunAsWritten;
 import dsqlsim.report.internal.facts.WorstOutage;
 import dsqlsim.report.internal.words.BilledInstances;
 import dsqlsim.report.internal.words.RowSize;
@@ -48,8 +50,8 @@ public final class RunFigures {
     public List<Headline> all(Optional<Headline> latency, List<Headline> requests) {
         List<Headline> figures = recovery();
         StateCards.of(result).map(StateCards::aborts).ifPresent(figures::add);
-        WorstOutage.of(result, result.faults())
-                .filter(each -> result.faults().stream().noneMatch(each::isOutlastedBy))
+        WorstOutage.ofRun(result)
+                .filter(each -> each.result().faults().stream().noneMatch(each::isOutlastedBy))
                 .flatMap(WorstOutage::degraded)
                 .ifPresent(each -> figures.addAll(twoFigures(each)));
         availability().ifPresent(figures::add);
@@ -92,7 +94,7 @@ public final class RunFigures {
 
     /** Returns the RTO and the RPO of one group. {@code group} is null if it is the only one. */
     private List<Headline> recovery(String group, List<FaultResult> faults) {
-        Headline rto = rto(group == null ? "RTO (downtime)" : "RTO (" + group + " faults)", faults);
+        Headline rto = group == null ? rtoOfRun(faults) : judgedRto("RTO (" + group + " faults)", faults);
         Headline rpo = rpo(group == null ? "RPO (data loss)" : "RPO (" + group + " faults)", faults);
         ObjectiveResult objective = objective(faults);
         return objective == null
@@ -100,6 +102,34 @@ public final class RunFigures {
                 : List.of(
                         rto.against(objective.rto(), Judge.worst(faults, Judge::rtoVerdict)),
                         rpo.against(objective.rpo(), Judge.worst(faults, Judge::rpoVerdict)));
+    }
+
+    /** Returns the downtime of the run. If that alone would get another verdict, the note gives the figure that was judged. */
+    private Headline rtoOfRun(List<FaultResult> faults) {
+        Headline observed = new RunFigures(RunAsWritten.of(result)).rto("RTO (downtime)", ObservedOutages.of(faults));
+        Headline judged = rto("", faults);
+        Double limit = objective(faults) == null ? null : objective(faults).rto();
+        boolean exceeds = WorstOutage.ofRun(result)
+                .filter(each -> limit != null && each.seconds() > limit)
+                .isPresent();
+        return exceeds == faults.stream().anyMatch(WorstOutage::missesRto)
+                        || judged.value().equals(observed.value())
+                ? observed
+                : noting(observed, "the verdict is on the worst fault's own RTO, " + judged.value());
+    }
+
+    /** Returns the figure that decides the verdict of some faults, with the reason if the run had another downtime. */
+    private Headline judgedRto(String label, List<FaultResult> faults) {
+        Headline figure = rto(label, faults);
+        return WorstOutage.of(result, faults)
+                .flatMap(each -> RunAsWritten.whyDifferent(each.fault()))
+                .map(why -> noting(figure, why))
+                .orElse(figure);
+    }
+
+    private static Headline noting(Headline figure, String remark) {
+        return new Headline(
+                figure.label(), figure.definition(), figure.value(), figure.note() + "; " + remark, figure.tone());
     }
 
     /** Returns a line for each objective that is missed or not verified. */
@@ -110,7 +140,13 @@ public final class RunFigures {
             List<Headline> figures = recovery(groups.size() == 1 ? null : group, faults);
             DataLoss loss = DataLoss.of(result, faults);
             String atRisk = loss.exposure() == null ? "" : " in this run, but " + loss.atRisk();
-            addFailure(lines, figures.get(0), "", faults);
+            Headline shown = figures.get(0);
+            String judged = rto("", faults).value();
+            addFailure(
+                    lines,
+                    shown,
+                    judged.equals(shown.value()) ? "" : "; the worst fault's own RTO is " + judged,
+                    faults);
             addFailure(lines, figures.get(1), atRisk, faults);
         });
         return lines;

@@ -40,6 +40,7 @@ import dsqlsim.report.internal.facts.FigureOverRuns;
 import dsqlsim.report.internal.facts.MistakeStory;
 import dsqlsim.report.internal.facts.PeriodTitle;
 import dsqlsim.report.internal.facts.PhaseFigures;
+import dsqlsim.report.internal.facts.RunAsWritten;
 import dsqlsim.report.internal.facts.ServiceScope;
 import dsqlsim.report.internal.facts.SuspectedPart;
 import dsqlsim.report.internal.facts.WorstOutage;
@@ -131,7 +132,7 @@ public final class Summarizer {
                 run.status(),
                 run.downtime(),
                 run.close(),
-                outage.map(each -> (hasSeveralFaults() ? PeriodTitle.described(each.fault()) + ": " : "")
+                outage.map(each -> (hasSeveralFaults() ? causes(each) + ": " : "")
                                 + OutageCause.of(result, each.time()).clause())
                         .orElse(null),
                 outage.flatMap(each -> PhaseFigures.brief(each.fault(), each.time()))
@@ -199,11 +200,12 @@ public final class Summarizer {
     /** An outage without an end, in any fault or run, makes the result a lower bound. */
     private Extent downtime() {
         List<Extent> all = new ArrayList<>();
-        result.faults().stream().filter(each -> !FaultWords.isResponse(each)).forEach(each -> {
+        RunResult written = RunAsWritten.of(result);
+        written.faults().stream().filter(each -> !FaultWords.isResponse(each)).forEach(each -> {
             all.add(StudySummary.downtimeOf(each));
             all.add(Extent.of(0, !WorstOutage.isUnknown(each)));
         });
-        for (Replications.WorstRun each : result.replications().worst()) {
+        for (Replications.WorstRun each : written.replications().worst()) {
             Double seconds = each.rto().seconds();
             double observed =
                     each.rto().downtime() == null ? 0 : each.rto().downtime().total();
@@ -292,6 +294,9 @@ public final class Summarizer {
         return !hasSeveralFaults() || FaultWords.isResponse(fault)
                 ? ""
                 : "; RTO " + new RunFigures(result).rto("", List.of(fault)).value()
+                        + RunAsWritten.whyDifferent(fault)
+                                .map(why -> " (" + why + ")")
+                                .orElse("")
                         + (fault.objective() == null ? "" : ", " + VerdictWords.of(fault.objective()));
     }
 
@@ -354,6 +359,11 @@ public final class Summarizer {
         return new Headline(label, term, value, note, status.tone(), "", status);
     }
 
+    private static String causes(WorstOutage outage) {
+        return Words.listed(
+                outage.causes().stream().map(PeriodTitle::described).distinct().toList());
+    }
+
     private List<String> cause(WorstOutage outage) {
         if (outage.fault().kind().equals("delete")) {
             return List.of("The scenario deletes the cluster.");
@@ -363,14 +373,13 @@ public final class Summarizer {
             boolean assumed = AssumedParameters.namesWait(result, outage.time());
             OutageCause cause =
                     assumed ? OutageCause.withoutSetting(result, outage.time()) : OutageCause.of(result, outage.time());
-            sentences.add((hasSeveralFaults()
-                            ? Words.capitalized(PeriodTitle.described(outage.fault())) + ": " + cause.clause()
-                            : cause.title())
-                    + (assumed ? PoolNotes.refusals(result, outage.time()) : "") + ".");
+            sentences.add(
+                    (hasSeveralFaults() ? Words.capitalized(causes(outage)) + ": " + cause.clause() : cause.title())
+                            + (assumed ? PoolNotes.refusals(result, outage.time()) : "") + ".");
         }
         PhaseFigures.longest(outage.fault(), outage.time())
                 .ifPresent(each -> sentences.add("Longest phase" + outage.run() + ": " + each + "."));
-        if (outage.cause().isPresent() && WorstOutage.missesRto(outage.fault())) {
+        if (outage.cause().isPresent() && outage.causes().stream().anyMatch(WorstOutage::missesRto)) {
             sentences.add("To test remedies, run 'dsqlsim assess'.");
         }
         return sentences.isEmpty() ? List.of() : List.of(String.join(" ", sentences));

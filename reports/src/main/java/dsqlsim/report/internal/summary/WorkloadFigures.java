@@ -11,6 +11,8 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.WorkloadInterval;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
+import dsqlsim.report.internal.ObservedOutages;
+import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RunAccount.WorkloadEffect;
 import dsqlsim.report.internal.TableOf;
 import dsqlsim.report.internal.facts.FaultWords;
@@ -63,12 +65,12 @@ public final class WorkloadFigures {
     }
 
     private static List<FaultResult> tested(RunResult result) {
-        return result.faults().stream()
+        return ObservedOutages.of(result.faults()).stream()
                 .filter(each -> !FaultWords.isResponse(each) && each.noEffect() == null)
                 .toList();
     }
 
-    /** Returns the summed outages of the worst fault and operation. */
+    /** Returns the summed outages of the worst fault and operation. An outage that faults share counts whole. */
     private static String downtime(WorkloadResult workload, List<FaultResult> faults) {
         Extent worst = Extent.of(0, true);
         String detail = "";
@@ -92,15 +94,18 @@ public final class WorkloadFigures {
         return (worst.is(ExtentKind.UNTIL_REPAIR) ? worst : Extent.of(worst.seconds(), complete)).text() + detail;
     }
 
+    /** An open outage counts up to the end of the run, as on the timeline. */
     private static Extent total(FaultResult fault, RecoveryTime time) {
         Extent own = FigureOverRuns.extent(fault, time);
-        boolean unconfirmed = fault.downtime().is(ExtentKind.AT_LEAST)
-                && own.seconds() > 0
-                && own.seconds() >= fault.downtime().seconds();
-        boolean repeated = time.downtime() != null && time.downtime().count() > 1;
-        return new Extent(
-                unconfirmed ? ExtentKind.AT_LEAST : own.kind(),
-                repeated ? time.downtime().total() : own.seconds());
+        if (time.downtime() == null) {
+            return own;
+        }
+        // A doubt about the fault concerns its longest outage, unless the record of some workload shows the reason.
+        boolean open = fault.workloadRto().stream().anyMatch(Outages::isOpen)
+                ? Outages.isOpen(time)
+                : Outages.isOpen(fault, time);
+        Extent total = Extent.of(time.downtime().total(), !open);
+        return own.is(ExtentKind.UNTIL_REPAIR) ? total.untilRepair() : total;
     }
 
     private static String detail(Downtime downtime) {

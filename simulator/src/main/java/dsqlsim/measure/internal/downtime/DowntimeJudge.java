@@ -52,6 +52,7 @@ final class DowntimeJudge {
      * @param endedEarly true if the run ended before a recovery could be expected
      * @param met false if the series carries transactions, and sent none during any injection
      * @param mayResume true if the last outage ended, but a longer run could add downtime
+     * @param soFar the outages up to the end of a run that was too short for the objective; otherwise null
      */
     record SeriesDowntime(
             SeriesCharges counted,
@@ -60,7 +61,8 @@ final class DowntimeJudge {
             ServiceOutage unfinished,
             boolean endedEarly,
             boolean met,
-            boolean mayResume) {
+            boolean mayResume,
+            SeriesCharges soFar) {
         /** The range of the downtime. It is infinite for an outage that outlasted both the objective and the run. */
         MeasuredRange range() {
             return doubts.isEmpty()
@@ -76,13 +78,20 @@ final class DowntimeJudge {
                     .toList();
             SeriesCharges same =
                     other.counted.nanos() > counted.nanos() ? new SeriesCharges(series(), charges) : counted;
-            return new SeriesDowntime(same, provenNanos, doubts, unfinished, endedEarly, met, mayResume);
+            return new SeriesDowntime(same, provenNanos, doubts, unfinished, endedEarly, met, mayResume, soFar);
         }
 
         SeriesDowntime withoutSilences() {
             List<Doubt> others =
                     doubts.stream().filter(each -> !each.isSilence()).toList();
-            return new SeriesDowntime(counted, provenNanos, others, unfinished, endedEarly, met, mayResume);
+            return new SeriesDowntime(counted, provenNanos, others, unfinished, endedEarly, met, mayResume, soFar);
+        }
+
+        /** Returns what the run showed, even if that was too brief for the objective. */
+        SeriesDowntime observed() {
+            return soFar == null
+                    ? this
+                    : new SeriesDowntime(soFar, provenNanos, List.of(), unfinished, endedEarly, met, mayResume, null);
         }
 
         SeriesId series() {
@@ -142,6 +151,9 @@ final class DowntimeJudge {
             aboutAbsence(counted).ifPresent(doubts::add);
         }
         boolean endedEarly = cutShort || doubts.stream().anyMatch(each -> each.kind() == DoubtKind.ENDED_AFTER_FAULT);
+        boolean visible = open == null
+                ? seen.runEnd - seen.exposures.get(0).injection.at() >= 2 * withinNanos && !seen.overloaded
+                : !briefRelapse && observedNanos(open) >= withinNanos;
         return new SeriesDowntime(
                 counted,
                 provenNanos,
@@ -149,7 +161,8 @@ final class DowntimeJudge {
                 open,
                 endedEarly,
                 metFault(),
-                open == null && aboutRelapse(counted).isPresent());
+                open == null && aboutRelapse(counted).isPresent(),
+                endedEarly && visible ? charged : null);
     }
 
     /** True if there is an objective, and a downtime meets it. */

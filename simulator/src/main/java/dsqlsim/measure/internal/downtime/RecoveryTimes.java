@@ -14,6 +14,7 @@ import dsqlsim.report.ServiceReturn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The recovery times that a fault's result lists. Each region and workload is represented by its worst series. No verdict reads them. */
 public final class RecoveryTimes {
@@ -100,20 +101,16 @@ public final class RecoveryTimes {
         boolean known = pooled.known();
         List<ServiceReturn> services = new ArrayList<>();
         for (MeasuredSeries workload : run.workloadsOf(region)) {
-            SeriesDowntime mix = judged[workload.id().index()];
-            SeriesDowntime own = mix;
-            List<SeriesCharges> types = new ArrayList<>();
-            for (MeasuredSeries type : run.transactionsOf(workload.id())) {
-                types.add(judged[type.id().index()].counted());
-                own = worse(own, judged[type.id().index()]);
-            }
+            List<SeriesDowntime> parts = Stream.concat(Stream.of(workload), run.transactionsOf(workload.id()).stream())
+                    .map(each -> judged[each.id().index()])
+                    .toList();
+            addWorkload(parts.stream().map(SeriesDowntime::observed).toList());
+            SeriesDowntime own = parts.stream().reduce(this::worse).orElseThrow();
             known &= own.known();
             if (own.known()) {
-                ServiceReturn service = details.service(mix.counted(), types);
                 if (own.hasOutage()) {
-                    services.add(service);
+                    services.add(service(parts));
                 }
-                ofWorkloads.add(details.time(own.counted(), own.mayResume(), name(workload.id()), service));
                 worst = worse(worst, own);
                 worstWorkload = worstWorkload == null ? own : worse(worstWorkload, own);
             }
@@ -133,6 +130,21 @@ public final class RecoveryTimes {
             cutShort.add(details.cutShort(region, pooled.unfinished().from()));
             ofRegions.add(cutShort.get(cutShort.size() - 1));
         }
+    }
+
+    /** {@code parts} holds the series of a workload, followed by those of its transaction types. */
+    private void addWorkload(List<SeriesDowntime> parts) {
+        SeriesDowntime worst = parts.stream().reduce(this::worse).orElseThrow();
+        if (worst.known()) {
+            ofWorkloads.add(details.time(
+                    worst.counted(), worst.mayResume(), name(parts.get(0).series()), service(parts)));
+        }
+    }
+
+    private ServiceReturn service(List<SeriesDowntime> parts) {
+        return details.service(
+                parts.get(0).counted(),
+                parts.stream().skip(1).map(SeriesDowntime::counted).toList());
     }
 
     /** Returns a workload if its region's figures are also its own, within the precision of the measurement; otherwise null. */

@@ -1,0 +1,65 @@
+package dsqlsim.measure;
+
+import static dsqlsim.measure.internal.counts.FaultWindows.NEVER;
+
+import dsqlsim.measure.internal.counts.FaultWindows.Injection;
+import dsqlsim.measure.internal.counts.Period;
+import dsqlsim.measure.internal.downtime.Attribution;
+import dsqlsim.measure.internal.downtime.Attribution.Charge;
+import dsqlsim.measure.internal.downtime.FaultRecovery;
+import dsqlsim.measure.internal.outage.MeasuredSeries;
+import dsqlsim.measure.internal.outage.RunOutages;
+import dsqlsim.measure.internal.outage.SeriesId;
+import dsqlsim.measure.internal.outage.ServiceOutage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Selects the whole outages of the run as written to which a fault contributed. The selection does not depend on an RTO objective. */
+record ObservedCharges(RunOutages run, int fault, List<Contribution> contributions) implements FaultRecovery.Charges {
+
+    /** An outage that a fault caused or prolonged, in the run without the later faults. */
+    record Contribution(int fault, SeriesId series, Period period) {}
+
+    @Override
+    public List<Charge> of(MeasuredSeries series, List<ServiceOutage> outages, boolean decisive) {
+        Attribution timing =
+                new Attribution(run.injections(), run.plan().faults().get(fault).withinNanos());
+        List<Charge> charges = new ArrayList<>();
+        for (ServiceOutage outage : outages) {
+            List<Injection> suspects = timing.suspects(run.incident(series.id(), outage)).stream()
+                    .filter(each -> each.at() < outage.to())
+                    .toList();
+            List<Injection> causes = causes(suspects, series.id(), outage.period());
+            for (Injection own : causes) {
+                if (own.fault() == fault) {
+                    List<Injection> ownFirst = new ArrayList<>(causes);
+                    ownFirst.remove(own);
+                    ownFirst.add(0, own);
+                    long from = Math.max(
+                            run.onset(series.id(), outage), suspects.get(0).at());
+                    charges.add(new Charge(series.profile().part(outage, from, outage.to()), ownFirst, NEVER));
+                }
+            }
+        }
+        return charges;
+    }
+
+    /** Every outage with a suspect gets a cause. A fault's irregular outages have other times in its control run, or are absent there. */
+    private List<Injection> causes(List<Injection> suspects, SeriesId series, Period outage) {
+        List<Injection> causes = contributors(suspects, series, outage::overlaps);
+        if (causes.isEmpty()) {
+            causes = contributors(suspects, series, any -> true);
+        }
+        return causes.isEmpty() ? suspects : causes;
+    }
+
+    private List<Injection> contributors(List<Injection> suspects, SeriesId series, Predicate<Period> counts) {
+        return suspects.stream()
+                .filter(suspect -> contributions.stream()
+                        .anyMatch(each -> each.fault == suspect.fault()
+                                && each.series.index() == series.index()
+                                && counts.test(each.period)))
+                .toList();
+    }
+}
