@@ -8,6 +8,7 @@ import dsqlsim.testing.HiddenMembers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,13 +21,17 @@ import org.junit.jupiter.api.io.TempDir;
 class HiddenMembersTest {
     @Test
     void noReleasedMemberIsHidden() throws IOException {
-        try (Stream<Path> files =
+        List<Path> files;
+        try (Stream<Path> found =
                 Files.find(Path.of(".."), 6, (file, attributes) -> file.endsWith("api/released.sig"))) {
-            assertThat(files).isNotEmpty().allSatisfy(file -> {
-                List<String> released = Files.readAllLines(file);
-                Set<String> hidden = HiddenMembers.in(file.resolveSibling("../../main"));
-                assertThat(HiddenMembers.without(hidden, released)).containsExactlyElementsOf(released);
-            });
+            files = found.toList();
+        }
+        Set<String> hidden = HiddenMembers.ofModules(files);
+        assertThat(hidden).isNotEmpty();
+        for (Path file : files) {
+            List<String> omitted = new ArrayList<>(Files.readAllLines(file));
+            HiddenMembers.without(hidden, omitted).forEach(omitted::remove);
+            assertThat(omitted).as("hidden members in %s", file).isEmpty();
         }
     }
 

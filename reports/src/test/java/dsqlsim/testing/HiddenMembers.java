@@ -37,10 +37,22 @@ public final class HiddenMembers {
 
     private HiddenMembers() {}
 
-    /** Takes a folder of sources and a signature file. Removes the hidden members from that file. */
+    /** Takes the signature files of all modules, and removes the hidden members from them. */
     public static void main(String[] arguments) throws IOException {
-        Path signatures = Path.of(arguments[1]);
-        Files.write(signatures, without(in(Path.of(arguments[0])), Files.readAllLines(signatures)));
+        List<Path> files = Stream.of(arguments).map(Path::of).toList();
+        Set<String> hidden = ofModules(files);
+        for (Path file : files) {
+            Files.write(file, without(hidden, Files.readAllLines(file)));
+        }
+    }
+
+    /** Returns the hidden members of the modules that have these signature files. */
+    public static Set<String> ofModules(List<Path> signatureFiles) throws IOException {
+        Set<String> hidden = new TreeSet<>();
+        for (Path file : signatureFiles) {
+            hidden.addAll(in(file.resolveSibling("../../main")));
+        }
+        return hidden;
     }
 
     /** Returns the hidden members of the sources in or below a folder. */
