@@ -56,6 +56,9 @@ public final class Adjudicator extends DsqlNode implements Subscriber {
     /** What waits for its decision, by attempt: a re-send of it adds no work, nor does a later try. */
     private LongObjectMap<Certify> underCheck = new LongObjectMap<>();
 
+    /** True if this node led its shard when it last crashed. */
+    private boolean crashedAsLeader;
+
     /** How many decisions are scheduled. */
     private int due;
 
@@ -488,8 +491,8 @@ public final class Adjudicator extends DsqlNode implements Subscriber {
 
     @Override
     protected void onCrash() {
-        boolean led = leader != null;
-        if (led) {
+        crashedAsLeader = leader != null;
+        if (crashedAsLeader) {
             world.observer().happened(EventTypes.LEADER_LOST, id, shard, leader.epoch(), world.now());
             leader.stop();
             leader = null;
@@ -510,6 +513,11 @@ public final class Adjudicator extends DsqlNode implements Subscriber {
         election.hearAfresh();
         readConflictWindow();
         become("restarted");
+    }
+
+    /** Returns true if a fault selects this node as a standby. A crashed standby remains one, and a crashed leader becomes one at its restart. */
+    public boolean isStandby() {
+        return up() ? leader == null : !crashedAsLeader;
     }
 
     /** Starts to follow the merged stream, one conflict window in the past. */
