@@ -78,6 +78,8 @@ final class DbInstance extends Instance implements LogWriter.Owner {
     /** True from the order of a reboot until the process starts again. */
     private boolean rebooting;
 
+    private boolean crashedAsWriter;
+
     /** The time at which a writer that is still restarting after a crash stops its heartbeats. */
     private long graceEndsAtNanos = Long.MAX_VALUE;
 
@@ -163,6 +165,11 @@ final class DbInstance extends Instance implements LogWriter.Owner {
     @Override
     public boolean isSpare() {
         return state == InstanceState.ABSENT;
+    }
+
+    /** Returns true from a writer's crash until its restart, even if a failover has demoted it. */
+    boolean isCrashedWriter() {
+        return crashedAsWriter && !up();
     }
 
     /** Exists from now on, as a reader. */
@@ -333,6 +340,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
 
     @Override
     protected void onCrash() {
+        crashedAsWriter = state == InstanceState.WRITER || state == InstanceState.RECOVERING;
         if (state == InstanceState.WRITER) {
             world.observer().happened(EventTypes.LEADER_LOST, id, 0, epoch, world.now());
         }
