@@ -2,6 +2,9 @@ package dsqlsim.fault;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architectures;
+import dsqlsim.report.RunResult;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
@@ -40,6 +43,17 @@ public final class SmallSystems {
 
     public static Scenario read(Architecture design, String... overrides) throws InvalidScenario {
         return ScenarioReader.read("small.yaml", text(design), List.of(overrides));
+    }
+
+    /** Runs a short scenario with one workload, on single-region DSQL unless an override changes that. */
+    public static RunResult runPlain(String... overrides) throws InvalidScenario {
+        Scenario scenario = ScenarioReader.read("plain.yaml", """
+                dsqlsim: 1
+                duration: 6s
+                topology: {regions: [us-east-1]}
+                workload: [{name: app, region: us-east-1, arrivals: 50/s, keys: {space: 1000}, transactions: {reads: 1, writes: 1}}]
+                """, List.of(overrides));
+        return Experiment.run(scenario, scenario.topology().design(), 1, Options.STANDARD.withoutControlRuns());
     }
 
     /** Returns the action of a kind's example. */

@@ -1,0 +1,85 @@
+package dsqlsim.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architectures;
+import dsqlsim.kernel.Randomness;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.testing.Campaign;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A fault strikes the nodes that had its roles before it began. */
+@Tag("slow")
+class TargetOrderTest {
+    private static final Architecture DSQL = Architectures.of(Architecture.Family.DSQL, false);
+
+    /** Returns the nodes that are down or paused at the end of a short run. */
+    private static List<String> failed(Architecture design, String faults) throws InvalidScenario {
+        TrafficHash tracer = new TrafficHash();
+        Scenario scenario = SmallSystems.read(design, "duration=600ms", "faults=[" + faults + "]");
+        Experiment.check(scenario, design, 1, Options.STANDARD.unmeasured().tracing(List.of(tracer)));
+        return tracer.world.nodes().stream()
+                .filter(node -> !node.up() || node.paused())
+                .map(node -> node.name)
+                .toList();
+    }
+
+    @Test
+    @Tag("campaign")
+    void reorderingTheTargetsOfAFaultLeavesTheFailedNodesTheSame() throws Exception {
+        for (int seed : Campaign.seeds(Campaign.size(40, 600))) {
+            Random random = new Random(Randomness.mix(seed));
+            Architecture design = random.nextInt(3) > 0
+                    ? Architectures.of(Architecture.Family.DSQL, random.nextBoolean())
+                    : pick(Architectures.all(), random);
+            // Half of the cases use only roles that move between nodes.
+            List<String> roles = design.family() == Architecture.Family.DSQL && random.nextBoolean()
+                    ? List.of("adjudicator-leader", "adjudicator-standby")
+                    : design.roles();
+            List<String> targets = new ArrayList<>();
+            for (int i = 2 + random.nextInt(3); i > 0; i--) {
+                String filter =
+                        pick(List.of("", ", pick: 0", ", pick: 1", ", share: 50%", ", zone: us-east-1a"), random);
+                targets.add("{role: " + pick(roles, random) + filter + "}");
+            }
+            String fault = "{at: 500ms, " + pick(List.of("crash", "crash", "pause"), random) + ": ";
+            List<String> first = failed(design, fault + targets + "}");
+            Collections.rotate(targets, 1 + random.nextInt(targets.size() - 1));
+            assertThat(failed(design, fault + targets + "}"))
+                    .as("%s %s%s", design.name(), fault, targets)
+                    .isEqualTo(first);
+        }
+    }
+
+    private static <T> T pick(List<T> choices, Random random) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    @Test
+    void aCrashedLeaderIsNoStandbyAndACrashedStandbyKeepsItsIndex() throws Exception {
+        assertThat(failed(
+                        DSQL,
+                        "{at: 100ms, crash: {role: adjudicator-leader}},"
+                                + "{at: 101ms, crash: {role: adjudicator-standby, pick: 0}},"
+                                + "{at: 102ms, crash: {role: adjudicator-standby, pick: 1}}"))
+                .hasSize(3);
+    }
+
+    @Test
+    void aRestartedLeaderIsAStandby() throws Exception {
+        assertThat(failed(
+                        DSQL,
+                        "{at: 100ms, for: 300ms, crash: {role: adjudicator-leader}},"
+                                + "{at: 401ms, crash: {role: adjudicator-standby}}"))
+                .hasSize(2);
+    }
+}
