@@ -14,11 +14,11 @@ import java.util.function.UnaryOperator;
 public record ClockFault(List<Target> targets, ClockTrouble wrong) implements Action {
     static final FaultKind KIND = FaultKind.of(
                     "clock",
-                    "Clocks misbehave: `lose-sync` (the error bound grows), `drift`, `step`, `disrupt`, or `lie` (the clock is outside its error bound). A drift above `clock.drift-bound` can also leave the bound.",
+                    "Clocks misbehave: `bound: 20ms` (a wide but correct error bound), `lose-sync: true` (the bound grows), `drift: 40ppm`, `step: 5ms`, `disrupt: true` (no bound), or `lie: -10ms` (the clock is outside its bound). A drift above `clock.drift-bound` can also leave the bound.",
                     "clock: {role: query-processor, region: us-east-1, lie: -10ms}",
                     ClockFault::parse)
             .dsql(
-                    "Query processor: affects start timestamps. Commits or reads wait longer with a wider bound, and no transaction starts without one. Adjudicator: affects commit timestamps and closed timestamps. It steps down without a bound. A clock outside its bound can break linearizability, but never durability or isolation. A node whose clock differs from the others by more than `health.late` is drained after `health.sustain`.")
+                    "Query processor: affects start timestamps. Commits or reads wait longer with a wider bound, and no transaction starts without one. Adjudicator: affects commit timestamps and closed timestamps. It steps down without a bound. A clock outside its bound can break linearizability, but never durability or isolation. A leader or query processor whose clock differs from the others by more than `health.late` beyond its error bound is drained after `health.sustain`.")
             .lww(
                     "Replica: with a fast clock its writes win over later ones, and with a slow clock they lose. An update can be replaced by the version that it was based on.");
 
@@ -69,8 +69,22 @@ public record ClockFault(List<Target> targets, ClockTrouble wrong) implements Ac
     }
 
     static Action parse(Cursor yaml, FaultScope scope) {
-        return yaml.record(fields ->
-                new ClockFault(Targets.among(fields, scope), fields.exactlyOne("kind of clock fault", wrongs())));
+        return yaml.record(fields -> fields.exactlyOne("kind of clock fault", actions(Targets.among(fields, scope))));
+    }
+
+    private static Map<String, Cursor.Alternative<Action>> actions(List<Target> targets) {
+        Map<String, Cursor.Alternative<Action>> actions = new LinkedHashMap<>();
+        wrongs().forEach((name, wrong) -> actions.put(
+                name,
+                new Cursor.Alternative<>(
+                        wrong.meaning(),
+                        yaml -> new ClockFault(targets, wrong.parser().apply(yaml)))));
+        actions.put(
+                "bound",
+                new Cursor.Alternative<>(
+                        "Widens the error bound to this value. On DSQL, adjudicator.lease must cover it.",
+                        yaml -> new HeldClockBound(targets, yaml.value(Shape.TIME_SPAN))));
+        return actions;
     }
 
     private static Map<String, Cursor.Alternative<ClockTrouble>> wrongs() {

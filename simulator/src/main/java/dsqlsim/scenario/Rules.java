@@ -2,6 +2,9 @@ package dsqlsim.scenario;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Topology;
+import dsqlsim.fault.Action;
+import dsqlsim.fault.Fault;
+import dsqlsim.fault.HeldClockBound;
 import dsqlsim.kernel.Durations;
 import dsqlsim.ledger.AwsRegion;
 import dsqlsim.ledger.Preset;
@@ -13,8 +16,10 @@ import dsqlsim.scenario.Scenario.LinkDelay;
 import dsqlsim.yaml.Cursor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** Rules between the parts of a scenario, most of them for Aurora DSQL. */
 final class Rules {
@@ -27,8 +32,16 @@ final class Rules {
     private final Topology topology;
     private final List<BrokenRule> broken = new ArrayList<>();
 
-    /** A rule that is broken, and whether the settings could mend it; else it is the topology's. */
-    private record BrokenRule(boolean bySettings, String message) {}
+    /** The sections of a scenario at which a broken rule can be reported. */
+    enum Section {
+        TOPOLOGY,
+        SETTINGS,
+        CLOCKS,
+        FAULTS,
+        RISK
+    }
+
+    private record BrokenRule(Section section, String message) {}
 
     Rules(Scenario scenario) {
         this.scenario = scenario;
@@ -38,7 +51,7 @@ final class Rules {
         new RegionRule(scenario)
                 .unknownPair()
                 .ifPresent(pair -> broken.add(new BrokenRule(
-                        false,
+                        Section.TOPOLOGY,
                         "no latency is known for '" + pair
                                 + "', because one of them is not an AWS region; set the one-way delay under 'network'"
                                 + regionCode())));
@@ -47,7 +60,7 @@ final class Rules {
                 .anyMatch(transaction -> transaction.script() != null);
         if (steps && !whole.design().runsSteps()) {
             broken.add(new BrokenRule(
-                    false,
+                    Section.TOPOLOGY,
                     whole.design().name()
                             + " cannot run transactions with 'steps'; describe them with 'reads' and 'writes'"));
         }
@@ -58,9 +71,12 @@ final class Rules {
         }
     }
 
-    void check(Cursor topologyField, Cursor settingsField) {
-        Cursor at = settingsField.present() ? settingsField : topologyField;
-        broken.forEach(each -> (each.bySettings() ? at : topologyField).reject(each.message()));
+    /** Reports each broken rule at its section, or at the topology if the file lacks that section. */
+    void check(Map<Section, Cursor> sections) {
+        for (BrokenRule each : broken) {
+            Cursor at = sections.get(each.section());
+            (at.present() ? at : sections.get(Section.TOPOLOGY)).reject(each.message());
+        }
     }
 
     /** The broken rules, in words. */
@@ -77,31 +93,68 @@ final class Rules {
                 .orElse("");
     }
 
+    /** Blames the first section with which the lease is too short, and asks for a lease that covers all sections. */
     private void lease(Settings settings) {
-        long shortest = new LeaseRule(topology, settings, scenario.network(), scenario.clocks()).shortestNanos();
-        if (settings.nanos("adjudicator.lease") < shortest) {
-            broken.add(
-                    new BrokenRule(
-                            true,
-                            "the lease of " + settings.text("adjudicator.lease")
-                                    + " is too short for this topology: expected at least "
-                                    + (shortest + 999_999) / 1_000_000
-                                    + "ms to cover the timestamp lead, the round trip to the farthest replica, the lease renewal, the promise timeout and the clock error bounds"));
+        List<ClockSpec> withFaults =
+                withHeldBounds(scenario.clocks(), scenario.faults().stream().map(Fault::action));
+        List<ClockSpec> all =
+                withHeldBounds(withFaults, scenario.risk().stream().map(FailureRate::action));
+        long lease = settings.nanos("adjudicator.lease");
+        if (lease >= shortestLeaseNanos(all)) {
+            return;
         }
+        Section section = Section.RISK;
+        if (lease < shortestLeaseNanos(List.of())) {
+            section = Section.SETTINGS;
+        } else if (lease < shortestLeaseNanos(scenario.clocks())) {
+            section = Section.CLOCKS;
+        } else if (lease < shortestLeaseNanos(withFaults)) {
+            section = Section.FAULTS;
+        }
+        String subject = section == Section.SETTINGS
+                ? "this topology"
+                : "a clock error bound of "
+                        + Durations.format((double) leaseRule(all).bound());
+        broken.add(
+                new BrokenRule(
+                        section,
+                        "the lease of " + settings.text("adjudicator.lease") + " is too short for " + subject
+                                + ": expected at least " + (shortestLeaseNanos(all) + 999_999) / 1_000_000
+                                + "ms to cover the timestamp lead, the round trip to the farthest replica, the lease renewal, the promise timeout and the clock error bounds; raise adjudicator.lease"));
+    }
+
+    private long shortestLeaseNanos(List<ClockSpec> clocks) {
+        return leaseRule(clocks).shortestNanos();
+    }
+
+    private LeaseRule leaseRule(List<ClockSpec> clocks) {
+        return new LeaseRule(topology, scenario.settings(), scenario.network(), clocks);
+    }
+
+    /** Adds the bounds that faults hold to some clocks, because a lease must cover both. */
+    static List<ClockSpec> withHeldBounds(List<ClockSpec> clocks, Stream<Action> actions) {
+        List<ClockSpec> all = new ArrayList<>(clocks);
+        for (Action action : actions.toList()) {
+            if (action instanceof HeldClockBound held) {
+                ClockSpec.SawtoothBound bound = new ClockSpec.SawtoothBound(held.boundNanos(), 0, 0);
+                held.targets().forEach(target -> all.add(new ClockSpec(target, null, bound, null)));
+            }
+        }
+        return all;
     }
 
     private void health(Settings settings) {
         long rounds = settings.nanos("health.window") / settings.nanos("health.interval");
         if (rounds < PROBE_ROUNDS_MIN || rounds > PROBE_ROUNDS_MAX) {
             broken.add(new BrokenRule(
-                    true,
+                    Section.SETTINGS,
                     "health.window must be " + PROBE_ROUNDS_MIN + " to " + PROBE_ROUNDS_MAX
                             + " times health.interval, not " + settings.text("health.window") + " with "
                             + settings.text("health.interval")));
         }
         if (settings.nanos("health.false-suspicions-until") > 0 && !settings.on("health.detector")) {
             broken.add(new BrokenRule(
-                    true, "health.false-suspicions-until needs the detector; set health.detector to 'on'"));
+                    Section.SETTINGS, "health.false-suspicions-until needs the detector; set health.detector to 'on'"));
         }
     }
 
@@ -110,7 +163,7 @@ final class Rules {
         double quorum = settings.number("journal.quorum");
         if (2 * quorum <= replicas || quorum > replicas) {
             broken.add(new BrokenRule(
-                    true,
+                    Section.SETTINGS,
                     "journal.quorum must be a majority of journal.replicas, not " + settings.text("journal.quorum")
                             + " of " + settings.text("journal.replicas")));
         }
@@ -119,7 +172,7 @@ final class Rules {
                 multi ? topology.places().regions().size() : topology.places().zones(0);
         if (replicas > places) {
             broken.add(new BrokenRule(
-                    true,
+                    Section.SETTINGS,
                     settings.text("journal.replicas") + " journal replicas need as many "
                             + (multi ? "regions" : "zones") + ", and the topology has " + places));
         }

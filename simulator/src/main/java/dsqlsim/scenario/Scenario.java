@@ -288,7 +288,11 @@ public record Scenario(
         Settings its = ServerlessLimit.fit(settings.under(preset, multiRegion), other, preset);
         InitialSize size = new InitialSize(other, theirs, its, network, clocks);
         Topology sized = size.topology();
-        Settings fitted = DistantTimers.fit(its, size.forTimers(sized, faults, around.operations()), network, clocks);
+        Settings fitted = DistantTimers.fit(
+                its,
+                size.forTimers(sized, faults, around.operations()),
+                network,
+                Rules.withHeldBounds(clocks, faults.stream().map(Fault::action)));
         return PoolSizes.fit(toBuilder()
                 .topology(sized)
                 .workloads(theirs)

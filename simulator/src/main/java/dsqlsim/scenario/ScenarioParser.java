@@ -104,9 +104,10 @@ final class ScenarioParser {
         Cursor networkField =
                 yaml.optional("network", "One-way delays for `local`, `zone`, or a pair of regions, zones or roles.");
         List<LinkDelay> network = networkField.or(List.of(), each -> NetworkParser.parse(each, stated));
-        List<ClockSpec> clocks = yaml.optional(
-                        "clocks", "Overrides of clock offset, drift and error bound for selected nodes.")
-                .or(List.of(), each -> each.list(clock -> ClockParser.parse(clock, stated)));
+        Cursor clocksField =
+                yaml.optional("clocks", "Overrides of clock offset, drift and error bound for selected nodes.");
+        List<ClockSpec> clocks =
+                clocksField.or(List.of(), each -> each.list(clock -> ClockParser.parse(clock, stated)));
         Cursor workloadField = yaml.field("workload", "The groups of clients, each with its load and transactions.");
         List<WorkloadSpec> workloads = workloads(workloadField, TablesParser.parse(yaml), stated, preset, settings);
         String home = stated.places().fullRegionNames().get(0);
@@ -127,7 +128,7 @@ final class ScenarioParser {
         ExpectationParser expectations = new ExpectationParser(topology, workloads, faults);
         Cursor repeat = yaml.optional("repeat", "Number of independent runs. Default: 1.");
         ObjectivesParser objectives = new ObjectivesParser(faults);
-        Scenario scenario = Scenario.builder()
+        ScenarioBuilder builder = Scenario.builder()
                 .format(FORMAT)
                 .name(name)
                 .question(question)
@@ -150,7 +151,7 @@ final class ScenarioParser {
                         ClientPreset.withDnsCache(settings, load, topology, preset),
                         size.forTimers(topology, faults, around.operations()),
                         network,
-                        clocks))
+                        Rules.withHeldBounds(clocks, faults.stream().map(Fault::action))))
                 .isolation(isolation(yaml.optional("isolation", "Isolation level. Default: snapshot.")))
                 .network(network)
                 .clocks(clocks)
@@ -161,9 +162,10 @@ final class ScenarioParser {
                                 "precision",
                                 "Repeats the run until the confidence intervals are narrow enough, such as {rto: 5%}."),
                         repeat))
-                .sweep(yaml.optional("sweep", "A parameter study.").or(null, sweeps::parse))
-                .risk(yaml.optional("risk", "Annual rates and durations of failures, for the `risk` command.")
-                        .or(List.of(), each -> new RiskParser(topology, settings, workloads).parse(each)))
+                .sweep(yaml.optional("sweep", "A parameter study.").or(null, sweeps::parse));
+        Cursor riskField = yaml.optional("risk", "Annual rates and durations of failures, for the `risk` command.");
+        Scenario scenario = builder.risk(
+                        riskField.or(List.of(), each -> new RiskParser(topology, settings, workloads).parse(each)))
                 .around(around)
                 .source(source)
                 .caveats(yaml.optional(
@@ -183,7 +185,13 @@ final class ScenarioParser {
                     .build();
         }
         if (!topologyField.refused() && !settingsField.refused() && !networkField.refused()) {
-            new Rules(scenario).check(topologyField.present() ? topologyField : yaml, settingsField);
+            new Rules(scenario)
+                    .check(Map.of(
+                            Rules.Section.TOPOLOGY, topologyField.present() ? topologyField : yaml,
+                            Rules.Section.SETTINGS, settingsField,
+                            Rules.Section.CLOCKS, clocksField,
+                            Rules.Section.FAULTS, faultsField,
+                            Rules.Section.RISK, riskField));
         }
         if (!yaml.refused() && !load.isEmpty()) {
             scenario = PoolSizes.fit(scenario);

@@ -1,6 +1,8 @@
 package dsqlsim.world;
 
 import dsqlsim.kernel.Simulation;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A node's clock as ClockBound shows it: an interval that contains true time unless a fault makes it lie, and a status. The true
@@ -49,6 +51,11 @@ public final class Clock {
     private long lostAt;
     /** The last synchronisation when it was last read: a division is dear. */
     private long synchronizedAt = Long.MAX_VALUE;
+
+    /** The bounds that active faults hold. */
+    private final List<Long> heldBounds = new ArrayList<>();
+    /** The widest of {@link #heldBounds}, or 0 if there is none. */
+    private long heldBound;
 
     private long stepOffset;
     private long stepAt = Long.MIN_VALUE;
@@ -173,16 +180,17 @@ public final class Clock {
 
     private long bound(long now, long sync) {
         long bound = setting.bound;
+        if (setting.sawtoothEvery > 0) {
+            long synchronizedUntil = lostHolds > 0 ? lostAt : now;
+            long resetAt = synchronizedUntil - synchronizedUntil % setting.sawtoothEvery;
+            bound += grown(now - resetAt, setting.sawtoothGrowthPerSecond * 1e-9);
+        }
+        bound = Math.max(bound, heldBound);
         if (setting.driftBoundPpm != 0) {
             bound += grown(now - sync, setting.driftBoundPpm * 1e-6);
         }
         if (stepAt > sync) {
             bound += Math.abs(stepOffset);
-        }
-        if (setting.sawtoothEvery > 0) {
-            long synchronizedUntil = lostHolds > 0 ? lostAt : now;
-            long resetAt = synchronizedUntil - synchronizedUntil % setting.sawtoothEvery;
-            bound += grown(now - resetAt, setting.sawtoothGrowthPerSecond * 1e-9);
         }
         return bound;
     }
@@ -193,6 +201,25 @@ public final class Clock {
     }
 
     // ---- what faults do
+
+    /** Returns true if holding a bound changes this clock. */
+    public boolean isWidenedBy(long boundNanos) {
+        return boundNanos > setting.bound;
+    }
+
+    /** Widens the bound to a value until it is released. Drift and steps add to it as usual. */
+    public void holdBound(long nanos) {
+        readAt = -1;
+        heldBounds.add(nanos);
+        heldBound = Math.max(heldBound, nanos);
+    }
+
+    /** Ends one {@link #holdBound} of this value. */
+    public void releaseBound(long nanos) {
+        readAt = -1;
+        heldBounds.remove(Long.valueOf(nanos));
+        heldBound = heldBounds.stream().reduce(0L, Math::max);
+    }
 
     /** Synchronisation stops: the bound grows until it comes back. */
     public void loseSync() {

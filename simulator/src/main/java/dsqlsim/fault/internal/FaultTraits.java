@@ -28,6 +28,7 @@ import dsqlsim.fault.Crash;
 import dsqlsim.fault.DiskFault;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Dns;
+import dsqlsim.fault.HeldClockBound;
 import dsqlsim.fault.HotKeys;
 import dsqlsim.fault.Impair;
 import dsqlsim.fault.Impair.Impairment;
@@ -81,6 +82,7 @@ public final class FaultTraits {
                             clock -> clock.wrong() instanceof ClockFault.LoseSync,
                             FITS_EVERY_COPY,
                             TRUSTED_AT_SMALLER_LOAD),
+            row(HeldClockBound.class, DEGRADES_NODES, AFFECTS_CLOCKS, NEEDS_SPARE_CONNECTIONS),
             row(DiskFault.class, DEGRADES_NODES, NEEDS_SPARE_CONNECTIONS, FITS_EVERY_COPY, TRUSTED_AT_SMALLER_LOAD)
                     .when(disk -> disk.wrong() == DiskFault.DiskTrouble.SLOW && disk.factor() <= MILD_FACTOR, MILD),
             row(Partition.class, AFFECTS_LINKS, CONFINED_TO_PLACES, FITS_EVERY_COPY, TRUSTED_AT_SMALLER_LOAD)
