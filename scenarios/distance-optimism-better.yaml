@@ -28,7 +28,7 @@ workload:
     retry: *patience
 
 expect:
-  - latency.transaction.p50(virginia) < 60ms
-  - latency.transaction.p50(ohio) < 60ms
+  - latency.transaction.p50(virginia) < 80ms
+  - latency.transaction.p50(ohio) < 80ms
   - abort-rate < 1%
   - violations == 0

@@ -15,7 +15,7 @@ public record Crash(List<Target> targets) implements Action {
                     "crash: {role: adjudicator-leader, shard: 0}",
                     Crash::parse)
             .dsql(
-                    "Query processor: its connections break and open transactions fail. Adjudicator: a standby is elected and query processors resend their commits. Journal, crossbar or storage replica: the other replicas continue, and it catches up after restarting. A storage replica is replaced after `storage.replace-after`, unless the target is its whole zone or region. Control plane: its region is evicted after the detection timeout.")
+                    "Query processor: its connections break and open transactions fail. Adjudicator: a standby is elected and query processors resend their commits. Journal, crossbar or storage replica: the other replicas continue, and it catches up after restarting. A storage replica is replaced after `storage.replace-after`, unless the target is its whole zone or region. Control plane: its region is not evicted while the journals communicate.")
             .aurora(
                     "Writer: a reader is promoted, or the writer is re-created. Reader: its sessions break. Storage copy: the other copies form the quorums.")
             .selfManaged(

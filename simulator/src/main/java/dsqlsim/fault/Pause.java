@@ -15,7 +15,7 @@ public record Pause(List<Target> targets) implements Action {
                     "pause: {role: adjudicator-leader, shard: 0}",
                     Pause::parse)
             .dsql(
-                    "Other nodes treat it as a crash, and it is drained if the pause outlasts `health.sustain`. A resumed adjudicator has been replaced and is fenced. A resumed storage replica answers late, but never with stale data.")
+                    "Other nodes treat it as a crash. It is drained after `health.sustain` only if another node reports missing answers. Journals and crossbars are never drained alone. A resumed adjudicator has been replaced and is fenced. A resumed storage replica answers late, but never with stale data.")
             .aurora("Writer: the cluster fails over, and storage fences the old writer when it resumes.")
             .selfManaged(
                     "Primary: clients wait until it resumes or they time out. With automatic failover, the standby takes over when the lease expires.")

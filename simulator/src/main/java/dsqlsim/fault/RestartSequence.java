@@ -4,7 +4,7 @@ import dsqlsim.kernel.Invariant;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** The progress of one rolling restart that includes added nodes. It leaves a zone when no node there is left to restart. */
+/** The progress of one rolling restart. It leaves a zone or region when no node there is left to restart. */
 final class RestartSequence {
     private final RollingRestart restart;
     private final List<Target> zones;
@@ -25,11 +25,24 @@ final class RestartSequence {
 
     /** Returns true if a node is left. {@code places} maps a zone of the scenario to that of the simulated nodes. */
     boolean hasNext(RunningSystem system, UnaryOperator<Target> places) {
-        while (zone < zones.size() && restarted >= restart.nodes() + system.addedNodes(places.apply(zones.get(zone)))) {
+        while (zone < zones.size() && restarted >= nodesOf(zone, system, places)) {
             zone++;
             restarted = 0;
         }
         return zone < zones.size();
+    }
+
+    /** Counts the nodes whose restart has not begun. */
+    int left(RunningSystem system, UnaryOperator<Target> places) {
+        int left = -restarted;
+        for (int i = zone; i < zones.size(); i++) {
+            left += nodesOf(i, system, places);
+        }
+        return left;
+    }
+
+    private int nodesOf(int index, RunningSystem system, UnaryOperator<Target> places) {
+        return restart.nodes() + (restart.includesAddedNodes() ? system.addedNodes(places.apply(zones.get(index))) : 0);
     }
 
     /** Returns the crash of the next node. Nodes are never removed, so every planned injection finds one. */

@@ -115,8 +115,12 @@ final class QualifiedVerdicts {
         return null;
     }
 
-    /** Withholds the verdict of each expectation on downtime or loss that covers a fault which verifies nothing. */
-    List<ExpectationResult> expectations(List<ExpectationResult> measured, List<FaultResult> faults) {
+    /**
+     * Withholds the verdict of each expectation on downtime or loss that covers a fault which verifies nothing. In a run that stands
+     * alone, it does the same if no covered fault had an effect.
+     */
+    List<ExpectationResult> expectations(
+            List<ExpectationResult> measured, List<FaultResult> faults, boolean standsAlone) {
         List<Expectation> stated = scenario.expectations();
         boolean intended = false;
         for (int i = 0; i < stated.size(); i++) {
@@ -128,9 +132,29 @@ final class QualifiedVerdicts {
         List<ExpectationResult> judged = new ArrayList<>();
         for (int i = 0; i < stated.size(); i++) {
             String reason = whyUnverified(stated.get(i), faults, intended);
+            if (reason == null && standsAlone && coversOnlyUntested(stated.get(i), faults)) {
+                reason = "no fault that it covers had an effect";
+            }
             judged.add(reason == null ? measured.get(i) : Judge.unverified(measured.get(i), reason));
         }
         return judged;
+    }
+
+    /** A rejected operation is idle too, but {@link #whyUnverified} judges it. */
+    private boolean coversOnlyUntested(Expectation expectation, List<FaultResult> faults) {
+        List<String> idle = run.faults.idle().stream().map(Trial.Idle::fault).toList();
+        List<FaultResult> covered =
+                faults.stream().filter(fault -> covers(expectation, fault)).toList();
+        return (DOWNTIME_METRICS.contains(expectation.metric()) || LOSS_METRICS.contains(expectation.metric()))
+                && !covered.isEmpty()
+                && covered.stream()
+                        .allMatch(fault ->
+                                idle.contains(fault.id()) && fault.findings().notCompleted() == null);
+    }
+
+    private static boolean covers(Expectation expectation, FaultResult fault) {
+        return expectation.phase().equals(Expectation.WHOLE)
+                || expectation.phase().equals(fault.id());
     }
 
     private String whyUnverified(Expectation expectation, List<FaultResult> faults, boolean failureIntended) {
@@ -142,15 +166,13 @@ final class QualifiedVerdicts {
         }
         boolean downtime = DOWNTIME_METRICS.contains(expectation.metric());
         for (FaultResult fault : faults) {
-            boolean covered = expectation.phase().equals(Expectation.WHOLE)
-                    || expectation.phase().equals(fault.id());
             // The fault that an operation responds to shows what its failure cost.
             boolean response = fault.rto().isEmpty() && fault.rtoUnknown() == null;
             FaultDetail detail = fault.findings();
             boolean failed = detail.notCompleted() != null
                     && !failureIntended
                     && (downtime || LOSS_METRICS.contains(expectation.metric()));
-            if (covered
+            if (covers(expectation, fault)
                     && !response
                     && (failed
                             || (downtime

@@ -47,7 +47,7 @@ class FaultScheduleTest {
 
     @Test
     void aRollingRestartTakesOneNodeAtATimeThroughEveryZone() {
-        Action rolling = new RollingRestart(Target.role("journal"), 2, 2 * SECOND, 3 * SECOND);
+        Action rolling = new RollingRestart(Target.role("adjudicator"), 2, 2 * SECOND, 3 * SECOND);
         List<Occurrence> steps = FaultSchedule.of(List.of(fault(10, 100, 0, 1, rolling)), SYSTEM, USUAL, 1, END);
         assertThat(steps).hasSize(2 * 2 * 2);
         for (int i = 1; i < steps.size(); i++) {
@@ -55,7 +55,27 @@ class FaultScheduleTest {
         }
         assertThat(steps.get(0).action)
                 .isEqualTo(new Crash(
-                        List.of(Target.role("journal").in("east", "easta").picking(0))));
+                        List.of(Target.role("adjudicator").in("east", "easta").picking(0))));
+    }
+
+    @Test
+    void theJournalsOfSeveralRegionsRestartByRegion() {
+        Action rolling = new RollingRestart(Target.role("journal"), 2, 2 * SECOND, 3 * SECOND);
+        assertThat(FaultSchedule.of(List.of(fault(10, 100, 0, 1, rolling)), SYSTEM, USUAL, 1, END))
+                .extracting(FaultScheduleTest::place)
+                .containsExactly("east", "east", "north", "north", "west", "west");
+    }
+
+    @Test
+    void survivableRandomFaultsLoseAurorasDisksInOneZoneOfARegion() {
+        Topology aurora = SYSTEM.on(Architectures.find("aurora-multi-az").orElseThrow());
+        Action disks = new RandomFaults(List.of("disk"), List.of(Target.region("east")), SECOND, SECOND, true, SECOND);
+        assertThat(FaultSchedule.of(List.of(fault(1, 100, 0, 1, disks)), aurora, USUAL, 1, END).stream()
+                        .filter(each -> ((DiskFault) each.action).wrong() == DiskFault.DiskTrouble.LOSE)
+                        .map(each -> each.action.targets().get(0).zone())
+                        .distinct())
+                .singleElement()
+                .isNotNull();
     }
 
     @Property(tries = 200)

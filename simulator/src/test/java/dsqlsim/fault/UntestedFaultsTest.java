@@ -1,0 +1,135 @@
+package dsqlsim.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architectures;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.Verdict;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.run.Trial;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import java.util.List;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A fault has its effect, or the result says that it tested nothing. */
+@Tag("slow")
+class UntestedFaultsTest {
+    private static final List<String> NODE_FAULTS = List.of(
+            "crash: {%s}",
+            "pause: {%s}",
+            "reboot: {%s}",
+            "slow: {%s, factor: x50}",
+            "disk: {%s, stall: true}",
+            "disk: {%s, slow: x50}",
+            "disk: {%s, lose: true}",
+            "clock: {%s, lose-sync: true}",
+            "clock: {%s, drift: 40ppm}",
+            "clock: {%s, step: 5ms}",
+            "clock: {%s, disrupt: true}",
+            "clock: {%s, lie: 5ms}",
+            "clock: {%s, bound: 5ms}",
+            "rolling-restart: {%s, down: 100ms, gap: 10ms}");
+
+    /** The faults of resources that a node has, but uses only after another failure or at long intervals. */
+    private static final String DORMANT = "slow: .role: (adjudicator-standby|reader),.*"
+            + "|disk: .role: (control-plane, stall|backup, stall|backup, lose).*";
+
+    private static final String STALL = "{id: stall, at: 1s, for: 1s, disk: {role: storage, stall: true}}";
+
+    private record Effect(long traffic, boolean untested) {}
+
+    private static Effect effect(Architecture design, String fault) throws InvalidScenario {
+        Scenario scenario = SmallSystems.read(design, "duration=1500ms", "faults=[{at: 500ms, " + fault + "}]");
+        TrafficHash traffic = new TrafficHash();
+        Trial trial = Experiment.trial(
+                scenario,
+                design,
+                1,
+                Options.STANDARD.withoutControlRuns().withoutChecks().tracing(List.of(traffic)));
+        return new Effect(traffic.hash, !trial.idle().isEmpty());
+    }
+
+    static List<String> architectures() {
+        return Architectures.names();
+    }
+
+    /** {@link LinkFaultsTest} does the same for the faults of links. */
+    @ParameterizedTest
+    @MethodSource("architectures")
+    void everyFaultOfEveryRoleHasAnEffectOrIsUntested(String name) throws Exception {
+        Architecture design = Architectures.find(name).orElseThrow();
+        SoftAssertions softly = new SoftAssertions();
+        for (String form : NODE_FAULTS) {
+            boolean restarts = form.startsWith("r");
+            // The control has a fault that selects no node, because a kind of fault can change the size of a pool.
+            long quiet =
+                    effect(design, (restarts ? "crash: {%s}" : form).formatted("zone: us-east-1a, pick: 999")).traffic;
+            List<String> roles = restarts ? design.roles() : Roles.known(design);
+            for (String role : roles) {
+                if (form.startsWith("reboot") && !List.of("writer", "reader").contains(role)) {
+                    continue;
+                }
+                String fault = form.formatted("role: " + role);
+                Effect effect = effect(design, fault);
+                if (effect.untested) {
+                    softly.assertThat(effect.traffic).as("untested %s", fault).isEqualTo(quiet);
+                } else if (fault.matches("(slow|disk).*") && !fault.matches(DORMANT)) {
+                    softly.assertThat(effect.traffic).as("tested %s", fault).isNotEqualTo(quiet);
+                } else if (form.startsWith("clock")) {
+                    softly.assertThat(role).as("tested %s", fault).isNotIn(Roles.AROUND);
+                }
+            }
+        }
+        softly.assertAll();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "dsql-single-region | disk: {role: storage, stall: true} | UNKNOWN",
+                "dsql-single-region | disk: {zone: us-east-1b, stall: true} | MET",
+                "dsql-multi-region | disk: {zone: us-east-1b, stall: true} | UNKNOWN",
+                "dsql-single-region | slow: {role: adjudicator-standby, factor: x10} | MET",
+                "dsql-single-region | clock: {role: query-processor, bound: 1us} | UNKNOWN",
+                "aurora-multi-az | disk: {role: writer, lose: true} | UNKNOWN"
+            })
+    void objectivesAndExpectationsNeedATestedFault(String design, String fault, Verdict expected) throws Exception {
+        RunResult result = SmallSystems.runPlain(
+                "topology={architecture: " + design + "}",
+                "faults=[{at: 1s, for: 1s, " + fault + "}]",
+                "objectives={rto: 5s}",
+                "expect=[rto < 5s, lost == 0, gave-up == 0]");
+        assertThat(result.faults().get(0).objective().verdict()).isEqualTo(expected);
+        assertThat(result.expectations())
+                .extracting(each -> each.verdict())
+                .containsExactly(expected, expected, Verdict.MET);
+    }
+
+    @Test
+    void oneTestedFaultIsEnoughAndAMissStaysAMiss() throws Exception {
+        RunResult result = SmallSystems.runPlain(
+                "faults=[" + STALL + ", {at: 3s, for: 1s, crash: {role: adjudicator-standby}}]",
+                "expect=[rto < 5s, rto < 5s during stall, lost > 0 during stall]");
+        assertThat(result.expectations())
+                .extracting(each -> each.verdict())
+                .containsExactly(Verdict.MET, Verdict.UNKNOWN, Verdict.MISSED);
+    }
+
+    @Test
+    void aRunThatEndsBeforeTheLastRestartSaysSo() throws Exception {
+        String regions = "topology.regions=[us-east-1, us-east-2]";
+        String restart = "faults=[{at: 1s, rolling-restart: {role: journal, down: 200ms, gap: 300ms}}]";
+        assertThat(SmallSystems.runPlain(regions, restart, "duration=2900ms").warnings())
+                .anyMatch(each -> each.contains("after 4 of 6 restarts"));
+        assertThat(SmallSystems.runPlain(regions, restart).warnings()).noneMatch(each -> each.contains("restart"));
+    }
+}
