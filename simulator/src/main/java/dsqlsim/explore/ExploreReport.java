@@ -9,6 +9,7 @@ import dsqlsim.explore.internal.check.LivenessWatch;
 import dsqlsim.explore.internal.check.PartStates;
 import dsqlsim.explore.internal.check.PromptClients;
 import dsqlsim.explore.internal.generator.FaultKinds;
+import dsqlsim.fault.internal.NodeResource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -229,7 +230,7 @@ public final class ExploreReport {
 
     /** The rows of the coverage map that drawn faults can fill, so that those which none has filled are seen, too. */
     static final class PossibleRows {
-        private static final List<String> OF_NODES = List.of("crash", "pause", "slow", "cut", "clock");
+        private static final List<String> OF_NODES = List.of("crash", "pause", "cut", "clock");
         private static final List<String> OF_PLACES = List.of("cut", "one-way cut", "impair", "outage");
 
         private final List<String> rows = new ArrayList<>();
@@ -251,6 +252,10 @@ public final class ExploreReport {
             boolean several = either || design.span().several();
             boolean single = either || !design.span().several();
             FaultKinds.roles(design).forEach(role -> rows(role, OF_NODES));
+            FaultKinds.roles(design).stream()
+                    .filter(NodeResource.SERVICE_TIME.roles(design)::contains)
+                    .forEach(role -> rows(role, List.of("slow")));
+            rows("control-plane", request.dsql() && several ? List.of("disk") : List.of());
             FaultKinds.disks(design).forEach(role -> rows(role, List.of("disk")));
             if (request.dsql()) {
                 FaultKinds.WAYS.forEach(ends -> rows(ends.get(1), List.of("impair", "one-way cut")));

@@ -8,6 +8,7 @@ import dsqlsim.fault.Action;
 import dsqlsim.fault.FaultKind;
 import dsqlsim.fault.Faults;
 import dsqlsim.fault.Targets.FaultScope;
+import dsqlsim.fault.internal.NodeResource;
 import dsqlsim.world.Geography;
 import java.util.ArrayList;
 import java.util.List;
@@ -174,7 +175,12 @@ public final class FaultKinds {
             case "pair" -> Map.entry(random.pick("how", "crash", "pause"), pair(random, unit));
             case "pause" -> Map.entry("pause", nodes(random, unit, roles));
             case "slow" ->
-                Map.entry("slow", with(nodes(random, unit, roles), "factor", "x" + random.spread("factor", 3, 100)));
+                Map.entry(
+                        "slow",
+                        with(
+                                nodesWith(NodeResource.SERVICE_TIME, random, unit, roles),
+                                "factor",
+                                "x" + random.spread("factor", 3, 100)));
             case "outage" -> outage(random, place);
             case "isolate" -> Map.entry("partition", Draft.entries("isolate", List.of(place)));
             case "one-way" ->
@@ -301,6 +307,20 @@ public final class FaultKinds {
         return nodes;
     }
 
+    /** Selects nodes that have a resource. It draws the role again if the first one lacks it. */
+    private Map<String, Object> nodesWith(NodeResource resource, KeyedRandom random, String unit, List<String> among) {
+        List<String> fitting = resource.roles(topology.design());
+        Map<String, Object> nodes = nodes(random, unit, among);
+        return fitting.contains((String) nodes.get("role"))
+                ? nodes
+                : nodes(
+                        random.of("again"),
+                        unit,
+                        roles(topology.design()).stream()
+                                .filter(fitting::contains)
+                                .toList());
+    }
+
     /** Two roles at once, such as a leader and the journals. */
     private List<Map<String, Object>> pair(KeyedRandom random, String unit) {
         List<String> any = roles(topology.design());
@@ -352,15 +372,19 @@ public final class FaultKinds {
     }
 
     private Map<String, Object> disk(KeyedRandom random, String unit) {
-        Map<String, Object> nodes = nodes(random, unit, disks(topology.design()));
+        List<String> disks = disks(topology.design());
         return switch (random.between("wrong", 0, 2)) {
-            case 0 -> with(nodes, "stall", "true");
-            case 1 -> with(nodes, "slow", "x" + random.spread("factor", 3, 100));
-            default -> with(one(random, unit, nodes), "lose", "true");
+            case 0 -> with(nodesWith(NodeResource.DISK_WRITES, random, unit, disks), "stall", "true");
+            case 1 ->
+                with(
+                        nodesWith(NodeResource.DISK_LATENCY, random, unit, disks),
+                        "slow",
+                        "x" + random.spread("factor", 3, 100));
+            default -> with(one(random, unit, nodes(random, unit, disks)), "lose", "true");
         };
     }
 
-    /** Draws a loss, which is within one failure domain. */
+    /** Limits a loss of disks to one failure domain. That is a zone if a region holds the only durable copies. */
     private Map<String, Object> one(KeyedRandom random, String unit, Map<String, Object> nodes) {
         if (unit == null) {
             String place = random.pick("lost in", places.failureDomains());
@@ -368,6 +392,12 @@ public final class FaultKinds {
             if (place.equals(places.witnessName())) {
                 nodes.put("role", "journal");
             }
+        }
+        Architecture design = topology.design();
+        boolean zonal = !design.span().several() || (design.family() == Family.AURORA && budget == Budget.SURVIVABLE);
+        if (zonal && nodes.get("region") instanceof String region && places.isFullRegion(region)) {
+            nodes.remove("region");
+            nodes.put("zone", random.pick("lost zone", places.zoneNames(region)));
         }
         return nodes;
     }

@@ -4,6 +4,7 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Architectures;
 import dsqlsim.architecture.Topology;
+import dsqlsim.explore.Budget;
 import dsqlsim.explore.Request;
 import dsqlsim.explore.internal.generator.OtherArchitectureGenerator.LwwGenerator;
 import dsqlsim.fault.Targets.FaultScope;
@@ -50,6 +51,9 @@ public final class ScenarioGenerator {
         }
         if (request.bug() != PlantedBug.NONE) {
             draft.block("settings").put("faults.planted-bug", request.bug().label());
+        } else {
+            int given = request.base() == null ? 0 : request.base().faults().size();
+            ClockBoundGenerator.addTo(draft, given, random.of("held bounds"));
         }
         return draft;
     }
@@ -233,6 +237,10 @@ public final class ScenarioGenerator {
                         topology.places().withWitness(null),
                         topology.shards(),
                         topology.partitions());
+            }
+            if (request.budget() == Budget.SURVIVABLE
+                    && !topology.design().span().several()) {
+                topology = topology.home(); // The other regions hold no replica, so the failure domains are zones.
             }
             FaultScope scope = new FaultScope(
                     topology, base.workloads().stream().map(WorkloadSpec::name).toList());

@@ -1,0 +1,66 @@
+package dsqlsim.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architectures;
+import dsqlsim.explore.internal.generator.ScenarioGenerator;
+import dsqlsim.fault.Action;
+import dsqlsim.fault.DiskFault;
+import dsqlsim.fault.HeldClockBound;
+import dsqlsim.fault.internal.NodeResource;
+import dsqlsim.ledger.PlantedBug;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@Tag("slow")
+class GeneratedFaultsTest {
+    /** Returns the actions that are added to a file which names only its architecture. Reading them checks the lease. */
+    private static List<Action> generated(Architecture design) throws InvalidScenario {
+        Scenario base = ScenarioReader.read("base.yaml", """
+                dsqlsim: 1
+                duration: 40s
+                topology: {architecture: %s}
+                workload: [{name: app, region: us-east-1, arrivals: 20/s, transactions: {writes: 1}}]
+                """.formatted(design.name()), List.of());
+        ScenarioGenerator generator = new ScenarioGenerator(
+                new Request(1, 1, 0, Budget.SURVIVABLE, PlantedBug.NONE, base, null, false, false, 1));
+        List<Action> actions = new ArrayList<>();
+        for (int number = 0; number < 200; number++) {
+            ScenarioReader.read("varied.yaml", generator.draw(number).text(), List.of())
+                    .faults()
+                    .forEach(each -> actions.add(each.action()));
+        }
+        return actions;
+    }
+
+    static List<String> architectures() {
+        return Architectures.names();
+    }
+
+    @ParameterizedTest
+    @MethodSource("architectures")
+    void faultsFindTheirResourceAndSpareACopyOfTheData(String name) throws Exception {
+        Architecture design = Architectures.find(name).orElseThrow();
+        List<Action> actions = generated(design);
+        assertThat(actions).hasAtLeastOneElementOfType(HeldClockBound.class);
+        for (Action action : actions) {
+            NodeResource.neededBy(action)
+                    .ifPresent(resource -> assertThat(action.targets())
+                            .as("%s", action)
+                            .anyMatch(each -> resource.roles(design).contains(each.role())));
+        }
+        if (design.family() == Architecture.Family.AURORA) {
+            assertThat(actions)
+                    .filteredOn(each -> each instanceof DiskFault disk && disk.wrong() == DiskFault.DiskTrouble.LOSE)
+                    .isNotEmpty()
+                    .allMatch(each -> each.targets().get(0).zone() != null);
+        }
+    }
+}
