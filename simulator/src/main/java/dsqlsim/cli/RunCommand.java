@@ -154,7 +154,9 @@ public final class RunCommand implements Callable<Integer> {
                     "Number of parallel runs, at most 8 per core. Does not affect results. Default: one per core.")
     private int threads = Runtime.getRuntime().availableProcessors();
 
-    @Option(names = "--no-checks", description = "Skip the safety checks.")
+    @Option(
+            names = "--no-checks",
+            description = "Skip the safety checks. Expectations on 'violations' and 'safety' become UNKNOWN.")
     private boolean noChecks;
 
     @Option(

@@ -7,6 +7,7 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architectures;
 import dsqlsim.fault.FaultKind;
 import dsqlsim.fault.Faults;
+import dsqlsim.fault.internal.NodeResource;
 import dsqlsim.ledger.Assumption;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Preset;
@@ -23,7 +24,9 @@ import java.util.stream.Collectors;
 final class ModelReference {
     private static final String FAULTS = """
             Each fault in a scenario's `faults` list has one of these kinds. [Scenario format](scenarios.md#faults) explains how to schedule a fault.
-            `dsqlsim faults KIND` prints the same information.
+            `dsqlsim faults KIND` describes one kind.
+
+            A fault selects all its nodes before it acts. A crashed leader is no standby until it restarts. A crashed standby keeps its index for `pick`.
             """;
 
     private static final String METRICS = """
@@ -32,6 +35,7 @@ final class ModelReference {
             - Arguments in parentheses narrow a metric. They are optional, except for a check or an event.
             - **During** says which phase may follow `during` in an expectation.
             - **Better** is the direction that `--baseline` treats as an improvement. A metric without one is never a regression.
+            - A closed loop sends nothing during a stall, so its latency percentiles hide the stall. Use `arrivals` to measure it.
             """;
 
     private static final String PARAMETERS = """
@@ -58,6 +62,21 @@ final class ModelReference {
                         .map(each ->
                                 List.of("[" + code(each.name()) + "](#" + each.name() + ")", plain(each.summary())))
                         .toList());
+        page.markdown(
+                "A fault is not tested if it finds no node, or if none of its nodes has the resource on which it acts."
+                        + " Every database node has a clock. These roles have the other resources:");
+        List<NodeResource> resources = List.of(
+                NodeResource.SERVICE_TIME,
+                NodeResource.DISK_WRITES,
+                NodeResource.DISK_LATENCY,
+                NodeResource.DISK_CONTENTS);
+        List<List<String>> owners = new ArrayList<>();
+        for (Architecture each : Architectures.all()) {
+            List<String> row = new ArrayList<>(List.of(code(each.name())));
+            resources.forEach(resource -> row.add(String.join(", ", resource.roles(each))));
+            owners.add(row);
+        }
+        page.table(List.of("Architecture", "`slow`", "Stalled `disk`", "Slow `disk`", "Lost `disk`"), owners);
         for (FaultKind kind : Faults.all()) {
             page.heading(kind.name());
             page.markdown("Example: " + code(kind.example()));
