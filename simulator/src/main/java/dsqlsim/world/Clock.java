@@ -10,6 +10,7 @@ import java.util.List;
  *
  * <p>Source: github.com/aws/clock-bound. Without synchronisation, the bound grows by the drift bound.
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public final class Clock {
     /** Clocks of different nodes, with what a commit needs to a quorum, differ by less: what is remembered by time is kept for so much longer. */
     public static final long APART_NANOS = 1_000_000_000L;
@@ -202,19 +203,31 @@ public final class Clock {
 
     // ---- what faults do
 
-    /** Returns true if holding a bound changes this clock. */
+    /**
+     * Returns true if holding a bound changes this clock.
+     *
+     * @hidden
+     */
     public boolean isWidenedBy(long boundNanos) {
         return boundNanos > setting.bound;
     }
 
-    /** Widens the bound to a value until it is released. Drift and steps add to it as usual. */
+    /**
+     * Widens the bound to a value until it is released. Drift and steps add to it as usual.
+     *
+     * @hidden
+     */
     public void holdBound(long nanos) {
         readAt = -1;
         heldBounds.add(nanos);
         heldBound = Math.max(heldBound, nanos);
     }
 
-    /** Ends one {@link #holdBound} of this value. */
+    /**
+     * Ends one {@link #holdBound} of this value.
+     *
+     * @hidden
+     */
     public void releaseBound(long nanos) {
         readAt = -1;
         heldBounds.remove(Long.valueOf(nanos));
