@@ -169,7 +169,13 @@ public final class UserFaults {
             case "region-outage" -> region;
             case "clock" ->
                 "{" + nodes + ", "
-                        + choices.any("lose-sync: true", "drift: 100ppm", "step: 50ms", "disrupt: true", "lie: -10ms")
+                        + choices.any(
+                                "lose-sync: true",
+                                "drift: 100ppm",
+                                "step: 50ms",
+                                "disrupt: true",
+                                "lie: -10ms",
+                                "bound: 5ms")
                         + "}";
             case "disk" ->
                 "{role: " + Architectures.find(architecture).orElseThrow().roleWithDisk() + ", "

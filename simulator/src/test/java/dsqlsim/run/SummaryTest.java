@@ -275,7 +275,7 @@ class SummaryTest {
     @Test
     void violationsAreCountedInTheWordsOfUsers() throws InvalidScenario {
         RunResult result = run(
-                "duration=15s",
+                "duration=12s",
                 "workload.0.keys.space=200",
                 "workload.0.transactions=[{name: put, writes: 1}, {name: get, reads: 2}]",
                 "faults=[{at: 3s, clock: {role: query-processor, zone: us-east-1a, lie: -900ms}}]");

@@ -37,7 +37,8 @@ class ScenarioProblemsTest {
     @Test
     void whatIsKnownIsListedWhereNothingIsNear() {
         assertThat(withFault("{at: 5s, clock: {role: query-processor, what: wrong}}"))
-                .endsWith("unknown kind of clock fault 'what'; expected one of lose-sync, drift, step, disrupt, lie, bound");
+                .endsWith(
+                        "unknown kind of clock fault 'what'; expected one of lose-sync, drift, step, disrupt, lie, bound");
     }
 
     @Test
