@@ -1,0 +1,94 @@
+package dsqlsim.answers;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A scenario in parts that a test can rewrite. {@link OrdinarySystems} generates it. */
+record OrdinarySystem(
+        long seed, String architecture, int shards, int durationSeconds, List<Load> workloads, List<Fault> faults) {
+    /** A workload: its keys, with their values in YAML. */
+    record Load(Map<String, String> keys) {
+        Load with(String key, Object value) {
+            Map<String, String> changed = new TreeMap<>(keys);
+            changed.put(key, value.toString());
+            return new Load(changed);
+        }
+
+        boolean has(String key) {
+            return keys.containsKey(key);
+        }
+
+        String get(String key) {
+            return keys.get(key);
+        }
+
+        String text() {
+            return new TreeMap<>(keys)
+                    .entrySet().stream()
+                            .map(each -> each.getKey() + ": " + each.getValue())
+                            .collect(joining(", ", "  - {", "}\n"));
+        }
+    }
+
+    /** The part of the system that fails. */
+    enum Scope {
+        LINK,
+        ROLE,
+        /** A zone is lost, paused or isolated. */
+        ZONE,
+        REGION
+    }
+
+    /** A fault. It is permanent if {@code forSeconds} is 0. {@code action} is its kind with the arguments, in YAML. */
+    record Fault(Scope scope, int atSeconds, int forSeconds, String action) {
+        Fault later(int seconds) {
+            return new Fault(scope, atSeconds + seconds, forSeconds, action);
+        }
+
+        String text() {
+            return "  - {at: %ds, %s%s}\n".formatted(atSeconds, forSeconds == 0 ? "" : "for: " + forSeconds + "s, ", action);
+        }
+    }
+
+    boolean isDsql() {
+        return architecture.startsWith("dsql");
+    }
+
+    boolean hasTwoRegions() {
+        return List.of("dsql-multi-region", "aurora-global", "active-active-lww").contains(architecture);
+    }
+
+    OrdinarySystem withWorkloads(List<Load> changed) {
+        return new OrdinarySystem(seed, architecture, shards, durationSeconds, changed, faults);
+    }
+
+    OrdinarySystem withFaults(List<Fault> changed) {
+        return new OrdinarySystem(seed, architecture, shards, durationSeconds, workloads, changed);
+    }
+
+    OrdinarySystem withDuration(int seconds) {
+        return new OrdinarySystem(seed, architecture, shards, seconds, workloads, faults);
+    }
+
+    /** Returns the scenario file. It has no objectives, so a test can append them. */
+    String text() {
+        return """
+                dsqlsim: 1
+                seed: %d
+                duration: %ds
+                topology: {architecture: %s, regions: [us-east-1%s], shards: %d}
+                workload:
+                %sfaults:
+                %s""".formatted(
+                        seed,
+                        durationSeconds,
+                        architecture,
+                        hasTwoRegions() ? ", us-east-2" : "",
+                        shards,
+                        workloads.stream().map(Load::text).collect(joining()),
+                        faults.stream().map(Fault::text).collect(joining()));
+    }
+}

@@ -1,0 +1,115 @@
+package dsqlsim.answers;
+
+import static dsqlsim.answers.UserSystem.HOME;
+import static dsqlsim.answers.UserSystem.OTHER;
+
+import dsqlsim.answers.OrdinarySystem.Fault;
+import dsqlsim.answers.OrdinarySystem.Load;
+import dsqlsim.answers.OrdinarySystem.Scope;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+
+/** Generates ordinary systems: default timers, common clients, open and closed loops, one or two faults, and mostly DSQL. */
+final class OrdinarySystems {
+    private final FeatureChoices choices;
+    /** The system without workloads and faults. */
+    private final OrdinarySystem database;
+
+    private OrdinarySystems(long seed) {
+        choices = new FeatureChoices(seed, Map.of());
+        String architecture = oneIn(4)
+                ? choices.any("aurora-multi-az", "aurora-multi-az", "aurora-global", "self-managed", "active-active-lww")
+                : choices.any("dsql-single-region", "dsql-multi-region");
+        database = new OrdinarySystem(seed, architecture, choices.between(1, 2), 0, List.of(), List.of());
+    }
+
+    /** Returns the systems of a campaign. {@code -Ddsqlsim.rewrites.seed=N} selects others, and {@code -Ddsqlsim.rewrites.only=SEED} one. */
+    static List<OrdinarySystem> sequence(int count) {
+        Long only = Long.getLong("dsqlsim.rewrites.only");
+        long first = 1_000_000 * Long.getLong("dsqlsim.rewrites.seed", 0);
+        return (only == null ? LongStream.range(first, first + count) : LongStream.of(only))
+                .mapToObj(OrdinarySystems::generate)
+                .toList();
+    }
+
+    static OrdinarySystem generate(long seed) {
+        return new OrdinarySystems(seed).system();
+    }
+
+    private OrdinarySystem system() {
+        List<Load> workloads = new ArrayList<>(List.of(workload("app", HOME, OTHER)));
+        if (database.hasTwoRegions() && oneIn(3)) {
+            workloads.add(workload("remote", OTHER, HOME));
+        }
+        int atSeconds = choices.between(5, 9);
+        List<Fault> faults = new ArrayList<>(List.of(fault(atSeconds)));
+        if (oneIn(4)) {
+            atSeconds += choices.between(1, 15);
+            faults.add(fault(atSeconds));
+        }
+        return database.withWorkloads(workloads).withFaults(faults).withDuration(atSeconds + (database.isDsql() ? 30 : 90));
+    }
+
+    private Load workload(String name, String region, String otherRegion) {
+        Load load = new Load(Map.of("name", name, "region", region))
+                .with("keys", choices.any("{space: 100000}", "{space: 100000}", "{space: 100}"))
+                .with("transactions", choices.any(
+                        "{reads: 1, writes: 1}",
+                        "{reads: 1, writes: 2, work: 20ms}",
+                        "[{name: order, reads: 1, writes: 1}, {name: lookup, reads: 2}]"));
+        load = oneIn(3)
+                ? load.with("clients", "{count: " + choices.any("6", "12", "18") + ", think: exponential(500ms)}")
+                : load.with("arrivals", choices.any("18/s", "24/s", "30/s"));
+        if (oneIn(3)) {
+            load = load.with("client", database.isDsql()
+                    ? choices.any("[dsql-jdbc, hikaricp]", "dsql-pgx", "dsql-node-postgres", "dsql-python")
+                    : "hikaricp");
+        }
+        if (oneIn(3)) {
+            load = load.with("connections", "{pool: " + choices.any("12", "30") + "}");
+        }
+        if (oneIn(2)) {
+            load = load.with("timeout", choices.any("2s", "3s", "5s"));
+        }
+        return database.hasTwoRegions() && oneIn(3) ? load.with("routing", "{failover: [" + otherRegion + "]}") : load;
+    }
+
+    private Fault fault(int atSeconds) {
+        int index = choices.between(0, 2);
+        String zone = HOME + "abc".charAt(index);
+        String link = "between: [" + zone + ", " + HOME + "abc".charAt((index + 1) % 3) + "]";
+        Scope scope = Scope.valueOf(choices.any("LINK", "LINK", "ROLE", "ROLE", "ZONE", "REGION"));
+        String action = switch (scope) {
+            case LINK -> choices.any(
+                    "partition: {" + link + choices.sometimes("clients: true") + "}",
+                    "impair: {" + link + ", " + choices.any("delay: 2ms", "delay: 100ms", "loss: 2%", "loss: 30%") + "}");
+            case ROLE -> roleFault(zone);
+            case ZONE -> choices.any("zone-outage: " + zone, "partition: {isolate: [" + zone + "]}", "pause: {zone: " + zone + "}");
+            case REGION -> database.hasTwoRegions()
+                    ? choices.any("region-outage: %s", "partition: {isolate: [%s]}").replace("%s", choices.any(HOME, OTHER))
+                    : "region-outage: " + HOME;
+        };
+        return new Fault(scope, atSeconds, oneIn(2) || action.startsWith("failover") ? 0 : choices.between(4, 16), action);
+    }
+
+    private String roleFault(String zone) {
+        if (database.isDsql()) {
+            String target = "role: " + choices.any("query-processor", "query-processor", "storage", "crossbar") + ", zone: " + zone;
+            return choices.any(
+                    choices.any("crash", "pause") + ": {role: adjudicator-leader, shard: 0}",
+                    "crash: {" + target + "}",
+                    "slow: {" + target + ", factor: " + choices.any("x10", "x1000", "x10000") + "}");
+        }
+        return switch (database.architecture()) {
+            case "self-managed" -> "crash: {role: database}";
+            case "active-active-lww" -> "crash: {role: replica, zone: " + zone + "}";
+            default -> choices.any("crash: {role: writer}", "failover: {to: " + HOME + ", decision-time: 0s}");
+        };
+    }
+
+    private boolean oneIn(int cases) {
+        return choices.between(1, cases) == 1;
+    }
+}
