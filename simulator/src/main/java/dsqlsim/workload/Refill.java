@@ -19,6 +19,7 @@ final class Refill extends Event {
     /** The latest pause; 0 after a success. */
     private long pauseNanos;
 
+    private long endNanos;
     private long cycleEndNanos;
 
     /** The real connections that one connection of a scale model stands for. The pool opens those one after the other too. */
@@ -43,9 +44,18 @@ final class Refill extends Event {
         } else {
             pauseNanos = Math.min(2 * pauseNanos, cycleEndNanos - at.now());
         }
-        at.simulation().cancel(this);
-        at.simulation().after(pauseNanos, this);
+        pause(pauseNanos);
         return pauseNanos;
+    }
+
+    /** Takes over the backoff of a pool that is being replaced. */
+    void continueFrom(Refill former) {
+        pauseNanos = former.pauseNanos;
+        cycleEndNanos = former.cycleEndNanos;
+        connections = former.connections;
+        if (former.pending()) {
+            pause(former.endNanos - at.now());
+        }
     }
 
     /** Returns true during a pause that exceeds those of the short backoff. */
@@ -57,9 +67,14 @@ final class Refill extends Event {
     void succeeded(long nanos) {
         pauseNanos = 0;
         if (connections > 1) {
-            at.simulation().cancel(this);
-            at.simulation().after((long) (nanos * (connections - 1)), this);
+            pause((long) (nanos * (connections - 1)));
         }
+    }
+
+    private void pause(long nanos) {
+        endNanos = at.now() + nanos;
+        at.simulation().cancel(this);
+        at.simulation().at(endNanos, this);
     }
 
     @Override

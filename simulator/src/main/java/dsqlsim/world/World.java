@@ -146,6 +146,16 @@ public final class World {
         return rules.stream().anyMatch(rule -> rule.matches(from, to));
     }
 
+    /** Returns the active faults of links. */
+    public List<LinkRule> linkFaults() {
+        return Collections.unmodifiableList(rules);
+    }
+
+    /** Returns the factor by which the active faults multiply a node's service times. */
+    public double slowdownFactor(Node node) {
+        return node.slowdowns.stream().filter(each -> !each.diskOnly()).mapToDouble(Slowdown::factor).reduce(1, (one, other) -> one * other);
+    }
+
     /** True if a fault slows a node or its disk now. */
     public boolean isSlowed(Node node) {
         return !node.slowdowns.isEmpty();

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The division of {@code connections.pool} among the zones of an application. */
+/** The division of {@code connections.pool} among the zones of a workload. */
 public final class PoolDivision {
     private PoolDivision() {}
 

@@ -1,0 +1,11 @@
+package dsqlsim.workload.internal;
+
+import java.util.List;
+
+/**
+ * The state of a region's zones, as external clients meet it.
+ *
+ * @param uneven true if some running zones serve their clients worse than others
+ * @param lost the indexes of the zones whose servers are down, paused or isolated
+ */
+public record ZoneHealth(boolean uneven, List<Integer> lost) {}
