@@ -66,6 +66,7 @@ class MechanismTest {
             strings = {
                 "storage-away",
                 "false-suspicions",
+                "drain-during-a-commit",
                 "flapping-distant-peer",
                 "slow-distant-peer",
                 "wide-clock-bounds",

@@ -303,6 +303,16 @@ public final class LocalKnowledge {
         host.closeSessions();
     }
 
+    /** Returns true if its endpoint drains a host. The endpoint's proxies act on that, so the host need not have heard of it. */
+    public boolean isDrained(QueryProcessor host) {
+        return layout.routers[host.region].drains().covers(host);
+    }
+
+    /** Returns true if no packet passes between a host and a leader. Missing TCP acknowledgements distinguish that from a slow leader. */
+    public boolean isCutOff(QueryProcessor host, Adjudicator leader) {
+        return !host.world().connects(host, leader);
+    }
+
     /** Returns true if a node's process has crashed on a running host. The reset of a connection shows that at once. */
     public boolean refusesConnections(DsqlNode node) {
         return !node.up() && !node.lostPower();
