@@ -8,6 +8,9 @@ import java.util.stream.IntStream;
 
 /** One application host in each zone, which all workloads share, and the users of each region. */
 final class InstanceGrid {
+    /** Users enter through a regional load balancer. In a partition, they are on the side that has most of the region's zones. */
+    private static final int NO_ZONE = -1;
+
     final World world;
     private final ClientSite[][] hosts;
     private final ClientSite[] users;
@@ -23,7 +26,7 @@ final class InstanceGrid {
         simulated = new int[hosts.length];
         for (int region = 0; region < hosts.length; region++) {
             simulated[region] = region;
-            users[region] = new ClientSite(world, "users." + places.regionName(region), region, 0);
+            users[region] = new ClientSite(world, "users." + places.regionName(region), region, NO_ZONE);
             hosts[region] = new ClientSite[places.zones(region)];
             for (int zone = 0; zone < hosts[region].length; zone++) {
                 hosts[region][zone] =
