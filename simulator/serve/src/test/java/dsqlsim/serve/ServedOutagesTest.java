@@ -96,6 +96,34 @@ class ServedOutagesTest {
     }
 
     @Test
+    void aClientOfAnotherEndpointHidesNoWait() throws Exception {
+        for (long every : List.of(60_000L, 100L, 4L)) {
+            begin("{region: {rto: 5s}}");
+            send(1, 0, 60_000, every, at -> false);
+            send(0, 0, 60_000, 50, at -> false);
+            now = (FAULT_AT + 8_000) * MILLI;
+            recording.service().failed(0, false, FAULT_AT * MILLI);
+            JsonObject report = report(60_000);
+
+            assertThat((Long) report.get("rto-ms")).as("a request every %d ms", every).isBetween(7_500L, 8_100L);
+            assertThat(report).containsEntry("verdict", "missed");
+        }
+    }
+
+    @Test
+    void aClientThatFailsOverInTimePasses() throws Exception {
+        begin("{region: {rto: 3s}}");
+        send(0, 0, 60_000, 100, at -> false);
+        send(1, 0, FAULT_AT, 100, at -> false);
+        recording.service().abandoned(1, true, FAULT_AT * MILLI, (FAULT_AT + 2_000) * MILLI);
+        send(0, FAULT_AT + 2_000, 60_000, 100, at -> false);
+        JsonObject report = report(60_000);
+
+        assertThat((Long) report.get("rto-ms")).isBetween(1_900L, 2_100L);
+        assertThat(report).containsEntry("verdict", "met");
+    }
+
+    @Test
     void aFaultWithoutRequestsVerifiesNothing() throws Exception {
         begin("{region: {rto: 3s}}");
         send(0, 0, 10_000, 100, at -> false);

@@ -19,7 +19,7 @@ final class EndpointRequests {
      *
      * @param answered false if it failed or its client gave up
      * @param blockedSince for a probe, the time at which the stalled request was sent; otherwise {@code sentAt}
-     * @param login true for a connection request, but not for its probes
+     * @param login true for a connection request and its probes
      */
     record TimedRequest(long sentAt, long endedAt, boolean answered, long blockedSince, boolean login) {
         TimedRequest(long sentAt, long endedAt, boolean answered) {
@@ -28,6 +28,11 @@ final class EndpointRequests {
 
         boolean stalled() {
             return endedAt - sentAt >= STALL_NANOS;
+        }
+
+        /** Returns true for a stall on an open connection, and for its probes. */
+        boolean blocksSession() {
+            return !login && endedAt - blockedSince >= STALL_NANOS;
         }
 
         boolean served() {
@@ -73,7 +78,7 @@ final class EndpointRequests {
             long step = Math.max(PROBE_NANOS, (stall.endedAt - stall.sentAt) / probes);
             for (long at = stall.sentAt; at < stall.endedAt; at += step) {
                 all.add(new TimedRequest(
-                        at, stall.endedAt, stall.answered, stall.sentAt, stall.login && at == stall.sentAt));
+                        at, stall.endedAt, stall.answered, stall.sentAt, stall.login));
             }
         }
         return all;

@@ -4,7 +4,10 @@ import static dsqlsim.serve.summary.EndpointRequests.STALL_NANOS;
 
 import com.google.common.collect.BoundType;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeMultiset;
+import com.google.common.collect.TreeRangeSet;
 import dsqlsim.measure.internal.RequestLog;
 import dsqlsim.serve.summary.EndpointRequests.TimedRequest;
 import dsqlsim.txn.Outcome;
@@ -105,26 +108,43 @@ public final class ServiceGaps {
         return log;
     }
 
-    /** Returns the log of the whole cluster. It omits stray logins, and an unserved request if another endpoint served one just after it. */
+    /**
+     * Returns the log of the whole cluster. It omits stray logins, and a failure if another endpoint served a request just after it. A wait
+     * on an open connection always counts. Meanwhile, the successes of endpoints without such a wait are omitted, so they cannot dilute it.
+     */
     RequestLog overall() {
         RequestLog log = new RequestLog(List.of("the application"));
         Set<Long> stray = strayLogins();
         for (boolean write : List.of(false, true)) {
             List<List<TimedRequest>> byRegion =
                     series(write).stream().map(EndpointRequests::all).toList();
+            RangeSet<Long> allWaits = waits(Iterables.concat(byRegion));
             for (int region = 0; region < byRegion.size(); region++) {
+                RangeSet<Long> ownWaits = waits(byRegion.get(region));
                 NavigableSet<Long> elsewhere = servedElsewhere(byRegion, region);
                 for (TimedRequest each : byRegion.get(region)) {
                     Long next = elsewhere.ceiling(each.blockedSince());
                     boolean excused = stray.contains(each.blockedSince())
                             || (next != null && next - each.sentAt() <= STALL_NANOS);
-                    if (each.served() || !excused) {
+                    boolean dilutes = allWaits.contains(each.sentAt()) && !ownWaits.contains(each.sentAt());
+                    if (each.blocksSession() || (each.served() ? !dilutes : !excused)) {
                         add(log, write, each);
                     }
                 }
             }
         }
         return log;
+    }
+
+    /** Returns the periods in which some of the requests stalled on open connections. */
+    private static RangeSet<Long> waits(Iterable<TimedRequest> requests) {
+        RangeSet<Long> periods = TreeRangeSet.create();
+        for (TimedRequest each : requests) {
+            if (each.blocksSession()) {
+                periods.add(Range.closedOpen(each.blockedSince(), each.endedAt()));
+            }
+        }
+        return periods;
     }
 
     /**
@@ -138,7 +158,7 @@ public final class ServiceGaps {
         for (int region = 0; region < writes.size(); region++) {
             for (TimedRequest each : Iterables.concat(
                     transactions.get(region).all(), writes.get(region).all())) {
-                if (each.login()) {
+                if (each.login() && each.sentAt() == each.blockedSince()) {
                     logins.put(each.sentAt(), region);
                 }
                 if (each.sentAt() == each.blockedSince() && each.served()) {
