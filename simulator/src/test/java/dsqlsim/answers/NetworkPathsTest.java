@@ -141,11 +141,13 @@ class NetworkPathsTest {
         assertThat(failedShare(run, 27)).isZero();
     }
 
-    @Test
-    void externalClientsThatCanAvoidAPartitionGetAWarning() throws InvalidScenario {
-        LoggedRun run = run("aurora-multi-az", "partition: {between: [us-east-1a, us-east-1b], clients: true}");
+    @ParameterizedTest
+    @ValueSource(strings = {"us-east-1a", "[us-east-1a, us-east-1c]"})
+    void externalClientsCannotAvoidAPartition(String side) throws InvalidScenario {
+        LoggedRun run = run("aurora-multi-az", "partition: {between: [" + side + ", us-east-1b], clients: true}");
 
-        assertThat(run.result.warnings()).anyMatch(each -> each.contains("share one pool"));
+        assertThat(failedShare(run, 15)).isCloseTo(0.33, within(0.01));
+        assertThat(rto(run)).isInfinite();
     }
 
     @ParameterizedTest

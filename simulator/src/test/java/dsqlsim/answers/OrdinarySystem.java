@@ -36,6 +36,8 @@ record OrdinarySystem(
     /** The part of the system that fails. */
     enum Scope {
         LINK,
+        /** All links of a zone are impaired. An application in that zone must still cross them after a drain. */
+        ZONE_LINKS,
         ROLE,
         /** A zone is lost, paused or isolated. */
         ZONE,

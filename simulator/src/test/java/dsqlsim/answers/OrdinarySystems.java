@@ -80,11 +80,13 @@ final class OrdinarySystems {
         int index = choices.between(0, 2);
         String zone = HOME + "abc".charAt(index);
         String link = "between: [" + zone + ", " + HOME + "abc".charAt((index + 1) % 3) + "]";
-        Scope scope = Scope.valueOf(choices.any("LINK", "LINK", "ROLE", "ROLE", "ZONE", "REGION"));
+        String impairment = choices.any("delay: 2ms", "delay: 100ms", "loss: 2%", "loss: 30%");
+        Scope scope = Scope.valueOf(choices.any("LINK", "LINK", "LINK", "ZONE_LINKS", "ROLE", "ROLE", "ZONE", "REGION"));
         String action = switch (scope) {
             case LINK -> choices.any(
                     "partition: {" + link + choices.sometimes("clients: true") + "}",
-                    "impair: {" + link + ", " + choices.any("delay: 2ms", "delay: 100ms", "loss: 2%", "loss: 30%") + "}");
+                    "impair: {" + link + ", " + impairment + "}");
+            case ZONE_LINKS -> "impair: {isolate: [" + zone + "], " + impairment + "}";
             case ROLE -> roleFault(zone);
             case ZONE -> choices.any("zone-outage: " + zone, "partition: {isolate: [" + zone + "]}", "pause: {zone: " + zone + "}");
             case REGION -> database.hasTwoRegions()

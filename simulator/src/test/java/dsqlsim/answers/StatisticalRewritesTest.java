@@ -72,7 +72,7 @@ class StatisticalRewritesTest {
         List<Scope> scopes = system.faults().stream().map(each -> each.scope()).toList();
         if (first.has("arrivals") && !scopes.contains(Scope.ZONE)) {
             all.put("by-zone", replaceFirst(system, byZone(system)));
-            if (system.isDsql() && !first.has("routing") && !scopes.contains(Scope.REGION)) {
+            if (system.isDsql() && !first.has("routing") && List.of(Scope.LINK, Scope.ROLE).containsAll(scopes)) {
                 all.put("hosted", replaceFirst(system, List.of(first.with("application", "{standby: none}"))));
             }
         }

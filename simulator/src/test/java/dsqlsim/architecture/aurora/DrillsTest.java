@@ -81,6 +81,19 @@ class DrillsTest {
         assertThat(spreadOfOutages("new")).isLessThan(1.0);
     }
 
+    @Test
+    void aJavaPoolCachesTheFormerWriterWheneverTheFailoverComes() {
+        for (int pool : new int[] {10, 300}) {
+            for (int at : new int[] {12, 20, 72}) {
+                String workload = "workload=[{arrivals: 5/s, client: hikaricp, timeout: 3s, transactions: {writes: 1},"
+                        + " connections: {on-read-only: reconnect, pool: " + pool + "}}]";
+                assertThat(Ran.of(at, PROBE, workload, "duration=2m", "faults.f.at=" + at + "s").rto("f", "us-east-1", "write"))
+                        .as("a pool of %d, at %d s", pool, at)
+                        .isBetween(29.0, 36.0);
+            }
+        }
+    }
+
     private static double spreadOfOutages(String age) {
         DoubleSummaryStatistics seconds = LongStream.rangeClosed(1, 8)
                 .mapToDouble(seed -> Ran.of(
