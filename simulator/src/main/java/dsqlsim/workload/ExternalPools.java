@@ -14,6 +14,12 @@ import java.util.List;
  * the stated pool does not have.
  */
 final class ExternalPools {
+    /** A transaction that is this many times larger than a request would delay it without any fault. */
+    private static final long LARGE_FACTOR = 10;
+
+    /** A transaction that gets no answer for the default latency margin is held up by the fault, whatever its size. */
+    private static final long STALL_NANOS = 1_000_000_000L;
+
     private final ClientSide at;
     private final RegionalPools region;
     private List<Integer> lostZones = List.of();
@@ -23,33 +29,37 @@ final class ExternalPools {
         this.region = region;
     }
 
-    /** Returns the pool for an attempt of a client. Each connection of the whole pool gives its zone one client. */
-    Pool of(long client) {
+    /** Returns the pool for an attempt. Each connection of the whole pool gives its zone one client. */
+    Pool of(Transaction request) {
         List<Pool> pools = region.pools;
         if (pools.size() == 1) {
             return pools.get(0);
         }
-        int own = (int) (client % at.spec().connections().pool()) % pools.size();
+        int own = (int) (request.client % at.spec().connections().pool()) % pools.size();
         for (int i = 0; i < pools.size(); i++) {
             int zone = (own + i) % pools.size();
             Pool pool = pools.get(zone);
-            // Client work and a lost zone must cause no queue that an undivided pool would lack.
-            if (!pool.isExhausted() || !(lostZones.contains(zone) || isHeldByWork(pool))) {
+            // Long transactions and a lost zone must cause no queue that an undivided pool would lack.
+            if (!pool.isExhausted() || !(lostZones.contains(zone) || isHeldByWork(pool, request))) {
                 return pool;
             }
         }
         return pools.get(own);
     }
 
-    /** Returns true if no connection of a pool waits for the database. */
-    private boolean isHeldByWork(Pool pool) {
+    /** Returns true if all connections of a pool would also be busy in a healthy zone. */
+    private boolean isHeldByWork(Pool pool, Transaction request) {
         for (int i = 0; i < region.slots.count(); i++) {
             Slot slot = region.slots.get(i);
-            if (pool.holds(slot) && (slot.transaction == null || !slot.transaction.doesClientWork())) {
+            if (pool.holds(slot) && (slot.transaction == null || !isLongByItself(slot.transaction, request))) {
                 return false;
             }
         }
         return true;
+    }
+
+    private static boolean isLongByItself(Transaction holder, Transaction request) {
+        return holder.doesClientWork() || (holder.size() > LARGE_FACTOR * request.size() && holder.unansweredNanos() < STALL_NANOS);
     }
 
     /** Divides or joins the pool. Connections stay open, and waiting requests keep their order. */
@@ -75,7 +85,7 @@ final class ExternalPools {
         former.forEach(each -> waiting.addAll(each.retire()));
         waiting.sort(Comparator.comparingLong(Transaction::waitsSinceNanos).reversed());
         for (Transaction each : waiting) {
-            each.pool = of(each.client);
+            each.pool = of(each);
             each.pool.requeue(each);
         }
         pools.forEach(Pool::serve);

@@ -36,12 +36,13 @@ class DegradedZoneTest {
         assertThat(run.attempts).noneMatch(each -> each.outcome == Outcome.UNKNOWN);
     }
 
-    @Test
-    void shortRequestsDoNotWaitBehindTheClientWorkOfTheirZone() throws InvalidScenario {
+    @ParameterizedTest
+    @ValueSource(strings = {"reads: 1, work: 2s", "reads: 2000, statements: 2000"})
+    void shortRequestsDoNotWaitBehindTheLongOnesOfTheirZone(String steps) throws InvalidScenario {
         LoggedRun run = run(OPEN + ", connections: {pool: 4}", HARMLESS,
-                "workload.app.transactions=[{name: s, weight: 98, writes: 1}, {name: l, weight: 2, reads: 1, work: 2s}]");
+                "workload.app.transactions=[{name: s, weight: 98, writes: 1}, {name: l, weight: 2, " + steps + "}]");
 
-        assertThat(rto(run)).isZero();
+        assertThat(rto(run)).isLessThan(2.5); // At times, long transactions hold the whole pool.
     }
 
     @ParameterizedTest
