@@ -24,6 +24,11 @@ final class ExternalPools {
     private final RegionalPools region;
     private List<Integer> lostZones = List.of();
 
+    /** True if the pool is still divided after a repair. The zone stays degraded until TCP retransmits. */
+    private boolean repaired;
+
+    private long repairedAtNanos;
+
     ExternalPools(ClientSide at, RegionalPools region) {
         this.at = at;
         this.region = region;
@@ -31,6 +36,9 @@ final class ExternalPools {
 
     /** Returns the pool for an attempt. Each connection of the whole pool gives its zone one client. */
     Pool of(Transaction request) {
+        if (repaired && !hasDelayedAttempt()) {
+            regroup(1);
+        }
         List<Pool> pools = region.pools;
         if (pools.size() == 1) {
             return pools.get(0);
@@ -62,11 +70,35 @@ final class ExternalPools {
         return holder.doesClientWork() || (holder.size() > LARGE_FACTOR * request.size() && holder.unansweredNanos() < STALL_NANOS);
     }
 
-    /** Divides or joins the pool. Connections stay open, and waiting requests keep their order. */
+    /** Must be called whenever a fault has begun or ended. */
     void adaptTo(ZoneHealth health) {
         lostZones = health.lost();
+        if (health.uneven()) {
+            regroup(Math.min(at.zones(), at.spec().connections().pool()));
+        } else if (!lostZones.isEmpty()) {
+            regroup(1);
+        } else if (region.pools.size() > 1 && !repaired) {
+            repaired = true;
+            repairedAtNanos = at.now();
+        }
+    }
+
+    /** Returns true if an attempt stalls, or has had no answer since the repair. */
+    private boolean hasDelayedAttempt() {
+        long limitNanos = Math.min(STALL_NANOS, at.now() - repairedAtNanos);
+        for (int i = 0; i < region.slots.count(); i++) {
+            Transaction each = region.slots.get(i).transaction;
+            if (each != null && !each.doesClientWork() && each.unansweredNanos() >= limitNanos) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Divides or joins the pool. Connections stay open, and waiting requests keep their order. */
+    private void regroup(int parts) {
+        repaired = false;
         List<Pool> pools = region.pools;
-        int parts = health.uneven() ? Math.min(at.zones(), at.spec().connections().pool()) : 1;
         if (parts == pools.size()) {
             return;
         }

@@ -29,6 +29,15 @@ class DegradedZoneTest {
     }
 
     @Test
+    void aZoneStaysDegradedWhileItsRequestsHangAfterTheRepair() throws InvalidScenario {
+        String cut = CUT.replace("5s", "5s, for: 7s");
+        String load = OPEN + ", connections: {pool: 30}";
+        double hosted = rto(run(load + ", application: {standby: none}", cut, "topology.shards=1"));
+
+        assertThat(rto(run(load, cut, "topology.shards=1"))).isGreaterThan(8).isBetween(hosted - 1, hosted + 1);
+    }
+
+    @Test
     void aDrainLetsSlowCommitsFinish() throws InvalidScenario {
         LoggedRun run = run(OPEN, "{at: 5s, impair: {between: [us-east-1a, us-east-1b], delay: 900ms}}");
 
