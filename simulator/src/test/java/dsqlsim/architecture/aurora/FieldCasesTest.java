@@ -108,12 +108,12 @@ class FieldCasesTest {
         meets(DEMOTED, "workload.app.client=hikaricp", "aurora.planned-dns-update=18s");
     }
 
-    /** aws-mysql-jdbc issue 214: HikariCP's connections are read-only after some failovers only. */
+    /** aws-mysql-jdbc issue 214: HikariCP's connections are read-only after some failovers only. Java's default DNS cache outlasts the backoff, so this needs a shorter one. */
     @Test
     @Tag("slow")
     void aPoolThatBacksOffReachesTheOldWriterInSomeFailovers() {
         long readOnly = LongStream.rangeClosed(1, 32)
-                .mapToObj(seed -> Ran.of(seed, DEMOTED, "workload.app.client=hikaricp", "duration=50s"))
+                .mapToObj(seed -> Ran.of(seed, DEMOTED, "workload.app.client=hikaricp", "aurora.dns-ttl=5s", "duration=50s"))
                 .filter(ran -> ran.workload("app").errors().stream().anyMatch(each -> "25006".equals(each.sqlstate())))
                 .count();
         assertThat(readOnly).isBetween(1L, 31L);

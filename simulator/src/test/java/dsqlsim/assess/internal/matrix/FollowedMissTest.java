@@ -101,7 +101,7 @@ class FollowedMissTest {
     void aCachedAnswerIsNoWaitForTheRepair() {
         Scenario cached = Assessments.read("""
                 dsqlsim: 1
-                duration: 300s
+                duration: 800s
                 topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
                 settings: {aurora.dns-ttl: 12m}
                 workload:
