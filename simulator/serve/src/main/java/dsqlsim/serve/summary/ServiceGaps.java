@@ -120,6 +120,7 @@ public final class ServiceGaps {
                     series(write).stream().map(EndpointRequests::all).toList();
             RangeSet<Long> allWaits = waits(Iterables.concat(byRegion));
             for (int region = 0; region < byRegion.size(); region++) {
+                NavigableSet<Long> resumptions = new TreeSet<>();
                 RangeSet<Long> ownWaits = waits(byRegion.get(region));
                 NavigableSet<Long> elsewhere = servedElsewhere(byRegion, region);
                 for (TimedRequest each : byRegion.get(region)) {
@@ -129,7 +130,13 @@ public final class ServiceGaps {
                     boolean dilutes = allWaits.contains(each.sentAt()) && !ownWaits.contains(each.sentAt());
                     if (each.blocksSession() || (each.served() ? !dilutes : !excused)) {
                         add(log, write, each);
+                    } else if (each.served()) {
+                        resumptions.add(allWaits.rangeContaining(each.sentAt()).upperEndpoint());
                     }
+                }
+                // The omitted successes still show that service works when the wait ends, even if no request follows.
+                for (long at : resumptions.headSet(clock.getAsLong())) {
+                    add(log, write, new TimedRequest(at, at, true));
                 }
             }
         }
