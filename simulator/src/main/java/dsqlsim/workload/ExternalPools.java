@@ -67,7 +67,8 @@ final class ExternalPools {
     }
 
     private static boolean isLongByItself(Transaction holder, Transaction request) {
-        return holder.doesClientWork() || (holder.size() > LARGE_FACTOR * request.size() && holder.unansweredNanos() < STALL_NANOS);
+        return holder.doesClientWork()
+                || (holder.size() > LARGE_FACTOR * request.size() && holder.unansweredNanos() < STALL_NANOS);
     }
 
     /** Must be called whenever a fault has begun or ended. */
@@ -105,7 +106,8 @@ final class ExternalPools {
         List<Pool> former = List.copyOf(pools);
         pools.clear();
         for (int zone = 0; zone < parts; zone++) {
-            pools.add(former.get(0).successor(parts == 1 ? Pool.ALL_ZONES : zone, PoolDivision.share(at.spec(), zone, parts)));
+            pools.add(former.get(0)
+                    .successor(parts == 1 ? Pool.ALL_ZONES : zone, PoolDivision.share(at.spec(), zone, parts)));
         }
         for (int i = 0; i < region.slots.count(); i++) {
             Slot slot = region.slots.get(i);

@@ -153,7 +153,10 @@ public final class World {
 
     /** Returns the factor by which the active faults multiply a node's service times. */
     public double slowdownFactor(Node node) {
-        return node.slowdowns.stream().filter(each -> !each.diskOnly()).mapToDouble(Slowdown::factor).reduce(1, (one, other) -> one * other);
+        return node.slowdowns.stream()
+                .filter(each -> !each.diskOnly())
+                .mapToDouble(Slowdown::factor)
+                .reduce(1, (one, other) -> one * other);
     }
 
     /** True if a fault slows a node or its disk now. */

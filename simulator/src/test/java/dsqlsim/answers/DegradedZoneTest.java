@@ -24,7 +24,8 @@ class DegradedZoneTest {
     @ValueSource(strings = {OPEN, CLOSED})
     void aCutLinkIsAnOutageUntilTheDrain(String load) throws InvalidScenario {
         for (int shards = 1; shards <= 3; shards++) {
-            assertThat(rto(run(load, CUT, "topology.shards=" + shards, "workload.app.transactions.writes=2"))).isBetween(9.0, 12.5);
+            assertThat(rto(run(load, CUT, "topology.shards=" + shards, "workload.app.transactions.writes=2")))
+                    .isBetween(9.0, 12.5);
         }
     }
 
@@ -48,7 +49,9 @@ class DegradedZoneTest {
     @ParameterizedTest
     @ValueSource(strings = {"reads: 1, work: 2s", "reads: 2000, statements: 2000"})
     void shortRequestsDoNotWaitBehindTheLongOnesOfTheirZone(String steps) throws InvalidScenario {
-        LoggedRun run = run(OPEN + ", connections: {pool: 4}", HARMLESS,
+        LoggedRun run = run(
+                OPEN + ", connections: {pool: 4}",
+                HARMLESS,
                 "workload.app.transactions=[{name: s, weight: 98, writes: 1}, {name: l, weight: 2, " + steps + "}]");
 
         assertThat(rto(run)).isLessThan(2.5); // At times, long transactions hold the whole pool.
@@ -59,16 +62,22 @@ class DegradedZoneTest {
     void requestsDoNotWaitForTheConnectionsOfALostZone(String faults) throws InvalidScenario {
         LoggedRun run = run(OPEN + ", connections: {pool: 3}", faults);
 
-        assertThat(run.requests()).filteredOn(each -> each.end() - each.start() > 1).hasSize(1);
+        assertThat(run.requests())
+                .filteredOn(each -> each.end() - each.start() > 1)
+                .hasSize(1);
     }
 
     @Test
     void aPoolThatIsDividedAndJoinedUnderLoadLosesNoRequest() throws InvalidScenario {
-        LoggedRun run = run(OPEN + ", connections: {pool: 4}",
+        LoggedRun run = run(
+                OPEN + ", connections: {pool: 4}",
                 "{at: 2s, for: 700ms, every: 1s, impair: {between: [us-east-1a, us-east-1b], delay: 200ms}}",
                 "workload.app.transactions.work=100ms");
 
-        assertThat(run.requests()).filteredOn(each -> each.start() < 20).isNotEmpty().allMatch(LoggedRequest::succeeded);
+        assertThat(run.requests())
+                .filteredOn(each -> each.start() < 20)
+                .isNotEmpty()
+                .allMatch(LoggedRequest::succeeded);
     }
 
     @Test
@@ -82,13 +91,15 @@ class DegradedZoneTest {
     void anOutageBeforeTheFirstConnectionGetsAWarning(String at, boolean warns) throws InvalidScenario {
         LoggedRun run = run(OPEN, OUTAGE.replace("5s", at), "duration=3s", "objectives={rto: 10s}");
 
-        assertThat(run.result.warnings().toString().contains("before the first connection")).isEqualTo(warns);
+        assertThat(run.result.warnings().toString().contains("before the first connection"))
+                .isEqualTo(warns);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"us-east-1a, us-east-1b", "us-east-1a, us-east-1c", "us-east-1b, us-east-1c"})
     void usersReachEveryZoneDespiteOneCutLink(String link) throws InvalidScenario {
-        LoggedRun run = run(OPEN + ", application: {standby: none}",
+        LoggedRun run = run(
+                OPEN + ", application: {standby: none}",
                 "{at: 5s, for: 12s, partition: {between: [" + link + "], clients: true}}",
                 "topology={architecture: active-active-lww}");
 

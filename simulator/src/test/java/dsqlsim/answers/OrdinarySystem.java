@@ -51,7 +51,8 @@ record OrdinarySystem(
         }
 
         String text() {
-            return "  - {at: %ds, %s%s}\n".formatted(atSeconds, forSeconds == 0 ? "" : "for: " + forSeconds + "s, ", action);
+            return "  - {at: %ds, %s%s}\n"
+                    .formatted(atSeconds, forSeconds == 0 ? "" : "for: " + forSeconds + "s, ", action);
         }
     }
 
@@ -60,7 +61,8 @@ record OrdinarySystem(
     }
 
     boolean hasTwoRegions() {
-        return List.of("dsql-multi-region", "aurora-global", "active-active-lww").contains(architecture);
+        return List.of("dsql-multi-region", "aurora-global", "active-active-lww")
+                .contains(architecture);
     }
 
     OrdinarySystem withWorkloads(List<Load> changed) {

@@ -20,7 +20,8 @@ final class OrdinarySystems {
     private OrdinarySystems(long seed) {
         choices = new FeatureChoices(seed, Map.of());
         String architecture = oneIn(4)
-                ? choices.any("aurora-multi-az", "aurora-multi-az", "aurora-global", "self-managed", "active-active-lww")
+                ? choices.any(
+                        "aurora-multi-az", "aurora-multi-az", "aurora-global", "self-managed", "active-active-lww")
                 : choices.any("dsql-single-region", "dsql-multi-region");
         database = new OrdinarySystem(seed, architecture, choices.between(1, 2), 0, List.of(), List.of());
     }
@@ -49,23 +50,29 @@ final class OrdinarySystems {
             atSeconds += choices.between(1, 15);
             faults.add(fault(atSeconds));
         }
-        return database.withWorkloads(workloads).withFaults(faults).withDuration(atSeconds + (database.isDsql() ? 30 : 90));
+        return database.withWorkloads(workloads)
+                .withFaults(faults)
+                .withDuration(atSeconds + (database.isDsql() ? 30 : 90));
     }
 
     private Load workload(String name, String region, String otherRegion) {
         Load load = new Load(Map.of("name", name, "region", region))
                 .with("keys", choices.any("{space: 100000}", "{space: 100000}", "{space: 100}"))
-                .with("transactions", choices.any(
-                        "{reads: 1, writes: 1}",
-                        "{reads: 1, writes: 2, work: 20ms}",
-                        "[{name: order, reads: 1, writes: 1}, {name: lookup, reads: 2}]"));
+                .with(
+                        "transactions",
+                        choices.any(
+                                "{reads: 1, writes: 1}",
+                                "{reads: 1, writes: 2, work: 20ms}",
+                                "[{name: order, reads: 1, writes: 1}, {name: lookup, reads: 2}]"));
         load = oneIn(3)
                 ? load.with("clients", "{count: " + choices.any("6", "12", "18") + ", think: exponential(500ms)}")
                 : load.with("arrivals", choices.any("18/s", "24/s", "30/s"));
         if (oneIn(3)) {
-            load = load.with("client", database.isDsql()
-                    ? choices.any("[dsql-jdbc, hikaricp]", "dsql-pgx", "dsql-node-postgres", "dsql-python")
-                    : "hikaricp");
+            load = load.with(
+                    "client",
+                    database.isDsql()
+                            ? choices.any("[dsql-jdbc, hikaricp]", "dsql-pgx", "dsql-node-postgres", "dsql-python")
+                            : "hikaricp");
         }
         if (oneIn(3)) {
             load = load.with("connections", "{pool: " + choices.any("12", "30") + "}");
@@ -81,24 +88,32 @@ final class OrdinarySystems {
         String zone = HOME + "abc".charAt(index);
         String link = "between: [" + zone + ", " + HOME + "abc".charAt((index + 1) % 3) + "]";
         String impairment = choices.any("delay: 2ms", "delay: 100ms", "loss: 2%", "loss: 30%");
-        Scope scope = Scope.valueOf(choices.any("LINK", "LINK", "LINK", "ZONE_LINKS", "ROLE", "ROLE", "ZONE", "REGION"));
+        Scope scope =
+                Scope.valueOf(choices.any("LINK", "LINK", "LINK", "ZONE_LINKS", "ROLE", "ROLE", "ZONE", "REGION"));
         String action = switch (scope) {
-            case LINK -> choices.any(
-                    "partition: {" + link + choices.sometimes("clients: true") + "}",
-                    "impair: {" + link + ", " + impairment + "}");
+            case LINK ->
+                choices.any(
+                        "partition: {" + link + choices.sometimes("clients: true") + "}",
+                        "impair: {" + link + ", " + impairment + "}");
             case ZONE_LINKS -> "impair: {isolate: [" + zone + "], " + impairment + "}";
             case ROLE -> roleFault(zone);
-            case ZONE -> choices.any("zone-outage: " + zone, "partition: {isolate: [" + zone + "]}", "pause: {zone: " + zone + "}");
-            case REGION -> database.hasTwoRegions()
-                    ? choices.any("region-outage: %s", "partition: {isolate: [%s]}").replace("%s", choices.any(HOME, OTHER))
-                    : "region-outage: " + HOME;
+            case ZONE ->
+                choices.any(
+                        "zone-outage: " + zone, "partition: {isolate: [" + zone + "]}", "pause: {zone: " + zone + "}");
+            case REGION ->
+                database.hasTwoRegions()
+                        ? choices.any("region-outage: %s", "partition: {isolate: [%s]}")
+                                .replace("%s", choices.any(HOME, OTHER))
+                        : "region-outage: " + HOME;
         };
-        return new Fault(scope, atSeconds, oneIn(2) || action.startsWith("failover") ? 0 : choices.between(4, 16), action);
+        return new Fault(
+                scope, atSeconds, oneIn(2) || action.startsWith("failover") ? 0 : choices.between(4, 16), action);
     }
 
     private String roleFault(String zone) {
         if (database.isDsql()) {
-            String target = "role: " + choices.any("query-processor", "query-processor", "storage", "crossbar") + ", zone: " + zone;
+            String target = "role: " + choices.any("query-processor", "query-processor", "storage", "crossbar")
+                    + ", zone: " + zone;
             return choices.any(
                     choices.any("crash", "pause") + ": {role: adjudicator-leader, shard: 0}",
                     "crash: {" + target + "}",

@@ -72,13 +72,20 @@ class StatisticalRewritesTest {
         List<Scope> scopes = system.faults().stream().map(each -> each.scope()).toList();
         if (first.has("arrivals") && !scopes.contains(Scope.ZONE)) {
             all.put("by-zone", replaceFirst(system, byZone(system)));
-            if (system.isDsql() && !first.has("routing") && List.of(Scope.LINK, Scope.ROLE).containsAll(scopes)) {
+            if (system.isDsql()
+                    && !first.has("routing")
+                    && List.of(Scope.LINK, Scope.ROLE).containsAll(scopes)) {
                 all.put("hosted", replaceFirst(system, List.of(first.with("application", "{standby: none}"))));
             }
         }
-        all.put("later", system.withDuration(system.durationSeconds() + 60)
-                .withFaults(system.faults().stream().map(each -> each.later(60)).toList()));
-        Load neighbour = new Load(Map.of("name", NEIGHBOUR, "arrivals", "10/s", "keys", "{table: other, space: 100000}"))
+        all.put(
+                "later",
+                system.withDuration(system.durationSeconds() + 60)
+                        .withFaults(system.faults().stream()
+                                .map(each -> each.later(60))
+                                .toList()));
+        Load neighbour = new Load(
+                        Map.of("name", NEIGHBOUR, "arrivals", "10/s", "keys", "{table: other, space: 100000}"))
                 .with("region", system.hasTwoRegions() ? UserSystem.OTHER : UserSystem.HOME)
                 .with("transactions", "{reads: 1, writes: 1}");
         all.put(NEIGHBOUR, replaceFirst(system, List.of(first, neighbour)));
@@ -87,12 +94,15 @@ class StatisticalRewritesTest {
 
     /** Splits the first workload. Each zone's rate follows its share of the pool. */
     private static List<Load> byZone(OrdinarySystem system) throws InvalidScenario {
-        WorkloadSpec whole = ScenarioReader.read("generated.yaml", system.text(), List.of()).workloads().get(0);
+        WorkloadSpec whole = ScenarioReader.read("generated.yaml", system.text(), List.of())
+                .workloads()
+                .get(0);
         int pool = whole.connections().pool();
         List<Load> parts = new ArrayList<>();
         for (int zone = 0; zone < 3; zone++) {
             int share = (pool + 2 - zone) / 3;
-            parts.add(system.workloads().get(0)
+            parts.add(system.workloads()
+                    .get(0)
                     .with("name", whole.name() + zone)
                     .with("zone", whole.region() + "abc".charAt(zone))
                     .with("arrivals", ((OpenLoop) whole.arrivals()).ratePerSecond() * share / pool + "/s")
@@ -124,7 +134,8 @@ class StatisticalRewritesTest {
         LoggedRun run = new LoggedRun(system.text(), "seed=" + (system.seed() + repetition));
         assertThat(run.violated).as(system.text()).isEmpty();
         int faultSeconds = system.faults().get(0).atSeconds();
-        IntPredicate counts = workload -> !system.workloads().get(workload).get("name").equals(NEIGHBOUR);
+        IntPredicate counts =
+                workload -> !system.workloads().get(workload).get("name").equals(NEIGHBOUR);
         double rto = run.result.faults().stream()
                 .flatMap(each -> each.workloadRto().stream())
                 .filter(each -> !NEIGHBOUR.equals(each.workload()))
@@ -132,7 +143,8 @@ class StatisticalRewritesTest {
                 .max()
                 .orElse(0);
         double unserved = run.requests().stream()
-                .filter(each -> counts.test(each.workload()) && each.start() >= faultSeconds && each.start() < run.duration - 1)
+                .filter(each ->
+                        counts.test(each.workload()) && each.start() >= faultSeconds && each.start() < run.duration - 1)
                 .mapToInt(each -> each.isPrompt() ? 0 : 1)
                 .average()
                 .orElse(1);

@@ -68,7 +68,9 @@ class ServedFaultsTest {
             assertThat((Long) totals.get("committed")).isPositive();
             assertThat((Long) totals.get("not-committed")).isPositive();
             assertThat(totals).containsEntry("undecided", 0L);
-            assertThat((Long) report.get("rto-ms")).as("the wait for the lost commits").isBetween(14_900L, 15_200L);
+            assertThat((Long) report.get("rto-ms"))
+                    .as("the wait for the lost commits")
+                    .isBetween(14_900L, 15_200L);
             assertThat(report).containsEntry("recovered", true).containsEntry("lost-commits", 0L);
             assertThat((JsonObject) ((JsonArray) report.get("regions")).get(1)).containsEntry("recovered", false);
             assertThat(served.cluster.recording().defects()).isEmpty();

@@ -105,7 +105,9 @@ class ServedOutagesTest {
             recording.service().failed(0, false, FAULT_AT * MILLI);
             JsonObject report = report(60_000);
 
-            assertThat((Long) report.get("rto-ms")).as("a request every %d ms", every).isBetween(7_000L, 8_100L); // The end is found with a window of 1 s.
+            assertThat((Long) report.get("rto-ms"))
+                    .as("a request every %d ms", every)
+                    .isBetween(7_000L, 8_100L); // The end is found with a window of 1 s.
             assertThat(report).containsEntry("verdict", "missed");
         }
     }

@@ -87,7 +87,8 @@ class DrillsTest {
             for (int at : new int[] {12, 20, 72}) {
                 String workload = "workload=[{arrivals: 5/s, client: hikaricp, timeout: 3s, transactions: {writes: 1},"
                         + " connections: {on-read-only: reconnect, pool: " + pool + "}}]";
-                assertThat(Ran.of(at, PROBE, workload, "duration=2m", "faults.f.at=" + at + "s").rto("f", "us-east-1", "write"))
+                assertThat(Ran.of(at, PROBE, workload, "duration=2m", "faults.f.at=" + at + "s")
+                                .rto("f", "us-east-1", "write"))
                         .as("a pool of %d, at %d s", pool, at)
                         .isBetween(29.0, 36.0);
             }

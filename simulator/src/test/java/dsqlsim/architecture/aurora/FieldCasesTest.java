@@ -113,7 +113,8 @@ class FieldCasesTest {
     @Tag("slow")
     void aPoolThatBacksOffReachesTheOldWriterInSomeFailovers() {
         long readOnly = LongStream.rangeClosed(1, 32)
-                .mapToObj(seed -> Ran.of(seed, DEMOTED, "workload.app.client=hikaricp", "aurora.dns-ttl=5s", "duration=50s"))
+                .mapToObj(seed ->
+                        Ran.of(seed, DEMOTED, "workload.app.client=hikaricp", "aurora.dns-ttl=5s", "duration=50s"))
                 .filter(ran -> ran.workload("app").errors().stream().anyMatch(each -> "25006".equals(each.sqlstate())))
                 .count();
         assertThat(readOnly).isBetween(1L, 31L);

@@ -77,8 +77,7 @@ final class EndpointRequests {
         for (TimedRequest stall : stalls.kept) {
             long step = Math.max(PROBE_NANOS, (stall.endedAt - stall.sentAt) / probes);
             for (long at = stall.sentAt; at < stall.endedAt; at += step) {
-                all.add(new TimedRequest(
-                        at, stall.endedAt, stall.answered, stall.sentAt, stall.login));
+                all.add(new TimedRequest(at, stall.endedAt, stall.answered, stall.sentAt, stall.login));
             }
         }
         return all;
