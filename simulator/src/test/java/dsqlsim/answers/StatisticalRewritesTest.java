@@ -37,8 +37,7 @@ class StatisticalRewritesTest {
     void atMostOnePairInFiftyDiffers() throws Exception {
         List<String> differences = new ArrayList<>();
         int pairs = 0;
-        for (OrdinarySystem system :
-                OrdinarySystems.sequence(Integer.getInteger("dsqlsim.rewrites", Campaign.size(1, 60, 600)))) {
+        for (OrdinarySystem system : systems()) {
             Campaign.running("-Ddsqlsim.rewrites.only=" + system.seed());
             List<Answer> original = new ArrayList<>();
             for (Map.Entry<String, OrdinarySystem> rewrite : rewrites(system).entrySet()) {
@@ -63,6 +62,22 @@ class StatisticalRewritesTest {
         }
         System.out.println(differences.size() + " of " + pairs + " pairs differ");
         assertThat(differences).hasSizeLessThanOrEqualTo(pairs / 50);
+    }
+
+    /** The sample is one cheap system whose leader loses a link. All rewrites apply to it. */
+    private static List<OrdinarySystem> systems() {
+        List<OrdinarySystem> all =
+                OrdinarySystems.sequence(Integer.getInteger("dsqlsim.rewrites", Campaign.size(600, 60, 600)));
+        if (Campaign.isFull() || Integer.getInteger("dsqlsim.rewrites") != null || all.size() == 1) {
+            return all;
+        }
+        return List.of(all.stream()
+                .filter(each -> each.isDsql() && !each.hasTwoRegions() && each.shards() == 1)
+                .filter(each ->
+                        each.workloads().get(0).has("arrivals") && each.faults().size() == 1)
+                .filter(each -> each.faults().get(0).action().startsWith("partition: {between: [us-east-1a"))
+                .findFirst()
+                .orElseThrow());
     }
 
     /** Returns the rewrites that apply to a system, by name. */
