@@ -32,6 +32,10 @@ enum LibraryCaveat {
             "reconnects with a separate backoff for each connection. The simulated pool shares one, and can recover later.",
             "dsql-python",
             "dsql-sqlx"),
+    IDLE_EXPIRY(
+            "renews no idle connection, but the simulated pool does. This pool was idle until DSQL's age limit, so real"
+                    + " requests can fail. For an upper bound, set connections.max-age to never.",
+            "dsql-python"),
     TEST_ON_RELEASE(
             "also tests a connection after each use, which is not modelled. The real pool is exhausted sooner.",
             "dsql-sqlx");

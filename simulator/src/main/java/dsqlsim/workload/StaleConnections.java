@@ -25,6 +25,7 @@ final class StaleConnections {
     long longestBackoffNanos;
 
     private final Set<LibraryCaveat> caveats = EnumSet.noneOf(LibraryCaveat.class);
+    private final IdleExpiries idleExpiries = new IdleExpiries();
     private boolean keptBroken;
     private long refusedWrites;
     private long longestWaitNanos;
@@ -50,6 +51,7 @@ final class StaleConnections {
         caveat(
                 LibraryCaveat.OPTIONAL_RETRY,
                 outcome == Outcome.ABORTED_OCC_DATA || outcome == Outcome.ABORTED_OCC_CATALOG);
+        caveat(LibraryCaveat.IDLE_EXPIRY, idleExpiries.onUse(at.now()));
         if (slot.connection.refusedWrite) {
             slot.connection.refusedWrite = false;
             readOnlyNow += slot.readOnly ? 0 : 1;
@@ -100,6 +102,9 @@ final class StaleConnections {
 
     /** A connection leaves the pool. */
     void closing(Slot slot) {
+        if (slot.chained() && at.now() >= slot.expiresAt) {
+            idleExpiries.onExpiry(slot.connection.openedAt, slot.connection.serverMaxAgeNanos, slots.inUse());
+        }
         long waited = deadWaitNanos(slot);
         if (waited > LONG_WAIT_NANOS) {
             longestWaitNanos = Math.max(longestWaitNanos, waited);
