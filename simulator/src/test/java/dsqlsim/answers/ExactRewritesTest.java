@@ -1,0 +1,127 @@
+package dsqlsim.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.answers.OrdinarySystem.Fault;
+import dsqlsim.answers.OrdinarySystem.Load;
+import dsqlsim.answers.OrdinarySystem.Scope;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.internal.ObservedOutages;
+import dsqlsim.report.internal.summary.Summarizer;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.testing.Campaign;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Some edits of an ordinary system must leave a part of its answer exactly the same. */
+@Tag("campaign")
+class ExactRewritesTest {
+    static List<Long> seeds() {
+        return OrdinarySystems.sequence(Integer.getInteger("dsqlsim.rewrites", Campaign.size(2, 60, 600))).stream()
+                .map(OrdinarySystem::seed)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theObjectiveChangesNoDowntime(long seed) throws InvalidScenario {
+        OrdinarySystem system = changed(
+                OrdinarySystems.generate(seed),
+                each -> each.has("connections") ? each : each.with("connections", "{pool: 30}"));
+        int firstSeconds = system.faults().get(0).atSeconds();
+        if (seed % 2 == 0) {
+            system = with(system, new Fault(Scope.REGION, firstSeconds + 3, 5, "region-outage: " + regionOf(system)));
+        } else if (seed % 4 == 1) {
+            system = system.withDuration(
+                    system.faults().get(system.faults().size() - 1).atSeconds() + 8);
+        }
+        String lax = system.text() + "objectives: {rto: 5m}\n";
+        RunResult original = run(lax);
+        assertThat(ObservedOutages.of(original.faults()))
+                .flatMap(each -> each.workloadRto())
+                .as(lax)
+                .allMatch(each -> each.downtime() == null
+                        || each.downtime().evidence().without().isEmpty());
+        for (String limit : List.of("2s", (6 + seed % 9) + "s")) {
+            String tight = lax.replace("rto: 5m", "rto: " + limit);
+            assertThat(downtimes(run(tight))).as(tight).isEqualTo(downtimes(original));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theLoadDoesNotDecideWhetherAWorkingCopyExists(long seed) throws InvalidScenario {
+        OrdinarySystem system = OrdinarySystems.generate(seed);
+        if (seed % 2 == 0) {
+            system = with(
+                    system,
+                    new Fault(Scope.REGION, system.durationSeconds() - 15, 0, "region-outage: " + regionOf(system)));
+        }
+        boolean expected = lacksCopy(system);
+        for (OrdinarySystem rewritten : List.of(
+                changed(system, each -> each.with("transactions", "{reads: 2}")),
+                changed(
+                        system,
+                        each -> each.has("arrivals")
+                                ? each.with("arrivals", "2/s")
+                                : each.with("clients", "{count: 1, think: 500ms}")))) {
+            assertThat(lacksCopy(rewritten)).as(rewritten.text()).isEqualTo(expected);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theLossOfAZoneInALostRegionAddsNoDowntime(long seed) throws InvalidScenario {
+        OrdinarySystem system = OrdinarySystems.generate(seed);
+        String region = system.hasTwoRegions() ? UserSystem.OTHER : UserSystem.HOME;
+        Fault zone = new Fault(Scope.ZONE, 6, 8, "zone-outage: " + region + "abc".charAt((int) (seed % 3)));
+        OrdinarySystem alone = system.withFaults(List.of(zone));
+        String both = with(alone, new Fault(Scope.REGION, 5, 10, "region-outage: " + region))
+                .text();
+        if (run(alone.text()).faults().get(0).downtime().seconds() == 0) {
+            assertThat(run(both).faults().get(0).downtime().seconds()).as(both).isZero();
+        }
+    }
+
+    private static String regionOf(OrdinarySystem system) {
+        return system.hasTwoRegions() && system.seed() % 4 == 0 ? UserSystem.OTHER : UserSystem.HOME;
+    }
+
+    private static OrdinarySystem with(OrdinarySystem system, Fault added) {
+        List<Fault> faults = new ArrayList<>(system.faults());
+        faults.add(added);
+        return system.withFaults(faults);
+    }
+
+    private static OrdinarySystem changed(OrdinarySystem system, UnaryOperator<Load> change) {
+        return system.withWorkloads(system.workloads().stream().map(change).toList());
+    }
+
+    private static List<String> downtimes(RunResult result) {
+        return Summarizer.accountOf(result).workloads().stream()
+                .map(each -> each.name() + ": " + each.downtime())
+                .toList();
+    }
+
+    private static boolean lacksCopy(OrdinarySystem system) throws InvalidScenario {
+        return run(system.text(), Options.STANDARD.withoutControlRuns()).faults().stream()
+                .anyMatch(each -> each.rpo().allUnavailable());
+    }
+
+    private static RunResult run(String text) throws InvalidScenario {
+        return run(text, Options.STANDARD);
+    }
+
+    private static RunResult run(String text, Options options) throws InvalidScenario {
+        Scenario scenario = ScenarioReader.read("generated.yaml", text, List.of());
+        return Experiment.run(scenario, scenario.topology().design(), scenario.seed(), options.withoutChecks());
+    }
+}
