@@ -76,6 +76,7 @@ class StatisticalRewritesTest {
                 .filter(each ->
                         each.workloads().get(0).has("arrivals") && each.faults().size() == 1)
                 .filter(each -> each.faults().get(0).action().startsWith("partition: {between: [us-east-1a"))
+                .map(each -> each.withDuration(each.faults().get(0).atSeconds() + 14))
                 .findFirst()
                 .orElseThrow());
     }
