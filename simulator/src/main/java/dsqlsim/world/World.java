@@ -18,6 +18,7 @@ import java.util.function.LongToIntFunction;
 import java.util.function.Supplier;
 
 /** Every node, and the links between them. */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public final class World {
     private final Simulation simulation;
     private final TimerLog timers = new TimerLog(this::now);
@@ -146,12 +147,20 @@ public final class World {
         return rules.stream().anyMatch(rule -> rule.matches(from, to));
     }
 
-    /** Returns the active faults of links. */
+    /**
+     * Returns the active faults of links.
+     *
+     * @hidden
+     */
     public List<LinkRule> linkFaults() {
         return Collections.unmodifiableList(rules);
     }
 
-    /** Returns the factor by which the active faults multiply a node's service times. */
+    /**
+     * Returns the factor by which the active faults multiply a node's service times.
+     *
+     * @hidden
+     */
     public double slowdownFactor(Node node) {
         return node.slowdowns.stream()
                 .filter(each -> !each.diskOnly())
