@@ -11,7 +11,6 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class EntryQueueTest {
@@ -31,7 +30,6 @@ class EntryQueueTest {
     }
 
     @Test
-    @Tag("slow")
     void anOldEntryIsNoObjectAndComesBackAsItWas() {
         SplittableRandom random = new SplittableRandom(1);
         EntryQueue queue = new EntryQueue();
