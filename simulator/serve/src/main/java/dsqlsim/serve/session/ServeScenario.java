@@ -75,6 +75,11 @@ public final class ServeScenario {
                 == null) {
             return "the fault '" + fault.kind() + "' does not apply to DSQL";
         }
+        List<String> broken =
+                scenario.toBuilder().faults(List.of(fault)).build().broken();
+        if (!broken.isEmpty()) {
+            return broken.get(0);
+        }
         boolean hitsService = fault.action().targets().stream()
                 .anyMatch(target -> target.role() != null && Roles.AROUND.contains(target.role()));
         return LiveRun.supports(fault) && !hitsService
