@@ -24,8 +24,12 @@ class TargetOrderTest {
 
     /** Returns the nodes that are down or paused at the end of a short run. */
     private static List<String> failed(Architecture design, String faults) throws InvalidScenario {
+        return failed(design, "600ms", faults);
+    }
+
+    private static List<String> failed(Architecture design, String duration, String faults) throws InvalidScenario {
         TrafficHash tracer = new TrafficHash();
-        Scenario scenario = SmallSystems.read(design, "duration=600ms", "faults=[" + faults + "]");
+        Scenario scenario = SmallSystems.read(design, "duration=" + duration, "faults=[" + faults + "]");
         Experiment.check(scenario, design, 1, Options.STANDARD.unmeasured().tracing(List.of(tracer)));
         return tracer.world.nodes().stream()
                 .filter(node -> !node.up() || node.paused())
@@ -72,6 +76,18 @@ class TargetOrderTest {
                                 + "{at: 101ms, crash: {role: adjudicator-standby, pick: 0}},"
                                 + "{at: 102ms, crash: {role: adjudicator-standby, pick: 1}}"))
                 .hasSize(3);
+    }
+
+    @Test
+    void aCrashedWriterIsNoReaderUntilItRestarts() throws Exception {
+        Architecture aurora = Architectures.of(Architecture.Family.AURORA, false);
+        String writer = "{at: 1s, for: 60s, crash: {role: writer}}";
+        List<String> former = failed(aurora, "2s", writer);
+        assertThat(former).hasSize(1);
+        assertThat(failed(aurora, "70s", writer + ", {at: 59s, crash: {role: reader}}"))
+                .isEmpty();
+        assertThat(failed(aurora, "70s", writer + ", {at: 69s, crash: {role: reader}}"))
+                .isEqualTo(former);
     }
 
     @Test
