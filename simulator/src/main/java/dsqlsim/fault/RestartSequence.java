@@ -32,11 +32,12 @@ final class RestartSequence {
         return zone < zones.size();
     }
 
-    /** Counts the nodes whose restart has not begun. */
+    /** Counts the nodes whose restart has not begun. A zone can have fewer nodes than were planned. */
     int left(RunningSystem system, UnaryOperator<Target> places) {
-        int left = -restarted;
+        int left = 0;
         for (int i = zone; i < zones.size(); i++) {
-            left += nodesOf(i, system, places);
+            int existing = places.apply(zones.get(i)).among(system).size();
+            left += Math.max(0, Math.min(existing, nodesOf(i, system, places)) - (i == zone ? restarted : 0));
         }
         return left;
     }
