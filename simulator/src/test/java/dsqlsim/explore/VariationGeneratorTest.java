@@ -2,6 +2,7 @@ package dsqlsim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.explore.internal.check.CheckedRun;
 import dsqlsim.explore.internal.generator.ScenarioGenerator;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.scenario.Library;
@@ -35,6 +36,20 @@ class VariationGeneratorTest {
                 }
             }
         }
+    }
+
+    /** A user's file keeps the default stable time, which is longer than three short runs. */
+    @Test
+    void aRegionThatAwaitsReadmissionIsNoFinding() throws Exception {
+        CheckedRun.Result result = CheckedRun.run("""
+                dsqlsim: 1
+                duration: 15s
+                topology: {regions: [us-east-1, us-east-2], shards: 1}
+                workload: [{name: app, region: us-east-1, arrivals: 5/s, transactions: {reads: 1}}]
+                faults: [{at: 1s, for: 5s, partition: {isolate: [us-east-1]}}]
+                """, Budget.ANY);
+        assertThat(result.violations()).isEmpty();
+        assertThat(result.watch().events()).containsKey("slow");
     }
 
     @Test

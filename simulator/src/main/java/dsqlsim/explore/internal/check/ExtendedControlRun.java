@@ -8,11 +8,12 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 
 /**
- * Distinguishes slow recovery from a stall. The control run has the same random values, and lasts three times as long. It gives a storage
+ * Distinguishes slow recovery from a stall. The control run has the same random values, and lasts at least three times as long. It gives a storage
  * replica time to replay, and a client time to reach its timeout. Only a stall that outlasts it is a finding.
  */
 final class ExtendedControlRun {
     private static final int TIMES = 3;
+    private static final long READMISSION_MAX_MS = 3_600_000;
 
     private ExtendedControlRun() {}
 
@@ -21,9 +22,13 @@ final class ExtendedControlRun {
         return comesBack(Draft.of(text).put("duration", durationMs(scenario) + "ms"), budget, controls);
     }
 
-    /** Returns the duration of the control run. */
+    /** Returns the duration of the control run. It outlasts the time for which a healthy region stays evicted. */
     static long durationMs(Scenario scenario) {
-        return TIMES * scenario.durationNanos() / 1_000_000;
+        long runMs = scenario.durationNanos() / 1_000_000;
+        long readmissionMs = scenario.topology().multiRegion()
+                ? Math.min(READMISSION_MAX_MS, scenario.settings().nanos("membership.stable-time") / 1_000_000)
+                : 0;
+        return (TIMES - 1) * runMs + Math.max(runMs, readmissionMs);
     }
 
     /** Returns true if every client is served at the end of a control run, and that run has no other violation. */
