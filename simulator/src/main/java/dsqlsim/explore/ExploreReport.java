@@ -34,7 +34,7 @@ public final class ExploreReport {
             Map.entry(LivenessWatch.SHARD_SPLITS, "shards split"),
             Map.entry(LivenessWatch.PARTITION_SPLITS, "partitions split"),
             Map.entry(EventTypes.REPLICA_ADDED, "storage replicas added"),
-            Map.entry("slow", "runs that recovered only in a control run three times as long"),
+            Map.entry("slow", "runs that recovered only in a longer control run"),
             Map.entry("overloaded", "runs overloaded by retries that recovered at a lower load"),
             Map.entry(
                     PromptClients.COUNTER,
@@ -230,7 +230,7 @@ public final class ExploreReport {
 
     /** The rows of the coverage map that drawn faults can fill, so that those which none has filled are seen, too. */
     static final class PossibleRows {
-        private static final List<String> OF_NODES = List.of("crash", "pause", "cut", "clock");
+        private static final List<String> OF_NODES = List.of("crash", "pause", "cut");
         private static final List<String> OF_PLACES = List.of("cut", "one-way cut", "impair", "outage");
 
         private final List<String> rows = new ArrayList<>();
@@ -252,6 +252,9 @@ public final class ExploreReport {
             boolean several = either || design.span().several();
             boolean single = either || !design.span().several();
             FaultKinds.roles(design).forEach(role -> rows(role, OF_NODES));
+            FaultKinds.roles(design).stream()
+                    .filter(NodeResource.CLOCK.roles(design)::contains)
+                    .forEach(role -> rows(role, List.of("clock")));
             FaultKinds.roles(design).stream()
                     .filter(NodeResource.SERVICE_TIME.roles(design)::contains)
                     .forEach(role -> rows(role, List.of("slow")));

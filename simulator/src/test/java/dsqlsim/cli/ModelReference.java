@@ -64,7 +64,7 @@ final class ModelReference {
                         .toList());
         page.markdown(
                 "A fault is not tested if it finds no node, or if none of its nodes has the resource on which it acts."
-                        + " Every database node has a clock. These roles have the other resources:");
+                        + " The nodes of DSQL and `active-active-lww` have clocks, and only DSQL uses their error bounds. These roles have the other resources:");
         List<NodeResource> resources = List.of(
                 NodeResource.SERVICE_TIME,
                 NodeResource.DISK_WRITES,

@@ -8,6 +8,8 @@ import dsqlsim.explore.internal.generator.ScenarioGenerator;
 import dsqlsim.fault.Action;
 import dsqlsim.fault.DiskFault;
 import dsqlsim.fault.HeldClockBound;
+import dsqlsim.fault.RandomFaults;
+import dsqlsim.fault.Target;
 import dsqlsim.fault.internal.NodeResource;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.scenario.InvalidScenario;
@@ -21,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
 class GeneratedFaultsTest {
-    /** Returns the actions that are added to a file which names only its architecture. Reading them checks the lease. */
+    /** Returns the actions that {@code explore} and {@code random} add to a file which names only its architecture. Reading them checks the lease. */
     private static List<Action> generated(Architecture design) throws InvalidScenario {
         Scenario base = ScenarioReader.read("base.yaml", """
                 dsqlsim: 1
@@ -37,6 +39,10 @@ class GeneratedFaultsTest {
                     .faults()
                     .forEach(each -> actions.add(each.action()));
         }
+        long second = 1_000_000_000L;
+        new RandomFaults(List.of("slow", "disk"), List.of(Target.region("us-east-1")), second, second, true, second)
+                .steps(base.topology(), base.settings(), 1, 100 * second)
+                .forEach(step -> actions.add(step.action()));
         return actions;
     }
 
@@ -49,7 +55,8 @@ class GeneratedFaultsTest {
     void faultsFindTheirResourceAndSpareACopyOfTheData(String name) throws Exception {
         Architecture design = Architectures.find(name).orElseThrow();
         List<Action> actions = generated(design);
-        assertThat(actions).hasAtLeastOneElementOfType(HeldClockBound.class);
+        assertThat(actions.stream().anyMatch(HeldClockBound.class::isInstance))
+                .isEqualTo(design.family() == Architecture.Family.DSQL);
         for (Action action : actions) {
             NodeResource.neededBy(action)
                     .ifPresent(resource -> assertThat(action.targets())

@@ -11,6 +11,7 @@ import dsqlsim.run.Options;
 import dsqlsim.run.Trial;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +74,7 @@ class UntestedFaultsTest {
             long quiet =
                     effect(design, (restarts ? "crash: {%s}" : form).formatted("zone: us-east-1a, pick: 999")).traffic;
             List<String> roles = restarts ? design.roles() : Roles.known(design);
+            List<Long> tested = new ArrayList<>();
             for (String role : roles) {
                 if (form.startsWith("reboot") && !List.of("writer", "reader").contains(role)) {
                     continue;
@@ -85,7 +87,11 @@ class UntestedFaultsTest {
                     softly.assertThat(effect.traffic).as("tested %s", fault).isNotEqualTo(quiet);
                 } else if (form.startsWith("clock")) {
                     softly.assertThat(role).as("tested %s", fault).isNotIn(Roles.AROUND);
+                    tested.add(effect.traffic);
                 }
+            }
+            if (form.contains("bound") && !tested.isEmpty()) {
+                softly.assertThat(tested).as("some role uses its bound").anyMatch(each -> each != quiet);
             }
         }
         softly.assertAll();
@@ -100,6 +106,7 @@ class UntestedFaultsTest {
                 "dsql-multi-region | disk: {zone: us-east-1b, stall: true} | UNKNOWN",
                 "dsql-single-region | slow: {role: adjudicator-standby, factor: x10} | MET",
                 "dsql-single-region | clock: {role: query-processor, bound: 1us} | UNKNOWN",
+                "aurora-multi-az | random: {kinds: [clock], mtbf: 100ms, mttr: 100ms} | UNKNOWN",
                 "aurora-multi-az | disk: {role: writer, lose: true} | UNKNOWN"
             })
     void objectivesAndExpectationsNeedATestedFault(String design, String fault, Verdict expected) throws Exception {
@@ -122,6 +129,15 @@ class UntestedFaultsTest {
         assertThat(result.expectations())
                 .extracting(each -> each.verdict())
                 .containsExactly(Verdict.MET, Verdict.UNKNOWN, Verdict.MISSED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"self-managed, database", "aurora-multi-az, reader"})
+    void aZoneWithoutTheRoleHasNoRestartLeft(String design, String role) throws Exception {
+        RunResult result = SmallSystems.runPlain(
+                "topology.architecture=" + design,
+                "faults=[{at: 1s, rolling-restart: {role: " + role + ", down: 1s, gap: 2s}}]");
+        assertThat(result.warnings()).noneMatch(each -> each.contains("restarts, so") || each.contains("no effect"));
     }
 
     @Test

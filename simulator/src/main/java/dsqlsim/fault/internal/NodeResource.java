@@ -3,6 +3,7 @@ package dsqlsim.fault.internal;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.fault.Action;
 import dsqlsim.fault.DiskFault;
+import dsqlsim.fault.HeldClockBound;
 import dsqlsim.fault.Roles;
 import dsqlsim.fault.Slow;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Optional;
 public enum NodeResource {
     SERVICE_TIME("service time"),
     CLOCK("clock"),
+    CLOCK_BOUND("clock error bound"),
     DISK_WRITES("disk writes"),
     DISK_LATENCY("disk latency"),
     DISK_CONTENTS("data on disk");
@@ -36,6 +38,9 @@ public enum NodeResource {
                         case LOSE -> DISK_CONTENTS;
                     });
         }
+        if (action instanceof HeldClockBound) {
+            return Optional.of(CLOCK_BOUND);
+        }
         if (action instanceof Slow) {
             return Optional.of(SERVICE_TIME);
         }
@@ -44,12 +49,17 @@ public enum NodeResource {
 
     /** Returns the roles that have this resource. Every role of a third party's architecture is assumed to have it. */
     public List<String> roles(Architecture design) {
-        return design.roles().stream()
-                .filter(role -> this == CLOCK || belongsTo(design, role))
-                .toList();
+        return design.roles().stream().filter(role -> belongsTo(design, role)).toList();
     }
 
     private boolean belongsTo(Architecture design, String role) {
+        if (this == CLOCK || this == CLOCK_BOUND) {
+            return switch (design.family()) {
+                case DSQL, OTHER -> true;
+                case ACTIVE_ACTIVE -> this == CLOCK;
+                case AURORA, SELF_MANAGED -> false;
+            };
+        }
         return switch (design.family()) {
             case DSQL ->
                 switch (role) {

@@ -1,5 +1,6 @@
 package dsqlsim.explore.internal.generator;
 
+import dsqlsim.fault.internal.NodeResource;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
@@ -46,7 +47,8 @@ final class ClockBoundGenerator {
     private static boolean isAcceptedAndWider(Draft draft, long boundNanos) {
         try {
             Scenario scenario = ScenarioReader.read("generated.yaml", draft.text(), List.of());
-            return boundNanos > scenario.settings().nanos("clock.bound")
+            return !NodeResource.CLOCK_BOUND.roles(scenario.topology().design()).isEmpty()
+                    && boundNanos > scenario.settings().nanos("clock.bound")
                     && scenario.clocks().stream()
                             .allMatch(each -> each.bound() == null
                                     || boundNanos > each.bound().baseNanos());

@@ -167,7 +167,8 @@ public final class FaultKinds {
 
     /** One fault within a failure domain; null is anywhere. */
     Map.Entry<String, Object> draw(KeyedRandom random, String unit) {
-        if (budget == Budget.LIES && random.chance("lie", 0.5)) {
+        boolean clocks = !NodeResource.CLOCK.roles(topology.design()).isEmpty();
+        if (clocks && budget == Budget.LIES && random.chance("lie", 0.5)) {
             return Map.entry("clock", with(nodes(random, unit, roles), "lie", lie(random)));
         }
         String place = unit == null ? random.pick("place", places.failureDomains()) : unit;
@@ -194,7 +195,10 @@ public final class FaultKinds {
                         "partition",
                         with(way(random, unit), "direction", random.pick("direction", "both", "outbound", "inbound")));
             case "impair" -> Map.entry("impair", impair(random, sides(random, place)));
-            case "clock" -> Map.entry("clock", clock(random, nodes(random, unit, roles)));
+            case "clock" ->
+                clocks
+                        ? Map.entry("clock", clock(random, nodes(random, unit, roles)))
+                        : Map.entry("pause", nodes(random, unit, roles));
             case "disk" -> Map.entry("disk", disk(random, unit));
             case "front" -> front(random);
             case "other" -> other(random, unit).orElseGet(() -> Map.entry("crash", nodes(random, unit, roles)));
