@@ -91,6 +91,15 @@ class TargetOrderTest {
     }
 
     @Test
+    void aCrashedWriterThatAGlobalFailoverDemotedIsNoReader() throws Exception {
+        Architecture global = Architectures.of(Architecture.Family.AURORA, true);
+        String writer = "{at: 1s, for: 200s, crash: {role: writer}}";
+        String failover = ", {at: 2s, failover: {to: us-east-2, decision-time: 1s}}";
+        List<String> failed = failed(global, "202s", writer + failover + ", {at: 200s, crash: {role: reader}}");
+        assertThat(failed).isNotEmpty().doesNotContainAnyElementsOf(failed(global, "2s", writer));
+    }
+
+    @Test
     void aRestartedLeaderIsAStandby() throws Exception {
         assertThat(failed(
                         DSQL,
