@@ -33,7 +33,7 @@ final class Rules {
     private final List<BrokenRule> broken = new ArrayList<>();
 
     /** The sections of a scenario at which a broken rule can be reported. */
-    enum Section {
+    enum RuleSection {
         TOPOLOGY,
         SETTINGS,
         CLOCKS,
@@ -41,7 +41,7 @@ final class Rules {
         RISK
     }
 
-    private record BrokenRule(Section section, String message) {}
+    private record BrokenRule(RuleSection section, String message) {}
 
     Rules(Scenario scenario) {
         this.scenario = scenario;
@@ -51,7 +51,7 @@ final class Rules {
         new RegionRule(scenario)
                 .unknownPair()
                 .ifPresent(pair -> broken.add(new BrokenRule(
-                        Section.TOPOLOGY,
+                        RuleSection.TOPOLOGY,
                         "no latency is known for '" + pair
                                 + "', because one of them is not an AWS region; set the one-way delay under 'network'"
                                 + regionCode())));
@@ -60,7 +60,7 @@ final class Rules {
                 .anyMatch(transaction -> transaction.script() != null);
         if (steps && !whole.design().runsSteps()) {
             broken.add(new BrokenRule(
-                    Section.TOPOLOGY,
+                    RuleSection.TOPOLOGY,
                     whole.design().name()
                             + " cannot run transactions with 'steps'; describe them with 'reads' and 'writes'"));
         }
@@ -72,10 +72,10 @@ final class Rules {
     }
 
     /** Reports each broken rule at its section, or at the topology if the file lacks that section. */
-    void check(Map<Section, Cursor> sections) {
+    void check(Map<RuleSection, Cursor> sections) {
         for (BrokenRule each : broken) {
             Cursor at = sections.get(each.section());
-            (at.present() ? at : sections.get(Section.TOPOLOGY)).reject(each.message());
+            (at.present() ? at : sections.get(RuleSection.TOPOLOGY)).reject(each.message());
         }
     }
 
@@ -103,15 +103,15 @@ final class Rules {
         if (lease >= shortestLeaseNanos(all)) {
             return;
         }
-        Section section = Section.RISK;
+        RuleSection section = RuleSection.RISK;
         if (lease < shortestLeaseNanos(List.of())) {
-            section = Section.SETTINGS;
+            section = RuleSection.SETTINGS;
         } else if (lease < shortestLeaseNanos(scenario.clocks())) {
-            section = Section.CLOCKS;
+            section = RuleSection.CLOCKS;
         } else if (lease < shortestLeaseNanos(withFaults)) {
-            section = Section.FAULTS;
+            section = RuleSection.FAULTS;
         }
-        String subject = section == Section.SETTINGS
+        String subject = section == RuleSection.SETTINGS
                 ? "this topology"
                 : "a clock error bound of "
                         + Durations.format((double) leaseRule(all).bound());
@@ -147,14 +147,15 @@ final class Rules {
         long rounds = settings.nanos("health.window") / settings.nanos("health.interval");
         if (rounds < PROBE_ROUNDS_MIN || rounds > PROBE_ROUNDS_MAX) {
             broken.add(new BrokenRule(
-                    Section.SETTINGS,
+                    RuleSection.SETTINGS,
                     "health.window must be " + PROBE_ROUNDS_MIN + " to " + PROBE_ROUNDS_MAX
                             + " times health.interval, not " + settings.text("health.window") + " with "
                             + settings.text("health.interval")));
         }
         if (settings.nanos("health.false-suspicions-until") > 0 && !settings.on("health.detector")) {
             broken.add(new BrokenRule(
-                    Section.SETTINGS, "health.false-suspicions-until needs the detector; set health.detector to 'on'"));
+                    RuleSection.SETTINGS,
+                    "health.false-suspicions-until needs the detector; set health.detector to 'on'"));
         }
     }
 
@@ -163,7 +164,7 @@ final class Rules {
         double quorum = settings.number("journal.quorum");
         if (2 * quorum <= replicas || quorum > replicas) {
             broken.add(new BrokenRule(
-                    Section.SETTINGS,
+                    RuleSection.SETTINGS,
                     "journal.quorum must be a majority of journal.replicas, not " + settings.text("journal.quorum")
                             + " of " + settings.text("journal.replicas")));
         }
@@ -172,7 +173,7 @@ final class Rules {
                 multi ? topology.places().regions().size() : topology.places().zones(0);
         if (replicas > places) {
             broken.add(new BrokenRule(
-                    Section.SETTINGS,
+                    RuleSection.SETTINGS,
                     settings.text("journal.replicas") + " journal replicas need as many "
                             + (multi ? "regions" : "zones") + ", and the topology has " + places));
         }

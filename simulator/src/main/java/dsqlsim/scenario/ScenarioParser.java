@@ -187,11 +187,11 @@ final class ScenarioParser {
         if (!topologyField.refused() && !settingsField.refused() && !networkField.refused()) {
             new Rules(scenario)
                     .check(Map.of(
-                            Rules.Section.TOPOLOGY, topologyField.present() ? topologyField : yaml,
-                            Rules.Section.SETTINGS, settingsField,
-                            Rules.Section.CLOCKS, clocksField,
-                            Rules.Section.FAULTS, faultsField,
-                            Rules.Section.RISK, riskField));
+                            Rules.RuleSection.TOPOLOGY, topologyField.present() ? topologyField : yaml,
+                            Rules.RuleSection.SETTINGS, settingsField,
+                            Rules.RuleSection.CLOCKS, clocksField,
+                            Rules.RuleSection.FAULTS, faultsField,
+                            Rules.RuleSection.RISK, riskField));
         }
         if (!yaml.refused() && !load.isEmpty()) {
             scenario = PoolSizes.fit(scenario);
