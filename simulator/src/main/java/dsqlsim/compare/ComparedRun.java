@@ -127,7 +127,7 @@ final class ComparedRun {
     /** Returns the account of the run that gave an architecture's RTO. Only an exact run has exact steady periods. */
     static RunAccount worst(WorstCase summary, List<DesignRun> shown, List<DesignRun> replications) {
         DesignRun worst = shown.stream()
-                .filter(each -> each.account() != null)
+                
                 .reduce((one, later) -> isWorse(later, one, summary) ? later : one)
                 .orElseThrow();
         RunAccount own = worst.account().costing(summary.costMonth());

@@ -66,10 +66,10 @@ class ShortComparisonTest {
         }
     }
 
-    /** The reported run passes narrowly. Light runs have spare connections, so they lack the backlog that makes other seeds miss. */
+    /** The reported run passes narrowly, but a backlog makes other seeds miss. */
     @Test
     @Tag("long")
-    void theReportedRunDoesNotConfirmLightRuns() throws InterruptedException {
+    void everySeedHasTheRealPool() throws InterruptedException {
         Scenario scenario = Tiny.read("""
                 dsqlsim: 1
                 duration: 50s

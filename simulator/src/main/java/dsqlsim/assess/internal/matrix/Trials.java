@@ -185,7 +185,7 @@ public final class Trials {
                 return own;
             }
         }
-        return ask(place, purpose, place.row().isJudged() ? first : first.loaded());
+        return ask(place, purpose, first.loaded());
     }
 
     private static boolean isFurtherLeader(SystemTarget place) {

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cheaper forms of one system. The {@linkplain RunFidelity#SCALED scaled} form errs towards failure: its pools, limits and servers are
  * a little tighter than the real ones. The {@linkplain RunFidelity#LIGHT light} form has room in all of them, so it shows only timers, clients and conflicts. In both, DSQL's
- * leaders send fewer heartbeats. {@code FidelityLadder} checks each form against the next.
+ * leaders send fewer heartbeats. {@code FidelityLadder} counts no light run toward a verdict, and checks close calls at full size.
  *
  * <p>A model fits every scenario with the same workloads and architecture, whatever its faults and timers are.
  *

@@ -1,0 +1,154 @@
+package dsqlsim.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.assess.internal.advice.Assessments;
+import dsqlsim.compare.DesignComparison.Depth;
+import dsqlsim.failure.internal.FailureOutcome;
+import dsqlsim.kernel.Randomness;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.Verdict;
+import dsqlsim.report.WorstCase;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullOnly;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Checks verdicts against plain runs, on systems whose queues decide the downtime. All verdicts use the default share. */
+@Tag("slow")
+class BusyVerdictsTest {
+    private static final int PLAIN_RUNS = 15;
+
+    private static final String SYSTEM = """
+            dsqlsim: 1
+            seed: %d
+            duration: 45s
+            topology: {architecture: %s}
+            settings: {%s}
+            workload:
+              - {name: sales, region: us-east-1, arrivals: %d/s, transactions: {reads: 1, writes: 1}, keys: {space: 1000000},
+                 timeout: %dms, connections: {pool: POOL}, application: external}
+            faults: [{id: own, at: 6s, %s}]
+            """;
+
+    private static final String AURORA = "aurora-multi-az, regions: [us-east-1]";
+    private static final String GLOBAL = "aurora-global, regions: [us-east-1, us-east-2]";
+    private static final String DSQL = "dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2";
+    private static final String QUICK_FAILOVER = "operator.decision-time: 1s, aurora-global.failover-time: \"lognormal(p50 3s, p99 12s)\"";
+
+    /** The queues that a generated system can have. */
+    private enum Bottleneck {
+        POOL_IN_A_SURGE,
+        POOL_AFTER_A_FAILOVER,
+        POOL_WITHOUT_THE_PEER,
+        WRITER_AFTER_A_PAUSE
+    }
+
+    /** A verdict rests on a sample, so one system in 20 may pass. {@code -Ddsqlsim.seed} selects other systems. */
+    @Test
+    @FullOnly
+    void aSystemThatMissesInAThirdOfItsPlainRunsDoesNotPass() throws InterruptedException {
+        int systems = Integer.getInteger("dsqlsim.systems", Campaign.size(0, 20, 100));
+        List<String> passed = new ArrayList<>();
+        for (int number : Campaign.seeds(systems)) {
+            SplittableRandom random = new SplittableRandom(Randomness.key(Long.getLong("dsqlsim.seed", 1), number));
+            Bottleneck bottleneck = Bottleneck.values()[number % Bottleneck.values().length];
+            String text = Stream.generate(() -> withTightObjectives(system(bottleneck, random)))
+                    .limit(20)
+                    .flatMap(Optional::stream)
+                    .findFirst()
+                    .orElseThrow();
+            List<Verdict> verdicts = List.of(compared(text).verdict(), assessed(text));
+            System.out.println(text + "# compare and assess: " + verdicts);
+            if (verdicts.contains(Verdict.MET)) {
+                passed.add(text + verdicts);
+            }
+        }
+        assertThat(passed).hasSizeLessThanOrEqualTo(systems / 20);
+    }
+
+    private static String system(Bottleneck bottleneck, SplittableRandom random) {
+        int seed = random.nextInt(1, 1_000_000);
+        // The scaled form has a smaller load only at the highest rate.
+        int rate = Math.min(400, (int) (60 * StrictMath.pow(9, random.nextDouble())));
+        double utilization = random.nextDouble(0.55, 0.85);
+        return switch (bottleneck) {
+            case POOL_IN_A_SURGE -> {
+                String settings = "engine.statement-time: " + random.nextInt(8, 20) + "ms";
+                String surge = "for: 20s, load: {workload: sales, factor: 1.5}";
+                yield withPool(SYSTEM.formatted(seed, AURORA, settings, rate, 2_000, surge), utilization + 0.4);
+            }
+            case POOL_AFTER_A_FAILOVER ->
+                withPool(
+                        SYSTEM.formatted(seed, GLOBAL, QUICK_FAILOVER, rate, 2_000, "region-outage: us-east-1"),
+                        utilization);
+            case POOL_WITHOUT_THE_PEER ->
+                withPool(SYSTEM.formatted(seed, DSQL, "", rate, 5_000, "region-outage: us-east-2"), utilization);
+            case WRITER_AFTER_A_PAUSE -> {
+                String settings = "engine.capacity: 4, engine.statement-time: " + (int) (2e6 * utilization / rate) + "us";
+                String pause = "for: " + random.nextInt(500, 2_500) + "ms, pause: {role: writer}";
+                yield SYSTEM.formatted(seed, AURORA, settings, rate, random.nextInt(400, 2_000), pause)
+                        .replace("POOL", Integer.toString(random.nextInt(20, rate)));
+            }
+        };
+    }
+
+    /** Sizes the pool so that it has at most this utilization in the busiest period. */
+    private static String withPool(String text, double utilization) {
+        double busy = plainRun(text.replace("POOL", "100"), 0).workloads().get(0).periods().stream()
+                .map(each -> each.figures().connections())
+                .filter(Objects::nonNull)
+                .reduce(0.0, Math::max);
+        return text.replace("POOL", Integer.toString((int) Math.ceil(busy / utilization)));
+    }
+
+    /** Adds an RTO that a third of the plain runs miss, and an RPO just above their largest loss. Empty if too few have an outage. */
+    private static Optional<String> withTightObjectives(String text) {
+        List<FaultResult> runs = IntStream.range(0, PLAIN_RUNS)
+                .mapToObj(each -> plainRun(text, 1_000 + each).faults().get(0))
+                .toList();
+        double rto = runs.stream()
+                .mapToDouble(each -> each.downtime().seconds())
+                .sorted()
+                .toArray()[2 * PLAIN_RUNS / 3];
+        double rpo = runs.stream().map(FailureOutcome::dataAtRiskSeconds).reduce(0.0, Math::max);
+        String objectives = "objectives: {rto: %dms, rpo: %dms}\n".formatted((int) (1e3 * rto) - 1, (int) (1_050 * rpo));
+        return rto == 0 ? Optional.empty() : Optional.of(text + objectives);
+    }
+
+    private static RunResult plainRun(String text, int replication) {
+        Fit fit = ownFit(Tiny.read(text));
+        Scenario scenario = StruckScenario.of(fit, true).get(0).scenario();
+        long seed = Experiment.seedOf(scenario.seed(), replication);
+        return Experiment.run(scenario, fit.architecture(), seed, Options.STANDARD.withoutChecks());
+    }
+
+    private static Fit ownFit(Scenario scenario) {
+        return Fit.of(scenario, scenario.topology().design());
+    }
+
+    private static WorstCase compared(String text) throws InterruptedException {
+        Scenario scenario = Tiny.read(text);
+        return new DesignComparison(scenario, List.of(ownFit(scenario)), scenario.seed(), 1, true, Options.STANDARD)
+                .at(Depth.HEADLINE)
+                .judgedByShare()
+                .run(1, null)
+                .worst()
+                .get(0);
+    }
+
+    private static Verdict assessed(String text) {
+        return Assessments.firstTarget(Assessments.system(text), "own").measured().verdict();
+    }
+}
