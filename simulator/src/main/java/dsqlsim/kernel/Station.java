@@ -11,6 +11,7 @@ import org.apache.commons.math3.util.FastMath;
  * <p>One {@link #withBooks} keeps two that must agree whenever it is empty (Little's law): what each job was told its stay would be, and how many were
  * there over time.
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public final class Station {
     /** As many servers as there are jobs: nobody waits. */
     public static final int UNLIMITED = Integer.MAX_VALUE;
@@ -120,6 +121,15 @@ public final class Station {
     public long backlog(long now) {
         long free = freeAt.size() < servers ? now : Math.max(now, freeAt.least());
         return Math.max(free, chargedUntil - slackNanos) - now;
+    }
+
+    /**
+     * Returns the {@link #backlog} without the slack of a scale model.
+     *
+     * @hidden
+     */
+    public long wholeBacklogNanos(long now) {
+        return Math.max(backlog(now), chargedUntil - now);
     }
 
     /** How many jobs are here, waiting or in service. */

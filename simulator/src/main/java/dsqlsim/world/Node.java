@@ -235,6 +235,7 @@ public abstract class Node {
 
     /** Does the same for the work of an attempt. In a scale model, the servers also get the work of the attempts that it stands for. */
     protected final long doneAt(Station servers, long nanos, long attempt) {
+        world.quotas().noteBacklog(world.now(), servers.wholeBacklogNanos(world.now()));
         if (!world.isScaled()) {
             return doneAt(servers, nanos);
         }

@@ -2,6 +2,9 @@ package dsqlsim.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.report.CaseFindings;
+import java.util.Comparator;
+import java.util.Collections;
 import dsqlsim.assess.internal.advice.Assessments;
 import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.failure.internal.FailureOutcome;
@@ -25,7 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks verdicts against plain runs, on systems whose queues decide the downtime. All verdicts use the default share. */
+/** Checks verdicts against plain runs, on systems whose queues decide the downtime.  */
 @Tag("slow")
 class BusyVerdictsTest {
     private static final int PLAIN_RUNS = 15;
@@ -76,6 +79,41 @@ class BusyVerdictsTest {
             }
         }
         assertThat(passed).hasSizeLessThanOrEqualTo(systems / 20);
+    }
+
+    /** A full pool waits at the writer for about its timeout. A third of the plain runs have a retry storm, but no scaled run has one. */
+    @Test
+    void aQueueNearTheTimeoutIsJudgedAtFullSize() {
+        assertThat(assessed("""
+                dsqlsim: 1
+                duration: 30s
+                topology: {architecture: aurora-multi-az, regions: [eu-west-1]}
+                settings: {engine.capacity: 8, engine.statement-time: 8ms}
+                workload:
+                  - {name: search, arrivals: 400/s, transactions: {reads: 1}, timeout: 395ms,
+                     retry: {attempts: 4, base: 20ms, cap: 200ms}, connections: {pool: 400}, application: external}
+                faults: [{id: own, at: 6s, for: 540ms, pause: {role: writer}}]
+                objectives: {infrastructure: {rto: 15s}}
+                """)).isEqualTo(Verdict.MISSED);
+    }
+
+    @Test
+    void aPassingRowHasTheLongestDowntimeAndTheLargestLossOfItsSeeds() throws InterruptedException {
+        String settings = QUICK_FAILOVER + ", measure.pass-share: 90%";
+        String text = SYSTEM.formatted(1, GLOBAL, settings, 60, 2_000, "region-outage: us-east-1").replace("POOL", "4")
+                + "objectives: {rto: 10m, rpo: 20s}";
+
+        WorstCase row = compared(text);
+
+        List<RunResult> runs = IntStream.range(0, row.findings().share().runs()).mapToObj(each -> plainRun(text, each)).toList();
+        RunResult longest = Collections.max(runs, Comparator.comparing(each -> each.faults().get(0).downtime().seconds()));
+        assertThat(row.verdict()).isEqualTo(Verdict.MET);
+        assertThat(row.rto()).isEqualTo(longest.faults().get(0).downtime().seconds());
+        assertThat(row.findings().run().seed()).isEqualTo(longest.run().seed());
+        assertThat(row.findings().service()).isEqualTo(CaseFindings.of(longest.faults()).service());
+        assertThat(row.lost())
+                .isEqualTo(runs.stream().mapToLong(each -> each.faults().get(0).rpo().lost()).max().orElseThrow())
+                .isGreaterThan(longest.faults().get(0).rpo().lost());
     }
 
     private static String system(Bottleneck bottleneck, SplittableRandom random) {

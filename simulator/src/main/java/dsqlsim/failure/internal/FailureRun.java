@@ -131,10 +131,15 @@ public final class FailureRun {
     /** Tests the limits of the scaled form. A miss by a queue needs no test, because it is always confirmed at full size. */
     private boolean limitsHold(FailureOutcome outcome) {
         boolean givesVerdict = request.proof() == RunProof.ALL_TYPES || request.proof() == RunProof.OBJECTIVES;
-        if (!givesVerdict || !judged.loadsServers() || outcome.needsFullSize()) {
+        boolean confirmsCopy = request.isFullSize() && request.model().scalesLoad();
+        if (!givesVerdict || !(judged.loadsServers() || confirmsCopy) || outcome.needsFullSize()) {
             return true;
         }
         CopyLimits limits = new CopyLimits(scenario, outcome.last().trial());
+        // Chance decides whether a storm begins. If the real load has the queue too, every seed needs that load.
+        if (outcome.verdict() == Verdict.MET && limits.isNearRetryStorm()) {
+            return false;
+        }
         Predicate<Scenario> agrees = other ->
                 new FailureRun(this, other, request.unwatched()).untested().verdict() == outcome.verdict();
         return outcome.verdict() == Verdict.MET

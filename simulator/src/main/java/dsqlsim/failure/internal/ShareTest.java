@@ -64,7 +64,7 @@ public final class ShareTest {
      * @param typesVerified true if the run was long enough to show that every transaction type is served
      * @param unknown the reason for an unknown verdict, or null
      * @param needsFullSize true if a transaction type that the model thins failed outside the recovery, or if the verdict
-     *     depends on the limits of the copy. Runs at the real load may measure another outage.
+     *     depends on the limits or the server queues of the copy. Runs at the real load may measure another outage.
      */
     public record RunSample(
             @Nullable Verdict verdict,

@@ -1,11 +1,12 @@
 package dsqlsim.kernel.internal;
 
-/** The highest shares of its connection quotas that a run has used. A share of 1 or more means that the quota was exhausted. */
+/** The highest shares of its connection quotas that a run has used, and its longest server queue. A share of 1 or more means that the quota was exhausted. */
 public final class QuotaUse {
     private double number;
     private double burst;
     private double burstWithStartUp;
     private double connections;
+    private long backlogNanos;
     private long startUpEndNanos;
 
     /** Sets the time until which the pools fill for the first time. Until then, the burst allowance counts only if it is exhausted. */
@@ -26,6 +27,18 @@ public final class QuotaUse {
         if (nowNanos >= startUpEndNanos || used >= 1) {
             burst = Math.max(burst, used);
         }
+    }
+
+    /** Notes the queued work that an attempt finds at a server. */
+    public void noteBacklog(long nowNanos, long queuedNanos) {
+        if (queuedNanos > backlogNanos && nowNanos >= startUpEndNanos) {
+            backlogNanos = queuedNanos;
+        }
+    }
+
+    /** Returns the most queued work that an attempt found after the start-up. */
+    public long backlogNanos() {
+        return backlogNanos;
     }
 
     public double number() {

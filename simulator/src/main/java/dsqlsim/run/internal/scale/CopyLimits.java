@@ -1,5 +1,6 @@
 package dsqlsim.run.internal.scale;
 
+import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import dsqlsim.fault.internal.FaultTraits;
 import dsqlsim.kernel.internal.QuotaUse;
 import dsqlsim.ledger.Settings;
@@ -64,6 +65,20 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
                 && fault.downtime().seconds()
                                 + quotas.connections() / copy.settings().number(RATE)
                         > limit;
+    }
+
+    /**
+     * Returns true if a server's queue could take half of the timeout of an average attempt. A queue that takes all of it sustains itself,
+     * because the server then works for clients that have already retried. A copy has shorter waits, so it can escape such a storm.
+     */
+    public boolean isNearRetryStorm() {
+        return result.faults().stream().anyMatch(each -> each.objective() != null && each.objective().rto() != null)
+                && copy.workloads().stream().anyMatch(each -> FACTOR * quotas.backlogNanos() * meanStatements(each) >= (double) each.timeoutNanos());
+    }
+
+    private static double meanStatements(WorkloadSpec workload) {
+        return workload.transactions().stream().mapToDouble(each -> each.weight() * Math.max(1, each.statements())).sum()
+                / workload.transactions().stream().mapToDouble(TransactionSpec::weight).sum();
     }
 
     /** Returns the reason why the real load could exceed a limit that this copy meets, as a clause. */
