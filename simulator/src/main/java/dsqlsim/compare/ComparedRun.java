@@ -124,12 +124,13 @@ final class ComparedRun {
                 + (task.strike().region() == null ? "" : ":" + task.strike().region());
     }
 
-    /** Returns the account of the run that gave an architecture's RTO. Only an exact run has exact steady periods. */
-    static RunAccount worst(WorstCase summary, List<DesignRun> shown, List<DesignRun> replications) {
-        DesignRun worst = shown.stream()
-                
-                .reduce((one, later) -> isWorse(later, one, summary) ? later : one)
-                .orElseThrow();
+    /** Returns the run that gave an architecture's RTO. */
+    static DesignRun longest(WorstCase summary, List<DesignRun> shown) {
+        return shown.stream().reduce((one, later) -> isWorse(later, one, summary) ? later : one).orElseThrow();
+    }
+
+    /** Returns the account of a row's run. Only an exact run has exact steady periods. */
+    static RunAccount ofRow(WorstCase summary, DesignRun worst, List<DesignRun> replications) {
         RunAccount own = worst.account().costing(summary.costMonth());
         DesignRun first = replications.stream()
                 .filter(each ->

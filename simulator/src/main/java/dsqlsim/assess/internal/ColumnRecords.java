@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.report.RunShare;
 import dsqlsim.assess.internal.matrix.CellMeasurement;
 import dsqlsim.assess.internal.matrix.CellMeasurement.FailedWork;
 import dsqlsim.assess.internal.matrix.CellMeasurement.NormalOperation;
@@ -38,6 +39,13 @@ import java.util.OptionalDouble;
 record ColumnRecords(Trials trials) {
     MatrixCell cell(RowTrial row, String scenarioPath) {
         TargetTrial worst = row.worst();
+        RunShare share = worst.share();
+        for (TargetTrial each : row.targets()) {
+            // In a passing row, the target with the longest passing run need not be the one with misses.
+            if (worst.passes() && each.share().met() * share.runs() < share.met() * each.share().runs()) {
+                share = each.share();
+            }
+        }
         return new MatrixCell(
                 worst.row().name(),
                 worst.system().architecture().name(),
@@ -47,9 +55,9 @@ record ColumnRecords(Trials trials) {
                 worst.target().label(),
                 row.targets().stream().map(each -> each.target().label()).toList(),
                 counted(row),
-                worst.share().runs(),
-                worst.share().met(),
-                worst.measured().verdict() == null ? null : worst.share(),
+                share.runs(),
+                share.met(),
+                worst.measured().verdict() == null ? null : share,
                 row.range(),
                 row.needs());
     }

@@ -172,7 +172,7 @@ final class FirstPage {
     Section picture() {
         String line = column.stream().anyMatch(each -> each.range() != null) ? " the line its plausible range," : "";
         Picture picture = new Picture(
-                "Downtime of each failure. The bar is the worst run (in a passing row, the worst that passed)," + line
+                "Downtime of each failure. The bar is the worst run," + line
                         + " and the diamond the objective.",
                 List.of(),
                 () -> DowntimePicture.of(result));

@@ -37,7 +37,7 @@ final class MatrixSections {
             columns.put(titleOf(fixed), fixed);
         }
         String note =
-                "Each figure is from the worst run, or in a passing row the worst that passed. A clear miss, a first test and a row without an objective have few runs, so they can take longer.";
+                "Each figure is from the worst run, which can be a rare miss in a passing row. A clear miss, a first test and a row without an objective have few runs, so they can take longer.";
         return new Section(
                 "matrix",
                 "Each failure by itself",

@@ -226,6 +226,12 @@ public final class ComparisonColumns {
         if (!comparison.passing().isEmpty()) {
             shares().stream().findFirst().ifPresent(each -> notes.add(each.rule()));
         }
+        if (ran.stream().anyMatch(ComparisonColumns::passesWithMisses)) {
+            notes.add("A passing row leaves out its runs that missed.");
+        }
+        if (!shares().isEmpty() && ran.stream().anyMatch(each -> each.verdict() == Verdict.MISSED)) {
+            notes.add("A FAIL stops early, so further runs can be worse.");
+        }
         return notes;
     }
 
@@ -291,7 +297,13 @@ public final class ComparisonColumns {
 
     private static String runsMet(WorstCase design) {
         RunShare share = design.findingsOrNone().share();
-        return share == null ? Figures.NONE : share.met() + " of " + share.runs();
+        String required = passesWithMisses(design) ? " (" + Math.round(100 * share.required()) + " % required)" : "";
+        return share == null ? Figures.NONE : share.met() + " of " + share.runs() + required;
+    }
+
+    private static boolean passesWithMisses(WorstCase design) {
+        RunShare share = design.findingsOrNone().share();
+        return design.verdict() == Verdict.MET && share != null && share.met() < share.runs();
     }
 
     private String result(WorstCase design) {
