@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.report.internal.CommitMeans;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
@@ -64,7 +65,7 @@ public record SettledState(
                     own.before.withAbortsOf(
                             alike.stream().map(StateChange::before).toList()),
                     own.after.withAbortsOf(
-                            alike.stream().map(StateChange::after).toList())));
+                            alike.stream().map(StateChange::after).toList()), own.commitMean));
         }
         int count = (int) runs.stream().filter(each -> each.status == status).count();
         return new SettledState(status, from, to, pooled, count < 2 ? null : (Integer) count);
@@ -120,13 +121,21 @@ public record SettledState(
      *
      * @param pool the connections that it may open; null without a limit
      * @param after without a steady state, the figures of the last period observed, which can depend on the length of the run
+     * @param commitMean null (and left out) up to 0.10.0. The type is not API.
      */
-    @JsonPropertyOrder({"workload", "pool", "before", "after"})
+    @JsonPropertyOrder({"workload", "pool", "before", "after", "commit-mean"})
     public record StateChange(
             @JsonProperty(required = true) String workload,
             @JsonInclude(JsonInclude.Include.NON_NULL) Integer pool,
             @JsonProperty(required = true) StateFigures before,
-            @JsonProperty(required = true) StateFigures after) {
+            @JsonProperty(required = true) StateFigures after,
+ @JsonProperty("commit-mean") @JsonInclude(JsonInclude.Include.NON_NULL) CommitMeans commitMean) {
+
+        /** Creates a change without the mean commit latencies. */
+        public StateChange(String workload, Integer pool, StateFigures before, StateFigures after) {
+            this(workload, pool, before, after, null);
+        }
+
         /** Returns 1 if the abort rate rose by more than chance explains, -1 if it fell by that much, and otherwise 0. */
         public int abortTrend() {
             return after.compareAborts(before);

@@ -1,5 +1,6 @@
 package dsqlsim.measure;
 
+import dsqlsim.report.internal.CommitMeans;
 import dsqlsim.event.EventTypes;
 import dsqlsim.measure.internal.counts.FaultWindows.Injection;
 import dsqlsim.measure.internal.counts.NotedEvents;
@@ -106,7 +107,7 @@ final class SettledStates {
                     recorder.plan.workloads().get(w).name(),
                     pool == null ? null : (Integer) realConnections(w, pool),
                     figures(before(), w),
-                    figures(found.slices, w)));
+                    figures(found.slices, w), new CommitMeans(sum(before(), w).commits.statistic("mean"), sum(found.slices, w).commits.statistic("mean"))));
         }
         Period period = period(found.slices);
         return new SettledState(found.status, period.from() / 1e9, period.to() / 1e9, changes);

@@ -1,5 +1,6 @@
 package dsqlsim.report.internal.assess;
 
+import dsqlsim.report.internal.CommitMeans;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.ComposedReport.ReportText;
@@ -52,9 +53,9 @@ final class CellStates {
         String rest =
                 (StateReport.hasAborts(change) ? "interval (95 %) " + StateReport.interval(change.after()) + "; " : "")
                         + StateReport.label(state)
-                        + ": commit p50 "
-                        + Figures.duration(change.before().commitP50()) + " -> "
-                        + Figures.duration(change.after().commitP50()) + ", needs "
+                        + (change.commitMean() == null ? ": commit p50 " : ": commit mean ")
+                        + Figures.duration(CommitMeans.orMedians(change).before()) + " -> "
+                        + Figures.duration(CommitMeans.orMedians(change).after()) + ", needs "
                         + StateReport.needed(change.after().connections(), change.pool()) + " connections";
         return ReportText.drawn(
                 rates + " (" + rest + ")",
@@ -73,8 +74,8 @@ final class CellStates {
                                         : "' (" + StateReport.label(state) + "), ")
                                 + database(cell) + "a commit"
                                 + (state.workloads().size() > 1 ? " of '" + each.workload() + "'" : "")
-                                + " takes " + Figures.duration(each.after().commitP50()) + " (before: "
-                                + Figures.duration(each.before().commitP50()) + "). The abort rate is "
+                                + " takes " + Figures.duration(CommitMeans.orMedians(each).after()) + " (before: "
+                                + Figures.duration(CommitMeans.orMedians(each).before()) + "). The abort rate is "
                                 + StateReport.abortRate(each.after()) + " (before: "
                                 + StateReport.abortRate(each.before())
                                 + (StateReport.hasAborts(each) && each.abortTrend() == 0

@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal.advice;
 
+import dsqlsim.report.internal.CommitMeans;
 import dsqlsim.assess.internal.matrix.Symptom;
 import dsqlsim.assess.internal.matrix.TargetTrial;
 import dsqlsim.assess.internal.matrix.Trials;
@@ -195,8 +196,8 @@ public record CauseExperiment(
         if (state == null) {
             return "";
         }
-        Double was = state.before().commitP50();
-        Double is = state.after().commitP50();
+        Double was = CommitMeans.orMedians(state).before();
+        Double is = CommitMeans.orMedians(state).after();
         String commits = was != null && is != null && is > RISE * was
                 ? "commits take longer" + (pool ? " (" + Figures.duration(is) + ")" : "") + ", so "
                 : "";

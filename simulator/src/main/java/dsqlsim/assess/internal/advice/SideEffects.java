@@ -171,8 +171,8 @@ public record SideEffects(List<String> sentences, @Nullable Symptom broken) {
 
     static List<String> inNormalOperation(NormalOperation before, NormalOperation after) {
         List<String> sentences = new ArrayList<>();
-        if (rises(before.commitP50(), after.commitP50(), LATENCY_SECONDS)) {
-            sentences.add("A commit takes " + time(after.commitP50()) + " instead of " + time(before.commitP50()));
+        if (rises(before.commitMean(), after.commitMean(), LATENCY_SECONDS)) {
+ sentences.add("A commit takes " + time(after.commitMean()) + " instead of " + time(before.commitMean()));
         }
         for (TransactionType was : before.types()) {
             for (TransactionType is : after.types()) {

@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal.matrix;
 
+import dsqlsim.report.internal.CommitMeans;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.report.AssessmentResult.FailureEffect;
@@ -147,6 +148,8 @@ public record CellMeasurement(
      * @param bill the items of the cost
      * @param aborts the abort rate of each type with its error, or null for a type without attempts
      * @param states the figures of each workload, by its name
+     * @param commitMean null if no transaction writes, and up to 0.10.0
+     * @param commitMeans the same for each workload that writes, by its name
      */
     public record NormalOperation(
             Double cost,
@@ -155,10 +158,11 @@ public record CellMeasurement(
             double assumedCost,
             List<CostEstimate.Item> bill,
             List<AbortSample> aborts,
-            Map<String, StateFigures> states) {
+            Map<String, StateFigures> states, Double commitMean, Map<String, Double> commitMeans) {
         public NormalOperation {
             bill = bill == null ? List.of() : List.copyOf(bill);
             states = states == null ? Map.of() : states;
+commitMeans = commitMeans == null ? Map.of() : commitMeans;
         }
 
         /** Returns a state whose figures before the failure are those of this run; null for null. */
@@ -171,7 +175,7 @@ public record CellMeasurement(
                             each.workload(),
                             each.pool(),
                             states.getOrDefault(each.workload(), each.before()),
-                            each.after()))
+                            each.after(), each.commitMean() == null ? null : new CommitMeans(commitMeans.getOrDefault(each.workload(), each.commitMean().before()), each.commitMean().after())))
                     .toList();
             return new SettledState(state.status(), state.from(), state.to(), changes, state.runs());
         }

@@ -1,5 +1,6 @@
 package dsqlsim.assess.internal.matrix;
 
+import dsqlsim.report.internal.CommitMeans;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.EffectDetail;
 import dsqlsim.report.SettledState;
@@ -16,7 +17,7 @@ final class RowState {
 
     private static final double MIN_SETTLING_SECONDS = 45;
     private static final double MAX_SETTLING_SECONDS = 1_800;
-    /** Median latencies within this ratio can differ by chance. */
+    /** Mean latencies within this ratio can differ by chance. */
     private static final double LATENCY_RATIO = 1.1;
 
     private RowState() {}
@@ -68,7 +69,7 @@ final class RowState {
 
     private static double commitSeconds(SettledState state) {
         return state.workloads().stream()
-                .map(each -> each.after().commitP50())
+                .map(each -> CommitMeans.orMedians(each).after())
                 .filter(Objects::nonNull)
                 .reduce(0.0, Math::max);
     }
