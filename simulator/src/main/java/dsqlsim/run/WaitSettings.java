@@ -1,5 +1,6 @@
 package dsqlsim.run;
 
+import dsqlsim.ledger.Settings;
 import dsqlsim.event.EventTypes;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.internal.FaultTraits;
@@ -44,7 +45,7 @@ record WaitSettings(
             case RETRY -> timer != null && clientTimer(true).isEmpty() ? timer : retryTimer();
             case DETECT -> timer == null ? dnsTimer(null) : timer;
             case CONNECT -> clientTimer(true).orElse(null);
-            case SYNC_STANDBY -> "self-managed.standby";
+            case SYNC_STANDBY -> standbySetting();
             case DEAD_CONNECTION ->
                 time.seconds() == null
                         ? runningTimer(timer)
@@ -85,6 +86,15 @@ record WaitSettings(
                 ofNetwork ? "network.connection-timeout" : setting,
                 wait.seconds(),
                 wait.slack());
+    }
+
+    /** Without strict mode, automatic failover stops waiting for a standby whose lease has expired. A shorter wait would remain. */
+    private String standbySetting() {
+        Settings settings = scenario.settings();
+        boolean strict = settings.text("self-managed.failover").equals("automatic")
+                && settings.on("self-managed.sync-strict")
+                && (time.seconds() == null || time.seconds() > settings.distribution("self-managed.failover-after").median() / 1e9);
+        return strict ? "self-managed.sync-strict" : "self-managed.standby";
     }
 
     /** Returns the parameter of the connection limit that a phase saturated; null for another resource. */
