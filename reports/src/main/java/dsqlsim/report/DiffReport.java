@@ -77,7 +77,8 @@ public final class DiffReport {
         if (hasOnlyOutage(outcome.a(), outcome.b()) || hasOnlyOutage(outcome.b(), outcome.a())) {
             ChangeKind kind = outcome.a().downtime() == null ? ChangeKind.WORSE : ChangeKind.BETTER;
             judged.add(0, new JudgedChange("rto", "", "", kind, true, false));
-        }
+        } else if (outcome.downtime() != null) {
+ judged.add((int) judged.stream().takeWhile(each -> each.name().equals("verdict")).count(), outcome.downtime()); }
         ChangeKind overall = DiffOutcome.overall(judged);
         List<String> clauses = new ArrayList<>();
         for (ChangeKind kind : List.of(ChangeKind.WORSE, ChangeKind.BETTER)) {
@@ -152,23 +153,29 @@ public final class DiffReport {
         return List.copyOf(first.values());
     }
 
+    private record SummaryRow(String title, String a, String b, ReportText judgement) {}
+
+    private SummaryRow row(String title, String metric, Function<StudySummary, String> figure) {
+        return new SummaryRow(title, figure.apply(outcome.a()), figure.apply(outcome.b()), judgement(metric));
+    }
+
     private List<Section> summaries() {
-        Map<String, Function<StudySummary, String>> rows = new LinkedHashMap<>();
-        rows.put("verdict", each -> each.verdict() + closeMark(each));
-        rows.put("rto", each -> PeriodTable.text(each.downtime()));
-        rows.put(StudySummary.DATA_AT_RISK, each -> PeriodTable.text(each.dataAtRisk()));
-        rows.put("cost", each -> Figures.value(each.cost(), "USD"));
-        Map<String, String> titles = Map.of("verdict", "Verdict", "rto", "RTO (downtime)", "cost", "Monthly cost");
+        List<SummaryRow> rows = new ArrayList<>();
+        rows.add(row("Verdict", "verdict", each -> each.verdict() + closeMark(each)));
+        rows.add(row("RTO (downtime)", "rto", each -> PeriodTable.text(each.downtime())));
+        JudgedChange total = outcome.downtime();
+        if (total != null) {
+            rows.add(new SummaryRow("Total downtime" + (isRepeated() ? " in run 1" : ""), total.a(), total.b(),
+                    total.a().equals(total.b()) ? new ReportText("") : label(total)));
+        }
+        rows.add(row("RPO (data at risk)", StudySummary.DATA_AT_RISK, each -> PeriodTable.text(each.dataAtRisk())));
+        rows.add(row("Monthly cost", "cost", each -> Figures.value(each.cost(), "USD")));
         List<ReportBlock> blocks = new ArrayList<>();
-        blocks.add(new TableOf<>(List.copyOf(rows.keySet()))
-                .name(
-                        outcome.a().runs() != outcome.b().runs()
-                                ? "Worst run"
-                                : isRepeated() ? "Worst of " + outcome.a().runs() + " runs" : "Result",
-                        each -> titles.getOrDefault(each, "RPO (data at risk)"))
-                .figure("a", each -> rows.get(each).apply(outcome.a()))
-                .figure("b", each -> rows.get(each).apply(outcome.b()))
-                .column(CellKind.NAME, "", this::judgement)
+        blocks.add(new TableOf<>(rows)
+                .name(outcome.a().runs() != outcome.b().runs() ? "Worst run" : isRepeated() ? "Worst of " + outcome.a().runs() + " runs" : "Result", SummaryRow::title)
+                .figure("a", SummaryRow::a)
+                .figure("b", SummaryRow::b)
+                .column(CellKind.NAME, "", SummaryRow::judgement)
                 .table("Summary")
                 .asRecords());
         summaries.forEach((letter, side) -> {
@@ -217,10 +224,13 @@ public final class DiffReport {
         return changes().stream()
                 .filter(each -> each.name().equals(name) && each.change() != null && !isMixed(each))
                 .findFirst()
-                .map(each -> each.decisive() || each.change() == ChangeKind.NOT_MEASURABLE
-                        ? new ReportText(each.change().tone(), each.change().label())
-                        : new ReportText(each.change().label() + ", tolerated"))
-                .orElse(new ReportText(""));
+                .map(DiffReport::label).orElse(new ReportText(""));
+    }
+
+    private static ReportText label(JudgedChange judged) {
+        return judged.decisive() || judged.change() == ChangeKind.NOT_MEASURABLE
+                ? new ReportText(judged.change().tone(), judged.change().label())
+                : new ReportText(judged.change().label() + ", tolerated");
     }
 
     private Section sides() {

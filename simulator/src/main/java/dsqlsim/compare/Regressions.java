@@ -1,5 +1,6 @@
 package dsqlsim.compare;
 
+import dsqlsim.report.internal.significance.SummedDowntime;
 import dsqlsim.measure.Metric;
 import dsqlsim.measure.Metric.Better;
 import dsqlsim.measure.Metric.Topic;
@@ -108,7 +109,7 @@ public final class Regressions {
                 test.a().summary(),
                 test.b().summary(),
                 List.copyOf(changes),
-                null);
+                null, SummedDowntime.change(test, tolerance).orElse(null));
     }
 
     /** Reads the runs of a result. Figures that an older file lacks are derived from its first run, or left out. */

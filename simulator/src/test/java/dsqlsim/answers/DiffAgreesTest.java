@@ -44,7 +44,9 @@ class DiffAgreesTest {
             objectives: {rto: 5s}
             """;
 
-    private int settled;
+    private static final String SECOND_OUTAGE = "{at: 55s, for: 10s, region-outage: us-east-1}";
+
+private int settled;
     private int judgements;
 
     @Test
@@ -153,6 +155,42 @@ class DiffAgreesTest {
                 .contains("worse in commit latency before the fault")
                 .doesNotContain("latency.");
         assertThat(screen(diff)).contains("PASS (close)", "--repeat 20");
+    }
+
+    @Test
+    void aSecondOutageIsWorse() throws Exception {
+        Diff diff = diff(side(outages("")), side(outages(", " + SECOND_OUTAGE)), 1).diff();
+
+        assertThat(DiffReport.of(diff).head().answer()).startsWith("Run b is worse in total downtime");
+        assertThat(screen(diff)).containsPattern("Total downtime +1[23][.\\d]* s +2[234][.\\d]* s +worse");
+    }
+
+    @Test
+    void overlappingOutagesCountOnce() throws Exception {
+        String overlap = ", {at: 17s, for: 6s, region-outage: us-east-1}, ";
+        Diff diff = diff(side(outages(", " + SECOND_OUTAGE)), side(outages(overlap + SECOND_OUTAGE)), 1).diff();
+
+        assertThat(diff.outcome().downtime().decisive()).isFalse();
+    }
+
+    @Test
+    void downtimeThatGrowsWithTheRunNeedsEqualDurations() throws Exception {
+        for (String length : List.of("", "for: 5s, every: 40s, ")) {
+            String text = outages(", " + SECOND_OUTAGE.replace("for: 10s, ", length));
+
+            assertThat(diff(side(text), side(text, "duration=130s"), 1).diff().outcome().downtime()).isNull();
+        }
+    }
+
+    private static String outages(String further) {
+        return """
+                dsqlsim: 1
+                duration: 90s
+                topology: {architecture: dsql-single-region, regions: [us-east-1]}
+                settings: {adjudicator.promise-interval: 100ms}
+                workload: [{name: app, arrivals: 10/s, transactions: {writes: 1}}]
+                faults: [{at: 15s, for: 12s, region-outage: us-east-1}%s]
+                """.formatted(further);
     }
 
     @Test

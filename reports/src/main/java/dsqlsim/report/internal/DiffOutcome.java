@@ -13,6 +13,7 @@ import java.util.Locale;
  * @param change the worst of the decisive changes with the lowest rank
  * @param changes the verdicts and metrics that differ
  * @param steady the measurable changes of latency in the steady periods of the first runs; null without a fault, and up to 0.9.0
+ * @param downtime the summed downtime of the first runs; null unless it is comparable and differs from an RTO, and up to 0.10.0
  */
 public record DiffOutcome(
         ChangeKind change,
@@ -20,7 +21,7 @@ public record DiffOutcome(
         StudySummary a,
         StudySummary b,
         List<JudgedChange> changes,
-        @JsonInclude(JsonInclude.Include.NON_NULL) List<JudgedChange> steady) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) List<JudgedChange> steady, @JsonProperty("total-downtime") @JsonInclude(JsonInclude.Include.NON_NULL) JudgedChange downtime) {
     /** The three answers of a comparison. */
     public enum ChangeKind {
         @JsonProperty("worse")
@@ -77,7 +78,7 @@ public record DiffOutcome(
                 a.withWorst(worstOfA.costing(a.cost())),
                 b.withWorst(worstOfB.costing(b.cost())),
                 changes,
-                ofPeriods);
+                ofPeriods, downtime);
     }
 
     /** Returns the decisive changes of one kind. */

@@ -327,7 +327,7 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
     }
 
     /** Only requests show the ends of an outage, so the gaps between them are part of its error. */
-    private boolean timeRises(double low, double high) {
+    boolean timeRises(double low, double high) {
         double rate = Math.max(a.mean("throughput"), b.mean("throughput"));
         double gaps = rate == 0 ? 0 : errors() * weight() / rate;
         return high > gaps + (low == 0 ? UNNOTICED_SECONDS : low * (1 + drift) + Math.min(JITTER_SECONDS, low));

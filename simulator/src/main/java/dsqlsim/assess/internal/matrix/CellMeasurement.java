@@ -148,7 +148,7 @@ public record CellMeasurement(
      * @param bill the items of the cost
      * @param aborts the abort rate of each type with its error, or null for a type without attempts
      * @param states the figures of each workload, by its name
-     * @param commitMean null if no transaction writes, and up to 0.10.0
+     * @param commitMean null if no transaction writes; the median in a run that was stored up to 0.10.0
      * @param commitMeans the same for each workload that writes, by its name
      */
     public record NormalOperation(
@@ -163,6 +163,7 @@ public record CellMeasurement(
             bill = bill == null ? List.of() : List.copyOf(bill);
             states = states == null ? Map.of() : states;
 commitMeans = commitMeans == null ? Map.of() : commitMeans;
+commitMean = commitMean == null ? commitP50 : commitMean;
         }
 
         /** Returns a state whose figures before the failure are those of this run; null for null. */
