@@ -101,7 +101,7 @@ class BusyVerdictsTest {
     void aPassingRowHasTheLongestDowntimeAndTheLargestLossOfItsSeeds() throws InterruptedException {
         String settings = QUICK_FAILOVER + ", measure.pass-share: 90%";
         String text = SYSTEM.formatted(1, GLOBAL, settings, 60, 2_000, "region-outage: us-east-1").replace("POOL", "4")
-                + "objectives: {rto: 10m, rpo: 20s}";
+                + "objectives: {rto: 1h, rpo: 10s}";
 
         WorstCase row = compared(text);
 
@@ -124,7 +124,7 @@ class BusyVerdictsTest {
         return switch (bottleneck) {
             case POOL_IN_A_SURGE -> {
                 String settings = "engine.statement-time: " + random.nextInt(8, 20) + "ms";
-                String surge = "for: 20s, load: {workload: sales, factor: 1.5}";
+                String surge = "for: 20s, load: {workload: sales, factor: x1.5}";
                 yield withPool(SYSTEM.formatted(seed, AURORA, settings, rate, 2_000, surge), utilization + 0.4);
             }
             case POOL_AFTER_A_FAILOVER ->
@@ -134,7 +134,7 @@ class BusyVerdictsTest {
             case POOL_WITHOUT_THE_PEER ->
                 withPool(SYSTEM.formatted(seed, DSQL, "", rate, 5_000, "region-outage: us-east-2"), utilization);
             case WRITER_AFTER_A_PAUSE -> {
-                String settings = "engine.capacity: 4, engine.statement-time: " + (int) (2e6 * utilization / rate) + "us";
+                String settings = "engine.capacity: 4, engine.statement-time: " + (int) (3.6e6 * utilization / rate) + "us";
                 String pause = "for: " + random.nextInt(500, 2_500) + "ms, pause: {role: writer}";
                 yield SYSTEM.formatted(seed, AURORA, settings, rate, random.nextInt(400, 2_000), pause)
                         .replace("POOL", Integer.toString(random.nextInt(20, rate)));

@@ -75,6 +75,16 @@ class BlockedRequestsTest {
                 .doesNotContain("were unavailable");
     }
 
+    @ParameterizedTest
+    @CsvSource({"automatic, on, sync-strict", "automatic, off, standby", "manual, on, standby"})
+    @Tag("slow")
+    void strictModeIsNamedOnlyWhereItProlongsTheWait(String failover, String strict, String setting) throws InvalidScenario {
+        String settings = SYNC + ", self-managed.failover: " + failover + ", self-managed.sync-strict: " + strict;
+        RunResult result = run(OWN, settings, "{at: 8s, for: 60s, zone-outage: us-east-1b}", "");
+
+        assertThat(OutageCause.waitOf(longestWriteOutage(result)).setting()).isEqualTo("self-managed." + setting);
+    }
+
     private static RecoveryTime longestWriteOutage(RunResult result) {
         return result.faults().stream()
                 .flatMap(each -> each.rto().stream())

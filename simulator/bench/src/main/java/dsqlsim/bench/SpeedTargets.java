@@ -42,7 +42,7 @@ public final class SpeedTargets implements Callable<Integer> {
             "slow-alarm",
             "quickstart",
             "bookings",
-            "payments",
+            "payments","production",
             "two-hours",
             "zipf-hours",
             "witness-lost",
@@ -65,7 +65,7 @@ public final class SpeedTargets implements Callable<Integer> {
             description =
                     "Rows to measure: decide, first-table, decide-5000, compare, risk, risk-bounds, passing, plain, speed, "
                             + "steps, inserts, assess, large, search, phold, estimate, property. Default: all of these. "
-                            + "These run only if named: light, against 0.4.0; page and catch-up, against 0.9.0.")
+                            + "These run only if named: light, against 0.4.0; page and catch-up, against 0.9.0; verdicts, against 0.10.0.")
     private List<String> selected = new ArrayList<>();
 
     @Option(
@@ -134,6 +134,7 @@ public final class SpeedTargets implements Callable<Integer> {
         rows.put("property", this::screenedTries);
         rows.put("light", this::lightRuns);
         rows.put("page", this::pages);
+rows.put("verdicts", this::verdicts);
         rows.put("catch-up", () -> againstBaseline("`telemetry --estimate`", 0.5, "run telemetry.yaml --estimate"));
         return rows;
     }
@@ -155,7 +156,7 @@ public final class SpeedTargets implements Callable<Integer> {
             System.out.println(
                     "| Benchmark | Reference | This build | Ratio | Target | Met |\n|---|---|---|---|---|---|");
             if (selected.isEmpty()) {
-                rows.keySet().removeAll(List.of("light", "page", "catch-up"));
+                rows.keySet().removeAll(List.of("light", "page", "catch-up", "verdicts"));
             }
             for (String name : selected.isEmpty() ? rows.keySet() : selected) {
                 measure(name, rows.get(name));
@@ -322,7 +323,13 @@ public final class SpeedTargets implements Callable<Integer> {
         inOneGigabyte(0.9, "assess slow-alarm.yaml --only partition,region --set measure.pass-share=75%");
     }
 
-    /** Each command is measured once and gets a new folder, because it would resume from an earlier one. */
+    private void verdicts() throws IOException, InterruptedException {
+ inOneGigabyte(1.2, "assess shop --until advice");
+ inOneGigabyte(2.3, "assess production.yaml --until matrix");
+ againstBaseline("`decide` with an RTO of 5 min", 1.5, "decide --regions us-east-1,us-east-2 --load 500/s --rto 5m --rpo 5s");
+ }
+
+ /** Each command is measured once and gets a new folder, because it would resume from an earlier one. */
     private void inOneGigabyte(double target, String line) throws IOException, InterruptedException {
         double[] seconds = new double[2];
         for (int side = 0; side < seconds.length; side++) {
