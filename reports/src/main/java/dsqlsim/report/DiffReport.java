@@ -78,7 +78,12 @@ public final class DiffReport {
             ChangeKind kind = outcome.a().downtime() == null ? ChangeKind.WORSE : ChangeKind.BETTER;
             judged.add(0, new JudgedChange("rto", "", "", kind, true, false));
         } else if (outcome.downtime() != null) {
- judged.add((int) judged.stream().takeWhile(each -> each.name().equals("verdict")).count(), outcome.downtime()); }
+            judged.add(
+                    (int) judged.stream()
+                            .takeWhile(each -> each.name().equals("verdict"))
+                            .count(),
+                    outcome.downtime());
+        }
         ChangeKind overall = DiffOutcome.overall(judged);
         List<String> clauses = new ArrayList<>();
         for (ChangeKind kind : List.of(ChangeKind.WORSE, ChangeKind.BETTER)) {
@@ -165,14 +170,21 @@ public final class DiffReport {
         rows.add(row("RTO (downtime)", "rto", each -> PeriodTable.text(each.downtime())));
         JudgedChange total = outcome.downtime();
         if (total != null) {
-            rows.add(new SummaryRow("Total downtime" + (isRepeated() ? " in run 1" : ""), total.a(), total.b(),
+            rows.add(new SummaryRow(
+                    "Total downtime" + (isRepeated() ? " in run 1" : ""),
+                    total.a(),
+                    total.b(),
                     total.a().equals(total.b()) ? new ReportText("") : label(total)));
         }
         rows.add(row("RPO (data at risk)", StudySummary.DATA_AT_RISK, each -> PeriodTable.text(each.dataAtRisk())));
         rows.add(row("Monthly cost", "cost", each -> Figures.value(each.cost(), "USD")));
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(new TableOf<>(rows)
-                .name(outcome.a().runs() != outcome.b().runs() ? "Worst run" : isRepeated() ? "Worst of " + outcome.a().runs() + " runs" : "Result", SummaryRow::title)
+                .name(
+                        outcome.a().runs() != outcome.b().runs()
+                                ? "Worst run"
+                                : isRepeated() ? "Worst of " + outcome.a().runs() + " runs" : "Result",
+                        SummaryRow::title)
                 .figure("a", SummaryRow::a)
                 .figure("b", SummaryRow::b)
                 .column(CellKind.NAME, "", SummaryRow::judgement)
@@ -224,7 +236,8 @@ public final class DiffReport {
         return changes().stream()
                 .filter(each -> each.name().equals(name) && each.change() != null && !isMixed(each))
                 .findFirst()
-                .map(DiffReport::label).orElse(new ReportText(""));
+                .map(DiffReport::label)
+                .orElse(new ReportText(""));
     }
 
     private static ReportText label(JudgedChange judged) {

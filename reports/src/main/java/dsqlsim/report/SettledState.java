@@ -1,10 +1,10 @@
 package dsqlsim.report;
 
-import dsqlsim.report.internal.CommitMeans;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.internal.AbortSample;
+import dsqlsim.report.internal.CommitMeans;
 import dsqlsim.report.internal.Frozen;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -65,7 +65,8 @@ public record SettledState(
                     own.before.withAbortsOf(
                             alike.stream().map(StateChange::before).toList()),
                     own.after.withAbortsOf(
-                            alike.stream().map(StateChange::after).toList()), own.commitMean));
+                            alike.stream().map(StateChange::after).toList()),
+                    own.commitMean));
         }
         int count = (int) runs.stream().filter(each -> each.status == status).count();
         return new SettledState(status, from, to, pooled, count < 2 ? null : (Integer) count);
@@ -129,7 +130,9 @@ public record SettledState(
             @JsonInclude(JsonInclude.Include.NON_NULL) Integer pool,
             @JsonProperty(required = true) StateFigures before,
             @JsonProperty(required = true) StateFigures after,
- @JsonProperty("commit-mean") @JsonInclude(JsonInclude.Include.NON_NULL) CommitMeans commitMean) {
+
+            @JsonProperty("commit-mean") @JsonInclude(JsonInclude.Include.NON_NULL)
+            CommitMeans commitMean) {
 
         /** Creates a change without the mean commit latencies. */
         public StateChange(String workload, Integer pool, StateFigures before, StateFigures after) {

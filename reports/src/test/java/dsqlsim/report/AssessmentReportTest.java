@@ -106,11 +106,28 @@ class AssessmentReportTest {
 
     @Test
     void aPassWithMissesGivesItsShareAndTheRequiredOne() {
-        FailureEffect effect = down(59).with(0.0, null, EffectDetail.NONE.ofCell(null, null, 0.1, new RunExtremes(110.0, 0.0, 115, 2)));
+        FailureEffect effect = down(59).with(
+                        0.0, null, EffectDetail.NONE.ofCell(null, null, 0.1, new RunExtremes(110.0, 0.0, 115, 2)));
         RunShare share = new RunShare(75, 73, 0.95, null);
-        cells = List.of(new MatrixCell("zone", OWN, "zone", Verdict.MET, "c.yaml", "target", List.of("target"), effect, 75, 73, share, null, List.of()));
+        cells = List.of(new MatrixCell(
+                "zone",
+                OWN,
+                "zone",
+                Verdict.MET,
+                "c.yaml",
+                "target",
+                List.of("target"),
+                effect,
+                75,
+                73,
+                share,
+                null,
+                List.of()));
 
-        assertThat(documents()).allSatisfy(each -> assertThat(each).contains("met in 73 of 75 runs (95 % required)").doesNotContain("worst that passed"));
+        assertThat(documents())
+                .allSatisfy(each -> assertThat(each)
+                        .contains("met in 73 of 75 runs (95 % required)")
+                        .doesNotContain("worst that passed"));
     }
 
     @Test

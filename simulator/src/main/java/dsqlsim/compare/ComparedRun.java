@@ -126,7 +126,9 @@ final class ComparedRun {
 
     /** Returns the run that gave an architecture's RTO. */
     static DesignRun longest(WorstCase summary, List<DesignRun> shown) {
-        return shown.stream().reduce((one, later) -> isWorse(later, one, summary) ? later : one).orElseThrow();
+        return shown.stream()
+                .reduce((one, later) -> isWorse(later, one, summary) ? later : one)
+                .orElseThrow();
     }
 
     /** Returns the account of a row's run. Only an exact run has exact steady periods. */

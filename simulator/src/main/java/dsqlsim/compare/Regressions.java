@@ -1,6 +1,5 @@
 package dsqlsim.compare;
 
-import dsqlsim.report.internal.significance.SummedDowntime;
 import dsqlsim.measure.Metric;
 import dsqlsim.measure.Metric.Better;
 import dsqlsim.measure.Metric.Topic;
@@ -23,6 +22,7 @@ import dsqlsim.report.internal.significance.OutageDrift;
 import dsqlsim.report.internal.significance.PoolBacklog;
 import dsqlsim.report.internal.significance.Significance;
 import dsqlsim.report.internal.significance.SteadyChanges;
+import dsqlsim.report.internal.significance.SummedDowntime;
 import dsqlsim.report.internal.summary.Summarizer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -109,7 +109,8 @@ public final class Regressions {
                 test.a().summary(),
                 test.b().summary(),
                 List.copyOf(changes),
-                null, SummedDowntime.change(test, tolerance).orElse(null));
+                null,
+                SummedDowntime.change(test, tolerance).orElse(null));
     }
 
     /** Reads the runs of a result. Figures that an older file lacks are derived from its first run, or left out. */

@@ -1,6 +1,5 @@
 package dsqlsim.measure;
 
-import dsqlsim.report.internal.CommitMeans;
 import dsqlsim.event.EventTypes;
 import dsqlsim.measure.internal.counts.FaultWindows.Injection;
 import dsqlsim.measure.internal.counts.NotedEvents;
@@ -16,6 +15,7 @@ import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.WorkloadInterval;
 import dsqlsim.report.WorkloadPeriod;
 import dsqlsim.report.WorkloadPeriod.PeriodKind;
+import dsqlsim.report.internal.CommitMeans;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -107,7 +107,10 @@ final class SettledStates {
                     recorder.plan.workloads().get(w).name(),
                     pool == null ? null : (Integer) realConnections(w, pool),
                     figures(before(), w),
-                    figures(found.slices, w), new CommitMeans(sum(before(), w).commits.statistic("mean"), sum(found.slices, w).commits.statistic("mean"))));
+                    figures(found.slices, w),
+                    new CommitMeans(
+                            sum(before(), w).commits.statistic("mean"),
+                            sum(found.slices, w).commits.statistic("mean"))));
         }
         Period period = period(found.slices);
         return new SettledState(found.status, period.from() / 1e9, period.to() / 1e9, changes);

@@ -1,10 +1,10 @@
 package dsqlsim.run;
 
-import dsqlsim.ledger.Settings;
 import dsqlsim.event.EventTypes;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.internal.FaultTraits;
 import dsqlsim.kernel.Durations;
+import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.internal.DnsCache;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OutageEvidence;
@@ -93,7 +93,11 @@ record WaitSettings(
         Settings settings = scenario.settings();
         boolean strict = settings.text("self-managed.failover").equals("automatic")
                 && settings.on("self-managed.sync-strict")
-                && (time.seconds() == null || time.seconds() > settings.distribution("self-managed.failover-after").median() / 1e9);
+                && (time.seconds() == null
+                        || time.seconds()
+                                > settings.distribution("self-managed.failover-after")
+                                                .median()
+                                        / 1e9);
         return strict ? "self-managed.sync-strict" : "self-managed.standby";
     }
 

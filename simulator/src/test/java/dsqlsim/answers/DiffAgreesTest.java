@@ -46,7 +46,7 @@ class DiffAgreesTest {
 
     private static final String SECOND_OUTAGE = "{at: 55s, for: 10s, region-outage: us-east-1}";
 
-private int settled;
+    private int settled;
     private int judgements;
 
     @Test
@@ -159,7 +159,8 @@ private int settled;
 
     @Test
     void aSecondOutageIsWorse() throws Exception {
-        Diff diff = diff(side(outages("")), side(outages(", " + SECOND_OUTAGE)), 1).diff();
+        Diff diff =
+                diff(side(outages("")), side(outages(", " + SECOND_OUTAGE)), 1).diff();
 
         assertThat(DiffReport.of(diff).head().answer()).startsWith("Run b is worse in total downtime");
         assertThat(screen(diff)).containsPattern("Total downtime +1[23][.\\d]* s +2[234][.\\d]* s +worse");
@@ -168,7 +169,8 @@ private int settled;
     @Test
     void overlappingOutagesCountOnce() throws Exception {
         String overlap = ", {at: 17s, for: 6s, region-outage: us-east-1}, ";
-        Diff diff = diff(side(outages(", " + SECOND_OUTAGE)), side(outages(overlap + SECOND_OUTAGE)), 1).diff();
+        Diff diff = diff(side(outages(", " + SECOND_OUTAGE)), side(outages(overlap + SECOND_OUTAGE)), 1)
+                .diff();
 
         assertThat(diff.outcome().downtime().decisive()).isFalse();
     }
@@ -178,7 +180,11 @@ private int settled;
         for (String length : List.of("", "for: 5s, every: 40s, ")) {
             String text = outages(", " + SECOND_OUTAGE.replace("for: 10s, ", length));
 
-            assertThat(diff(side(text), side(text, "duration=130s"), 1).diff().outcome().downtime()).isNull();
+            assertThat(diff(side(text), side(text, "duration=130s"), 1)
+                            .diff()
+                            .outcome()
+                            .downtime())
+                    .isNull();
         }
     }
 

@@ -2,13 +2,11 @@ package dsqlsim.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.report.CaseFindings;
-import java.util.Comparator;
-import java.util.Collections;
 import dsqlsim.assess.internal.advice.Assessments;
 import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.kernel.Randomness;
+import dsqlsim.report.CaseFindings;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
@@ -19,6 +17,8 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.Campaign;
 import dsqlsim.testing.FullOnly;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,7 +48,8 @@ class BusyVerdictsTest {
     private static final String AURORA = "aurora-multi-az, regions: [us-east-1]";
     private static final String GLOBAL = "aurora-global, regions: [us-east-1, us-east-2]";
     private static final String DSQL = "dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2";
-    private static final String QUICK_FAILOVER = "operator.decision-time: 1s, aurora-global.failover-time: \"lognormal(p50 3s, p99 12s)\"";
+    private static final String QUICK_FAILOVER =
+            "operator.decision-time: 1s, aurora-global.failover-time: \"lognormal(p50 3s, p99 12s)\"";
 
     /** The queues that a generated system can have. */
     private enum Bottleneck {
@@ -100,19 +101,27 @@ class BusyVerdictsTest {
     @Test
     void aPassingRowHasTheLongestDowntimeAndTheLargestLossOfItsSeeds() throws InterruptedException {
         String settings = QUICK_FAILOVER + ", measure.pass-share: 90%";
-        String text = SYSTEM.formatted(1, GLOBAL, settings, 60, 2_000, "region-outage: us-east-1").replace("POOL", "4")
-                + "objectives: {rto: 1h, rpo: 10s}";
+        String text = SYSTEM.formatted(1, GLOBAL, settings, 60, 2_000, "region-outage: us-east-1")
+                        .replace("POOL", "4") + "objectives: {rto: 1h, rpo: 10s}";
 
         WorstCase row = compared(text);
 
-        List<RunResult> runs = IntStream.range(0, row.findings().share().runs()).mapToObj(each -> plainRun(text, each)).toList();
-        RunResult longest = Collections.max(runs, Comparator.comparing(each -> each.faults().get(0).downtime().seconds()));
+        List<RunResult> runs = IntStream.range(0, row.findings().share().runs())
+                .mapToObj(each -> plainRun(text, each))
+                .toList();
+        RunResult longest = Collections.max(
+                runs,
+                Comparator.comparing(each -> each.faults().get(0).downtime().seconds()));
         assertThat(row.verdict()).isEqualTo(Verdict.MET);
         assertThat(row.rto()).isEqualTo(longest.faults().get(0).downtime().seconds());
         assertThat(row.findings().run().seed()).isEqualTo(longest.run().seed());
-        assertThat(row.findings().service()).isEqualTo(CaseFindings.of(longest.faults()).service());
+        assertThat(row.findings().service())
+                .isEqualTo(CaseFindings.of(longest.faults()).service());
         assertThat(row.lost())
-                .isEqualTo(runs.stream().mapToLong(each -> each.faults().get(0).rpo().lost()).max().orElseThrow())
+                .isEqualTo(runs.stream()
+                        .mapToLong(each -> each.faults().get(0).rpo().lost())
+                        .max()
+                        .orElseThrow())
                 .isGreaterThan(longest.faults().get(0).rpo().lost());
     }
 
@@ -134,7 +143,8 @@ class BusyVerdictsTest {
             case POOL_WITHOUT_THE_PEER ->
                 withPool(SYSTEM.formatted(seed, DSQL, "", rate, 5_000, "region-outage: us-east-2"), utilization);
             case WRITER_AFTER_A_PAUSE -> {
-                String settings = "engine.capacity: 4, engine.statement-time: " + (int) (3.6e6 * utilization / rate) + "us";
+                String settings =
+                        "engine.capacity: 4, engine.statement-time: " + (int) (3.6e6 * utilization / rate) + "us";
                 String pause = "for: " + random.nextInt(500, 2_500) + "ms, pause: {role: writer}";
                 yield SYSTEM.formatted(seed, AURORA, settings, rate, random.nextInt(400, 2_000), pause)
                         .replace("POOL", Integer.toString(random.nextInt(20, rate)));
@@ -161,7 +171,8 @@ class BusyVerdictsTest {
                 .sorted()
                 .toArray()[2 * PLAIN_RUNS / 3];
         double rpo = runs.stream().map(FailureOutcome::dataAtRiskSeconds).reduce(0.0, Math::max);
-        String objectives = "objectives: {rto: %dms, rpo: %dms}\n".formatted((int) (1e3 * rto) - 1, (int) (1_050 * rpo));
+        String objectives =
+                "objectives: {rto: %dms, rpo: %dms}\n".formatted((int) (1e3 * rto) - 1, (int) (1_050 * rpo));
         return rto == 0 ? Optional.empty() : Optional.of(text + objectives);
     }
 
@@ -187,6 +198,8 @@ class BusyVerdictsTest {
     }
 
     private static Verdict assessed(String text) {
-        return Assessments.firstTarget(Assessments.system(text), "own").measured().verdict();
+        return Assessments.firstTarget(Assessments.system(text), "own")
+                .measured()
+                .verdict();
     }
 }

@@ -78,7 +78,8 @@ class BlockedRequestsTest {
     @ParameterizedTest
     @CsvSource({"automatic, on, sync-strict", "automatic, off, standby", "manual, on, standby"})
     @Tag("slow")
-    void strictModeIsNamedOnlyWhereItProlongsTheWait(String failover, String strict, String setting) throws InvalidScenario {
+    void strictModeIsNamedOnlyWhereItProlongsTheWait(String failover, String strict, String setting)
+            throws InvalidScenario {
         String settings = SYNC + ", self-managed.failover: " + failover + ", self-managed.sync-strict: " + strict;
         RunResult result = run(OWN, settings, "{at: 8s, for: 60s, zone-outage: us-east-1b}", "");
 

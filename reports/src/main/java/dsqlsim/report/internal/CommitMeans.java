@@ -9,6 +9,8 @@ import dsqlsim.report.SettledState.StateChange;
 public record CommitMeans(Double before, Double after) {
     /** Returns the means of a change, or the medians if its file has no means. */
     public static CommitMeans orMedians(StateChange change) {
-        return change.commitMean() != null ? change.commitMean() : new CommitMeans(change.before().commitP50(), change.after().commitP50());
+        return change.commitMean() != null
+                ? change.commitMean()
+                : new CommitMeans(change.before().commitP50(), change.after().commitP50());
     }
 }

@@ -21,7 +21,10 @@ public record DiffOutcome(
         StudySummary a,
         StudySummary b,
         List<JudgedChange> changes,
-        @JsonInclude(JsonInclude.Include.NON_NULL) List<JudgedChange> steady, @JsonProperty("total-downtime") @JsonInclude(JsonInclude.Include.NON_NULL) JudgedChange downtime) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) List<JudgedChange> steady,
+
+        @JsonProperty("total-downtime") @JsonInclude(JsonInclude.Include.NON_NULL)
+        JudgedChange downtime) {
     /** The three answers of a comparison. */
     public enum ChangeKind {
         @JsonProperty("worse")
@@ -78,7 +81,8 @@ public record DiffOutcome(
                 a.withWorst(worstOfA.costing(a.cost())),
                 b.withWorst(worstOfB.costing(b.cost())),
                 changes,
-                ofPeriods, downtime);
+                ofPeriods,
+                downtime);
     }
 
     /** Returns the decisive changes of one kind. */

@@ -42,7 +42,8 @@ public final class SpeedTargets implements Callable<Integer> {
             "slow-alarm",
             "quickstart",
             "bookings",
-            "payments","production",
+            "payments",
+            "production",
             "two-hours",
             "zipf-hours",
             "witness-lost",
@@ -134,7 +135,7 @@ public final class SpeedTargets implements Callable<Integer> {
         rows.put("property", this::screenedTries);
         rows.put("light", this::lightRuns);
         rows.put("page", this::pages);
-rows.put("verdicts", this::verdicts);
+        rows.put("verdicts", this::verdicts);
         rows.put("catch-up", () -> againstBaseline("`telemetry --estimate`", 0.5, "run telemetry.yaml --estimate"));
         return rows;
     }
@@ -324,12 +325,15 @@ rows.put("verdicts", this::verdicts);
     }
 
     private void verdicts() throws IOException, InterruptedException {
- inOneGigabyte(1.2, "assess shop --until advice");
- inOneGigabyte(2.3, "assess production.yaml --until matrix");
- againstBaseline("`decide` with an RTO of 5 min", 1.5, "decide --regions us-east-1,us-east-2 --load 500/s --rto 5m --rpo 5s");
- }
+        inOneGigabyte(1.2, "assess shop --until advice");
+        inOneGigabyte(2.3, "assess production.yaml --until matrix");
+        againstBaseline(
+                "`decide` with an RTO of 5 min",
+                1.5,
+                "decide --regions us-east-1,us-east-2 --load 500/s --rto 5m --rpo 5s");
+    }
 
- /** Each command is measured once and gets a new folder, because it would resume from an earlier one. */
+    /** Each command is measured once and gets a new folder, because it would resume from an earlier one. */
     private void inOneGigabyte(double target, String line) throws IOException, InterruptedException {
         double[] seconds = new double[2];
         for (int side = 0; side < seconds.length; side++) {

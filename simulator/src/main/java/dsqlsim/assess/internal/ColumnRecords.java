@@ -1,6 +1,5 @@
 package dsqlsim.assess.internal;
 
-import dsqlsim.report.RunShare;
 import dsqlsim.assess.internal.matrix.CellMeasurement;
 import dsqlsim.assess.internal.matrix.CellMeasurement.FailedWork;
 import dsqlsim.assess.internal.matrix.CellMeasurement.NormalOperation;
@@ -22,6 +21,7 @@ import dsqlsim.report.EffectDetail.TransactionToll;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.Judge;
+import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
@@ -42,7 +42,9 @@ record ColumnRecords(Trials trials) {
         RunShare share = worst.share();
         for (TargetTrial each : row.targets()) {
             // In a passing row, the target with the longest passing run need not be the one with misses.
-            if (worst.passes() && each.share().met() * share.runs() < share.met() * each.share().runs()) {
+            if (worst.passes()
+                    && each.share().met() * share.runs()
+                            < share.met() * each.share().runs()) {
                 share = each.share();
             }
         }

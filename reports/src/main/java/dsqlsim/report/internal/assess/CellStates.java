@@ -1,6 +1,5 @@
 package dsqlsim.report.internal.assess;
 
-import dsqlsim.report.internal.CommitMeans;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.ComposedReport.ReportText;
@@ -9,6 +8,7 @@ import dsqlsim.report.ServiceRecovery;
 import dsqlsim.report.SettledState;
 import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.SettledState.StateChange;
+import dsqlsim.report.internal.CommitMeans;
 import dsqlsim.report.internal.summary.StateReport;
 import dsqlsim.report.internal.words.FailureTitles;
 import java.util.List;
@@ -74,7 +74,8 @@ final class CellStates {
                                         : "' (" + StateReport.label(state) + "), ")
                                 + database(cell) + "a commit"
                                 + (state.workloads().size() > 1 ? " of '" + each.workload() + "'" : "")
-                                + " takes " + Figures.duration(CommitMeans.orMedians(each).after()) + " (before: "
+                                + " takes "
+                                + Figures.duration(CommitMeans.orMedians(each).after()) + " (before: "
                                 + Figures.duration(CommitMeans.orMedians(each).before()) + "). The abort rate is "
                                 + StateReport.abortRate(each.after()) + " (before: "
                                 + StateReport.abortRate(each.before())

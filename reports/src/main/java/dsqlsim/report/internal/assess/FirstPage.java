@@ -172,8 +172,7 @@ final class FirstPage {
     Section picture() {
         String line = column.stream().anyMatch(each -> each.range() != null) ? " the line its plausible range," : "";
         Picture picture = new Picture(
-                "Downtime of each failure. The bar is the worst run," + line
-                        + " and the diamond the objective.",
+                "Downtime of each failure. The bar is the worst run," + line + " and the diamond the objective.",
                 List.of(),
                 () -> DowntimePicture.of(result));
         // A lost zone changes the state noticeably only if a hot row already causes failures.

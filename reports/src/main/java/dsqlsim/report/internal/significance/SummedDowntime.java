@@ -5,6 +5,7 @@ import dsqlsim.report.Figures;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.internal.DiffOutcome.ChangeKind;
 import dsqlsim.report.internal.DiffOutcome.JudgedChange;
+import dsqlsim.report.internal.ObservedOutages;
 import dsqlsim.report.internal.OutageSpan;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,19 +34,21 @@ public record SummedDowntime(double seconds, boolean open, boolean exceedsRto) {
         SummedDowntime low = a.seconds <= b.seconds ? a : b;
         SummedDowntime high = a.seconds <= b.seconds ? b : a;
         boolean grows = low.open || repeats(first) || repeats(second);
-        if ((low.open && !high.open) || (grows && first.run().simulated() != second.run().simulated())) {
+        if ((low.open && !high.open)
+                || (grows && first.run().simulated() != second.run().simulated())) {
             return Optional.empty();
         }
         int trend = test.timeRises(low.seconds, high.seconds) ? Double.compare(b.seconds, a.seconds) : 0;
         boolean decisive = trend * (b.seconds - a.seconds) > tolerance * a.seconds;
-        return Optional.of(new JudgedChange("total downtime", a.text(), b.text(), ChangeKind.ofHarm(trend), decisive, high.open));
+        return Optional.of(
+                new JudgedChange("total downtime", a.text(), b.text(), ChangeKind.ofHarm(trend), decisive, high.open));
     }
 
     /** Returns empty if an older file does not list its outages. */
     private static Optional<SummedDowntime> of(RunResult run) {
         List<OutageSpan> spans = new ArrayList<>();
         double rto = 0;
-        for (FaultResult fault : run.faults()) {
+        for (FaultResult fault : ObservedOutages.of(run.faults())) {
             List<OutageSpan> own = fault.rto().stream()
                     .filter(each -> each.downtime() != null)
                     .flatMap(each -> each.downtime().outages().stream())
@@ -66,11 +69,15 @@ public record SummedDowntime(double seconds, boolean open, boolean exceedsRto) {
             end = Math.max(end, each.to());
         }
         boolean several = run.faults().size() > 1 || repeats(run);
-        return Optional.of(new SummedDowntime(seconds, spans.stream().anyMatch(OutageSpan::open), several && separate && seconds > rto + ROUNDING_SECONDS));
+        return Optional.of(new SummedDowntime(
+                seconds,
+                spans.stream().anyMatch(OutageSpan::open),
+                several && separate && seconds > rto + ROUNDING_SECONDS));
     }
 
     private static boolean repeats(RunResult run) {
-        return run.faults().stream().anyMatch(each -> each.windows().size() > 1 || each.kind().equals("random"));
+        return run.faults().stream()
+                .anyMatch(each -> each.windows().size() > 1 || each.kind().equals("random"));
     }
 
     private String text() {

@@ -1,6 +1,5 @@
 package dsqlsim.assess.internal.advice;
 
-import dsqlsim.report.internal.CommitMeans;
 import dsqlsim.assess.internal.matrix.Symptom;
 import dsqlsim.assess.internal.matrix.TargetTrial;
 import dsqlsim.assess.internal.matrix.Trials;
@@ -16,6 +15,7 @@ import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.Figures;
 import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.SettledState.StateFigures;
+import dsqlsim.report.internal.CommitMeans;
 import dsqlsim.report.internal.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -172,7 +172,7 @@ public record SideEffects(List<String> sentences, @Nullable Symptom broken) {
     static List<String> inNormalOperation(NormalOperation before, NormalOperation after) {
         List<String> sentences = new ArrayList<>();
         if (rises(before.commitMean(), after.commitMean(), LATENCY_SECONDS)) {
- sentences.add("A commit takes " + time(after.commitMean()) + " instead of " + time(before.commitMean()));
+            sentences.add("A commit takes " + time(after.commitMean()) + " instead of " + time(before.commitMean()));
         }
         for (TransactionType was : before.types()) {
             for (TransactionType is : after.types()) {

@@ -1,6 +1,5 @@
 package dsqlsim.assess.internal.matrix;
 
-import dsqlsim.report.internal.CommitMeans;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dsqlsim.failure.internal.ShareTest.RunSample;
 import dsqlsim.report.AssessmentResult.FailureEffect;
@@ -16,6 +15,7 @@ import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.AbortSample;
+import dsqlsim.report.internal.CommitMeans;
 import dsqlsim.run.internal.MeasuredOutage;
 import java.util.Comparator;
 import java.util.List;
@@ -158,12 +158,14 @@ public record CellMeasurement(
             double assumedCost,
             List<CostEstimate.Item> bill,
             List<AbortSample> aborts,
-            Map<String, StateFigures> states, Double commitMean, Map<String, Double> commitMeans) {
+            Map<String, StateFigures> states,
+            Double commitMean,
+            Map<String, Double> commitMeans) {
         public NormalOperation {
             bill = bill == null ? List.of() : List.copyOf(bill);
             states = states == null ? Map.of() : states;
-commitMeans = commitMeans == null ? Map.of() : commitMeans;
-commitMean = commitMean == null ? commitP50 : commitMean;
+            commitMeans = commitMeans == null ? Map.of() : commitMeans;
+            commitMean = commitMean == null ? commitP50 : commitMean;
         }
 
         /** Returns a state whose figures before the failure are those of this run; null for null. */
@@ -176,7 +178,14 @@ commitMean = commitMean == null ? commitP50 : commitMean;
                             each.workload(),
                             each.pool(),
                             states.getOrDefault(each.workload(), each.before()),
-                            each.after(), each.commitMean() == null ? null : new CommitMeans(commitMeans.getOrDefault(each.workload(), each.commitMean().before()), each.commitMean().after())))
+                            each.after(),
+                            each.commitMean() == null
+                                    ? null
+                                    : new CommitMeans(
+                                            commitMeans.getOrDefault(
+                                                    each.workload(),
+                                                    each.commitMean().before()),
+                                            each.commitMean().after())))
                     .toList();
             return new SettledState(state.status(), state.from(), state.to(), changes, state.runs());
         }

@@ -106,8 +106,13 @@ public final class MeasurementReader {
         Double cost = result.cost() == null ? null : (Double) result.cost().total();
         Map<String, StateFigures> states = new LinkedHashMap<>();
         Map<String, Double> means = new LinkedHashMap<>();
- result.workloads().forEach(load -> load.periods().forEach(each -> { states.put(load.name(), each.figures());
- if (each.commitMean() != null) { means.put(load.name(), each.commitMean()); } }));
+        result.workloads()
+                .forEach(load -> load.periods().forEach(each -> {
+                    states.put(load.name(), each.figures());
+                    if (each.commitMean() != null) {
+                        means.put(load.name(), each.commitMean());
+                    }
+                }));
         NormalOperation normal = new NormalOperation(
                 cost,
                 result.metrics().get("latency.commit.p50"),
@@ -115,7 +120,9 @@ public final class MeasurementReader {
                 cost == null ? 0 : result.cost().assumedAmount(),
                 cost == null ? List.of() : result.cost().items(),
                 tally.aborts(),
-                states, result.metrics().get("latency.commit.mean"), means);
+                states,
+                result.metrics().get("latency.commit.mean"),
+                means);
         return new CellMeasurement(null, null, null, null, null, result.run().simulated(), normal, RunSample.UNJUDGED);
     }
 

@@ -1,10 +1,10 @@
 package dsqlsim.assess.internal.matrix;
 
-import dsqlsim.report.internal.CommitMeans;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.EffectDetail;
 import dsqlsim.report.SettledState;
 import dsqlsim.report.SettledState.SettledStatus;
+import dsqlsim.report.internal.CommitMeans;
 import dsqlsim.report.internal.words.FailureNames;
 import java.util.List;
 import java.util.Objects;

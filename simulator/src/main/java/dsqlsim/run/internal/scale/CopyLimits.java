@@ -1,6 +1,5 @@
 package dsqlsim.run.internal.scale;
 
-import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import dsqlsim.fault.internal.FaultTraits;
 import dsqlsim.kernel.internal.QuotaUse;
 import dsqlsim.ledger.Settings;
@@ -16,6 +15,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
+import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -72,13 +72,21 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
      * because the server then works for clients that have already retried. A copy has shorter waits, so it can escape such a storm.
      */
     public boolean isNearRetryStorm() {
-        return result.faults().stream().anyMatch(each -> each.objective() != null && each.objective().rto() != null)
-                && copy.workloads().stream().anyMatch(each -> FACTOR * quotas.backlogNanos() * meanStatements(each) >= (double) each.timeoutNanos());
+        return result.faults().stream()
+                        .anyMatch(each ->
+                                each.objective() != null && each.objective().rto() != null)
+                && copy.workloads().stream()
+                        .anyMatch(each ->
+                                FACTOR * quotas.backlogNanos() * meanStatements(each) >= (double) each.timeoutNanos());
     }
 
     private static double meanStatements(WorkloadSpec workload) {
-        return workload.transactions().stream().mapToDouble(each -> each.weight() * Math.max(1, each.statements())).sum()
-                / workload.transactions().stream().mapToDouble(TransactionSpec::weight).sum();
+        return workload.transactions().stream()
+                        .mapToDouble(each -> each.weight() * Math.max(1, each.statements()))
+                        .sum()
+                / workload.transactions().stream()
+                        .mapToDouble(TransactionSpec::weight)
+                        .sum();
     }
 
     /** Returns the reason why the real load could exceed a limit that this copy meets, as a clause. */

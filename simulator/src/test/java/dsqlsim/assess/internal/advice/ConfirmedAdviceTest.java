@@ -172,8 +172,10 @@ class ConfirmedAdviceTest {
 
     @Test
     void onlyAHigherMeanIsASlowerCommit() {
-        assertThat(SideEffects.inNormalOperation(commits(0.02, 0.024), commits(0.028, 0.024))).isEmpty();
-        assertThat(SideEffects.inNormalOperation(commits(0.02, 0.024), commits(0.02, 0.04))).containsExactly("A commit takes 40 ms instead of 24 ms");
+        assertThat(SideEffects.inNormalOperation(commits(0.02, 0.024), commits(0.028, 0.024)))
+                .isEmpty();
+        assertThat(SideEffects.inNormalOperation(commits(0.02, 0.024), commits(0.02, 0.04)))
+                .containsExactly("A commit takes 40 ms instead of 24 ms");
     }
 
     private static NormalOperation commits(double median, double mean) {
