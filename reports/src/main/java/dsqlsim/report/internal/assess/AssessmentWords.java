@@ -269,8 +269,8 @@ public final class AssessmentWords {
     /** Returns a clause on the runs of a passing row that missed the objective; empty if none did. */
     static String misses(MatrixCell cell) {
         if (cell.verdict() == Verdict.MET && cell.share() != null && cell.runsMet() < cell.runs()) {
-            return "met in " + cell.runsMet() + " of " + cell.runs() + " runs ("
-                    + Math.round(100 * cell.share().required()) + " % required)";
+            return "met in " + cell.runsMet() + " of " + cell.runs() + " runs, with "
+                    + Math.round(100 * cell.share().required()) + " % required";
         }
         // Up to 0.10.0, the share can be that of a target without a miss.
         RunExtremes all = cell.verdict() == Verdict.MET && cell.effect() != null
