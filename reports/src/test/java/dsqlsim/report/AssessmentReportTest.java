@@ -120,9 +120,11 @@ class AssessmentReportTest {
                 effect,
                 75,
                 73,
-                share, null, List.of()));
+                share,
+                null,
+                List.of()));
 
-assertThat(documents().subList(0, 2))
+        assertThat(documents().subList(0, 2))
                 .allSatisfy(each -> assertThat(each)
                         .contains("met in 73 of 75 runs, with 95 % required")
                         .doesNotContain("worst that passed"));
