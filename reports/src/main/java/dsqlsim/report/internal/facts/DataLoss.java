@@ -216,7 +216,7 @@ public record DataLoss(
                             : "The restore was not complete when the run ended.");
         }
         if (allUnavailable) {
-            sentences.add("All data is unavailable until the failed component recovers.");
+            sentences.add("All data is unavailable: no working copy is left.");
         } else if (unavailable > 0) {
             sentences.add(Figures.counted(unavailable, "acknowledged commit") + (unavailable == 1 ? " is" : " are")
                     + " unavailable until the failed component recovers.");
