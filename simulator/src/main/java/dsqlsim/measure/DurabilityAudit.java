@@ -47,6 +47,9 @@ public final class DurabilityAudit {
     /** The time since which the writer has blocked all commits; {@code Long.MAX_VALUE} while it does not. */
     private long blockedSince = Long.MAX_VALUE;
 
+    /** The last fault that began while a working copy of the data existed, unless it is mild; -1 if there is none. */
+    private int lastWithCopy = -1;
+
     private long examined;
     private long acknowledged;
 
@@ -101,6 +104,9 @@ public final class DurabilityAudit {
         byFault[fault].blockedSince(blockedSince);
         lasts[fault] = !byFault[fault].mild;
         current = lasts[fault] || current.mild || current.injectedAt() < 0 ? byFault[fault] : current;
+        if (lasts[fault] && survivors.hasWorkingCopy().orElse(false)) {
+            lastWithCopy = fault;
+        }
     }
 
     /** Undoes the last injection: an operation that was refused. */
@@ -126,7 +132,10 @@ public final class DurabilityAudit {
         survivors.diverged(committedAt);
     }
 
-    /** Ends the run. Unavailable commits are charged to the fault {@code unrecovered}; if that is -1, to the last that lasts. */
+    /**
+     * Ends the run. Unavailable data is charged to the fault that took the last working copy, if it lasts. Otherwise it is charged to the
+     * fault {@code unrecovered}, or to the last that lasts if that is -1.
+     */
     void finish(int unrecovered) {
         Audited audited = auditAll(current);
         Loss lasting = current;
@@ -139,6 +148,9 @@ public final class DurabilityAudit {
         }
         lasting = unrecovered < 0 ? lasting : byFault[unrecovered];
         boolean working = survivors.hasWorkingCopy().orElse(audited.present > 0 || audited.unavailable == 0);
+        if (!working && lastWithCopy >= 0 && lasts[lastWithCopy]) {
+            lasting = byFault[lastWithCopy];
+        }
         lasting.missing(audited.unavailable, !working, audited.earliestUnavailable);
         if (rollbacks != null) {
             rollbacks.finish(byFault, acknowledgedAt -> next(acknowledgedAt, current));

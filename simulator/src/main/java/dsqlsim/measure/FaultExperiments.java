@@ -100,10 +100,11 @@ final class FaultExperiments {
         return observed[fault];
     }
 
-    /** The first fault that is charged with a write outage without an end; -1 if there is none. */
+    /** The first fault that is charged with an outage of writes without an end, or of reads if no workload writes; else -1. */
     int unrecoveredFault() {
+        boolean writes = outages().ofClients().stream().anyMatch(each -> each.id().operation().equals("write"));
         for (Injection each : outages().injections()) {
-            if (of(each.fault()).leavesWritesDown()) {
+            if (of(each.fault()).leavesDown(writes ? "write" : "read")) {
                 return each.fault();
             }
         }

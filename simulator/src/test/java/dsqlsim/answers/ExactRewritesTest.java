@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Some edits of an ordinary system must leave a part of its answer exactly the same. */
@@ -65,7 +66,10 @@ class ExactRewritesTest {
                     system,
                     new Fault(Scope.REGION, system.durationSeconds() - 15, 0, "region-outage: " + regionOf(system)));
         }
-        boolean expected = lacksCopy(system);
+        if (seed % 4 == 2) {
+            system = with(system, new Fault(Scope.ZONE, system.durationSeconds() - 8, 0, "zone-outage: " + UserSystem.HOME + "c"));
+        }
+        List<String> expected = faultsWithoutCopy(system.text());
         for (OrdinarySystem rewritten : List.of(
                 changed(system, each -> each.with("transactions", "{reads: 2}")),
                 changed(
@@ -73,7 +77,7 @@ class ExactRewritesTest {
                         each -> each.has("arrivals")
                                 ? each.with("arrivals", "2/s")
                                 : each.with("clients", "{count: 1, think: 500ms}")))) {
-            assertThat(lacksCopy(rewritten)).as(rewritten.text()).isEqualTo(expected);
+            assertThat(faultsWithoutCopy(rewritten.text())).as(rewritten.text()).isEqualTo(expected);
         }
     }
 
@@ -88,6 +92,29 @@ class ExactRewritesTest {
                 .text();
         if (run(alone.text()).faults().get(0).downtime().seconds() == 0) {
             assertThat(run(both).faults().get(0).downtime().seconds()).as(both).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            dsql-single-region | {backup.copy-to: us-east-2} | region-outage: us-east-1 | zone-outage: us-east-1c | first
+            dsql-multi-region | {} | region-outage: us-east-1 | region-outage: us-east-2 | second
+            self-managed | {self-managed.standby: sync} | zone-outage: us-east-1a | region-outage: us-east-1 | second
+            self-managed | {} | for: 3s, crash: {role: database} | region-outage: us-east-1 | second
+            aurora-multi-az | {rds.deployment: instance, aurora.readers: 0} | zone-outage: us-east-1a | zone-outage: us-east-2a | first
+            """)
+    void everyLoadChargesTheFaultThatTookTheLastCopy(
+            String architecture, String settings, String first, String second, String charged) throws InvalidScenario {
+        for (String operation : List.of("reads", "writes")) {
+            String text = """
+                    dsqlsim: 1
+                    duration: 25s
+                    topology: {architecture: %s, regions: [us-east-1, us-east-2]}
+                    settings: %s
+                    workload: [{name: app, arrivals: 5/s, timeout: 2s, transactions: {%s: 1}}]
+                    faults: [{id: first, at: 5s, %s}, {id: second, at: 6s, %s}, {at: 15s, zone-outage: us-east-2c}]
+                    """.formatted(architecture, settings, operation, first, second);
+            assertThat(faultsWithoutCopy(text)).as(text).containsExactly(charged);
         }
     }
 
@@ -111,17 +138,15 @@ class ExactRewritesTest {
                 .toList();
     }
 
-    private static boolean lacksCopy(OrdinarySystem system) throws InvalidScenario {
-        return run(system.text(), Options.STANDARD.withoutControlRuns()).faults().stream()
-                .anyMatch(each -> each.rpo().allUnavailable());
+    private static List<String> faultsWithoutCopy(String text) throws InvalidScenario {
+        return run(text).faults().stream()
+                .filter(each -> each.rpo().allUnavailable())
+                .map(each -> each.id())
+                .toList();
     }
 
     private static RunResult run(String text) throws InvalidScenario {
-        return run(text, Options.STANDARD);
-    }
-
-    private static RunResult run(String text, Options options) throws InvalidScenario {
         Scenario scenario = ScenarioReader.read("generated.yaml", text, List.of());
-        return Experiment.run(scenario, scenario.topology().design(), scenario.seed(), options.withoutChecks());
+        return Experiment.run(scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD.withoutChecks());
     }
 }

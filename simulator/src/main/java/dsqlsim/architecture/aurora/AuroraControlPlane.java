@@ -267,6 +267,11 @@ final class AuroraControlPlane extends Node {
         return up() && creating && writerZoneIsDown() && !hasReader();
     }
 
+    /** True if the writer has no power and no reader can replace it. Unlike {@link #stranded}, it needs no detection. */
+    boolean onlyInstanceLostPower() {
+        return writer != null && !writer.up() && writer.lostPower() && !hasReader();
+    }
+
     long writerHeardAtNanos() {
         return heardAt[index(writer)];
     }

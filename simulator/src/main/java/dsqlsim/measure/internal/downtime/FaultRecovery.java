@@ -220,11 +220,11 @@ public record FaultRecovery(
                 .reduce(0, Math::max);
     }
 
-    /** True if the fault is charged with a write outage that did not end. */
-    public boolean leavesWritesDown() {
+    /** True if the fault is charged with an outage of an operation that did not end. */
+    public boolean leavesDown(String operation) {
         return clients.stream()
                 .filter(each -> each.unfinished() != null && each.series().carriesMix())
-                .anyMatch(each -> each.series().operation().equals("write"));
+                .anyMatch(each -> each.series().operation().equals(operation));
     }
 
     /** True if the fault caused more downtime here than in another run. */
