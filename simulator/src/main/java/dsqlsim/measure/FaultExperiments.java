@@ -102,7 +102,8 @@ final class FaultExperiments {
 
     /** The first fault that is charged with an outage of writes without an end, or of reads if no workload writes; else -1. */
     int unrecoveredFault() {
-        boolean writes = outages().ofClients().stream().anyMatch(each -> each.id().operation().equals("write"));
+        boolean writes = outages().ofClients().stream()
+                .anyMatch(each -> each.id().operation().equals("write"));
         for (Injection each : outages().injections()) {
             if (of(each.fault()).leavesDown(writes ? "write" : "read")) {
                 return each.fault();

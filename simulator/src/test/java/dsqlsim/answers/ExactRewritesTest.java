@@ -67,7 +67,9 @@ class ExactRewritesTest {
                     new Fault(Scope.REGION, system.durationSeconds() - 15, 0, "region-outage: " + regionOf(system)));
         }
         if (seed % 4 == 2) {
-            system = with(system, new Fault(Scope.ZONE, system.durationSeconds() - 8, 0, "zone-outage: " + UserSystem.HOME + "c"));
+            system = with(
+                    system,
+                    new Fault(Scope.ZONE, system.durationSeconds() - 8, 0, "zone-outage: " + UserSystem.HOME + "c"));
         }
         List<String> expected = faultsWithoutCopy(system.text());
         for (OrdinarySystem rewritten : List.of(
@@ -147,6 +149,7 @@ class ExactRewritesTest {
 
     private static RunResult run(String text) throws InvalidScenario {
         Scenario scenario = ScenarioReader.read("generated.yaml", text, List.of());
-        return Experiment.run(scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD.withoutChecks());
+        return Experiment.run(
+                scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD.withoutChecks());
     }
 }
