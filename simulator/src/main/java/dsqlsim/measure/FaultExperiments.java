@@ -253,7 +253,7 @@ final class FaultExperiments {
                                 ? new Charge(since, List.of(own), NEVER)
                                 : contested(series, since, incident, own, decisive);
                         if (charge != null) {
-                            contributed.add(new Contribution(fault, series.id(), since.period()));
+                            contributed.add(new Contribution(fault, series.id(), since.period(), decisive));
                         }
                         Charge joint = decisive ? joint(series, outage, own, suspects, charge != null) : null;
                         if (joint != null || charge != null) {

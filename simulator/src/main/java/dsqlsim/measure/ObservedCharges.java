@@ -3,6 +3,7 @@ package dsqlsim.measure;
 import static dsqlsim.measure.internal.counts.FaultWindows.NEVER;
 
 import dsqlsim.measure.internal.counts.FaultWindows.Injection;
+import dsqlsim.measure.internal.counts.OutageRules;
 import dsqlsim.measure.internal.counts.Period;
 import dsqlsim.measure.internal.downtime.Attribution;
 import dsqlsim.measure.internal.downtime.Attribution.Charge;
@@ -18,14 +19,15 @@ import java.util.function.Predicate;
 /** Selects the whole outages of the run as written to which a fault contributed. The selection does not depend on an RTO objective. */
 record ObservedCharges(RunOutages run, int fault, List<Contribution> contributions) implements FaultRecovery.Charges {
 
-    /** An outage that a fault caused or prolonged, in the run without the later faults. */
-    record Contribution(int fault, SeriesId series, Period period) {}
+    /** An outage that a fault caused or prolonged, in the run without the later faults. It is {@code decisive} if an objective judges it. */
+    record Contribution(int fault, SeriesId series, Period period, boolean decisive) {}
 
     @Override
     public List<Charge> of(MeasuredSeries series, List<ServiceOutage> outages, boolean decisive) {
         Attribution timing =
                 new Attribution(run.injections(), run.plan().faults().get(fault).withinNanos());
         List<Charge> charges = new ArrayList<>();
+        long previousEnd = 0;
         for (ServiceOutage outage : outages) {
             List<Injection> suspects = timing.suspects(run.incident(series.id(), outage)).stream()
                     .filter(each -> each.at() < outage.to())
@@ -37,12 +39,29 @@ record ObservedCharges(RunOutages run, int fault, List<Contribution> contributio
                     ownFirst.remove(own);
                     ownFirst.add(0, own);
                     long from = Math.max(
-                            run.onset(series.id(), outage), suspects.get(0).at());
+                            start(series.id(), outage, previousEnd),
+                            suspects.get(0).at());
                     charges.add(new Charge(series.profile().part(outage, from, outage.to()), ownFirst, NEVER));
                 }
             }
+            previousEnd = outage.to();
         }
         return charges;
+    }
+
+    /**
+     * A detector moves the start of an outage to an injection that its first request met. The run without that injection is identical up
+     * to it, and shows whether the outage had already begun.
+     */
+    private long start(SeriesId series, ServiceOutage outage, long previousEnd) {
+        long onset = run.onset(series, outage);
+        boolean moved = run.injections().stream().anyMatch(each -> each.at() == onset);
+        return contributions.stream()
+                .filter(each ->
+                        moved && each.decisive && each.series.index() == series.index() && each.period.holds(onset))
+                .mapToLong(each -> each.period.from())
+                .filter(from -> from >= previousEnd && onset - from < OutageRules.RULES.lastingNanos())
+                .reduce(onset, Math::min);
     }
 
     /** Every outage with a suspect gets a cause. A fault's irregular outages have other times in its control run, or are absent there. */

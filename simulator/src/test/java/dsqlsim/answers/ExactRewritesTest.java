@@ -120,6 +120,22 @@ class ExactRewritesTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"5500ms", "6s", "8s"})
+    void aHarmlessLaterFaultShortensNoOutage(String at) throws InvalidScenario {
+        String alone = """
+                dsqlsim: 1
+                duration: 25s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload: [{name: app, arrivals: 10/s, timeout: 2s, transactions: {reads: 1}}]
+                faults:
+                  - {at: 5s, region-outage: us-east-1}
+                """;
+        RunResult both = run(alone + "  - {at: " + at + ", zone-outage: us-east-1c}\n");
+        assertThat(ObservedOutages.of(both.faults().get(0)).downtime().seconds())
+                .isEqualTo(run(alone).faults().get(0).downtime().seconds());
+    }
+
     private static String regionOf(OrdinarySystem system) {
         return system.hasTwoRegions() && system.seed() % 4 == 0 ? UserSystem.OTHER : UserSystem.HOME;
     }
