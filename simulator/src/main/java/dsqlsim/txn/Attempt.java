@@ -75,6 +75,8 @@ public final class Attempt {
     public boolean overCapacity;
     /** True if it failed on a broken connection that its pool keeps. */
     public boolean gotBrokenConnection;
+    /** True if its pool validated a connection for it, and got no answer. */
+    public boolean validationTimedOut;
     /** The limit that left it without a connection; null if none did. */
     public ConnectionLimit refusedBy;
 

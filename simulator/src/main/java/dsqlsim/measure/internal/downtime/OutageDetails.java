@@ -192,13 +192,18 @@ final class OutageDetails {
                 blocked.add(new BlockedPeriod(RecoveryPhase.DNS_FAILURE, each.at(), each.healed()));
             }
         }
-        return new RecoveryParts(
+        RecoveryParts parts = new RecoveryParts(
                 events,
                 blocked,
                 evidence.waits(series, outage),
                 evidence.traits(),
                 outage.period().until(run.runEnd()),
                 outage.ended());
+        int hung = series.grid().hungClients(outage.period());
+        if (outage.ended() && hung > 0 && hung < series.id().clients()) {
+            parts.attributeToDeadConnections();
+        }
+        return parts;
     }
 
     /** True if no recovery step explains the end of a lasting fault's last outage. A clean failure must have caused at least three. */

@@ -130,6 +130,19 @@ final class RecoveryParts {
         byEvidence(end, Stage.IMPAIRED);
     }
 
+    /**
+     * Replaces the phases if some clients only hung while the database served the others. They then waited for none of its steps, unless
+     * a repair reset their connections. A client's timeout is no recovery of the database, so {@link #isExplained} does not change.
+     */
+    void attributeToDeadConnections() {
+        if (all.healedAbout(end) == NONE && waits.onlyHung(from, end)) {
+            parts.clear();
+            spans.clear();
+            reached = from;
+            add(DEAD_CONNECTION, end);
+        }
+    }
+
     /** The phases in seconds, in the order of their first appearance. */
     Map<String, Double> parts() {
         return parts;

@@ -1,5 +1,6 @@
 package dsqlsim.measure.internal.outage;
 
+import dsqlsim.measure.internal.counts.Period;
 import dsqlsim.measure.internal.outage.WaitLog.WaitState;
 import dsqlsim.report.internal.ConnectionLimit;
 import java.util.ArrayList;
@@ -25,6 +26,23 @@ public record WaitEvidence(
     /** True if a late request succeeded in an interval. */
     public boolean hasSuccess(long from, long to) {
         return from < to && log.successes.between(new long[] {from, to})[0] > 0;
+    }
+
+    /** Returns true if the unserved requests of an interval began in its first half, and then waited for answers that never came. */
+    public boolean onlyHung(long from, long to) {
+        return log.arrivals.between(new long[] {from + (to - from) / 2, to})[0] == 0
+                && slices(from, to, 2, 1).stream().allMatch(this::hangs);
+    }
+
+    private boolean hangs(WaitSlice slice) {
+        return slice.state() != null
+                && switch (slice.state()) {
+                    case STALE, STALE_RETRIED, RETRIED, UNANSWERED -> true;
+                    case POOL ->
+                        2 * log.validating.between(new long[] {slice.from(), slice.to()})[0]
+                                > log.seconds(WaitState.POOL, new Period(slice.from(), slice.to()));
+                    default -> false;
+                };
     }
 
     /** Returns the time of the first late success in an interval, to the width of a cell; its end if there is none. */

@@ -40,6 +40,9 @@ public final class WaitLog {
     /** The connections that late requests used with success. */
     final Occupancy working = new Occupancy();
 
+    /** The waits for the pool in which the validation of a connection timed out. */
+    final Occupancy validating = new Occupancy();
+
     /** The starts of the requests. */
     final Occupancy arrivals = new Occupancy();
 

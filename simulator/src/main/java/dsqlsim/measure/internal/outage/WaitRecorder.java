@@ -105,6 +105,9 @@ public final class WaitRecorder {
             long sent = attempt.beganAt < 0 ? (retried ? attempt.endedAt : now) : attempt.beganAt;
             if (sent > attempt.startedAt) {
                 log.of(WaitState.POOL).add(attempt.startedAt, sent);
+                if (attempt.validationTimedOut) {
+                    log.validating.add(attempt.startedAt, sent);
+                }
             }
             if (attempt.endedAt < 0) {
                 long stale = now - sent > 2 * slowestAnswerNanos ? staleFrom(sent, now, false) : now;
