@@ -276,6 +276,9 @@ public final class EventTypes {
     /** Clients or a DNS name moved to another endpoint. */
     public static final String REROUTED = "rerouted";
 
+    /** Clients chose another region's endpoint, which may not answer. A result lists only the first switch of each outage. */
+    public static final String ENDPOINT_SWITCHED = "endpoint-switched";
+
     /** A client gave up a connection after a long wait for a silent server. */
     public static final String DEAD_CONNECTION_CLOSED = "dead-connection-closed";
 
@@ -450,6 +453,7 @@ public final class EventTypes {
             CLIENTS_RECONFIGURED,
             DNS_CACHE_EXPIRED,
             REROUTED,
+            ENDPOINT_SWITCHED,
             DEAD_CONNECTION_CLOSED,
             READ_ONLY_CONNECTION_CLOSED,
             READ_ONLY_CONNECTION_BYPASSED,

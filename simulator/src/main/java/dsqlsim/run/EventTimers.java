@@ -131,7 +131,7 @@ final class EventTimers {
         RecoverySteps steps = new RecoverySteps(
                 timers.values().stream().map(this::withPercentile).toList(), List.copyOf(pending));
         return result.toBuilder()
-                .events(events)
+                .events(SwitchEvents.addTo(events, run, observed))
                 .timeline(new Timeline(old.bucket(), old.from(), old.series(), old.heatmaps(), old.topology(), steps))
                 .build();
     }

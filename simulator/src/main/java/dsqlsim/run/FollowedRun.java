@@ -1,6 +1,7 @@
 package dsqlsim.run;
 
 import dsqlsim.architecture.Architecture;
+import dsqlsim.event.EventTypes;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Figures;
 import dsqlsim.report.OpenQuestions.PendingChange;
@@ -106,7 +107,9 @@ record FollowedRun(Scenario scenario, Architecture architecture, long seed) {
     /** Returns true if an outage is open, but the system changed too recently for its clients to show a recovery. */
     private static boolean mayBeRecovering(Trial trial, double end) {
         return hasOpenOutage(trial)
-                && trial.result().events().stream().anyMatch(each -> each.at() > end - AFTER_STEP_SECONDS / 2.0);
+                && trial.result().events().stream()
+                        .filter(each -> !each.type().equals(EventTypes.ENDPOINT_SWITCHED))
+                        .anyMatch(each -> each.at() > end - AFTER_STEP_SECONDS / 2.0);
     }
 
     /** Returns true if a long outage ended too late in the run for the system to settle. */

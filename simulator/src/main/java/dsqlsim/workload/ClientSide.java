@@ -7,6 +7,7 @@ import dsqlsim.kernel.Simulation;
 import dsqlsim.kernel.TimerLane;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.txn.Observer;
+import dsqlsim.workload.internal.EndpointSwitches;
 import dsqlsim.workload.internal.FiredTimers;
 import dsqlsim.workload.internal.Hosting.Fleet;
 import dsqlsim.world.Geography;
@@ -28,7 +29,8 @@ record ClientSide(
         Geography places,
         PlantedBug bug,
         Fleet fleet,
-        FiredTimers timers) {
+        FiredTimers timers,
+        EndpointSwitches switches) {
     /** The same clients in the standby region. */
     ClientSide on(Fleet standby) {
         return new ClientSide(
@@ -42,7 +44,8 @@ record ClientSide(
                 places,
                 bug,
                 standby,
-                timers);
+                timers,
+                switches);
     }
 
     /** The region from which connections are opened. */
@@ -65,6 +68,11 @@ record ClientSide(
     /** The clients have moved: another region's endpoint has answered them. */
     void rerouted(int to) {
         observer.noted(EventTypes.REROUTED, spec.name(), "to " + places.regionName(to), now());
+    }
+
+    /** Records that the clients chose the endpoint of another region. */
+    void switched(int to) {
+        switches.add(now() / 1e9, places.regionName(to));
     }
 
     /** A lane for timers of a length in nanoseconds, or null when that is {@link WorkloadSpec#NONE}. */

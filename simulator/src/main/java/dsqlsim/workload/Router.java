@@ -2,6 +2,7 @@ package dsqlsim.workload;
 
 import dsqlsim.kernel.Randomness;
 import dsqlsim.workload.Clients.NameResolver;
+import java.util.function.IntConsumer;
 
 /** The choice of a regional endpoint for the connections of a workload: the clients' own choice, or what a name server tells them. */
 interface Router {
@@ -32,14 +33,16 @@ interface Router {
     static final class OwnChoice implements Router {
         private final int[] endpoints;
         private final RoutingSpec spec;
+        private final IntConsumer onSwitch;
         private int decided;
         private int failures;
         private long tryHomeAt;
 
         /** {@code endpoints} are indices of regions, home first. */
-        OwnChoice(int[] endpoints, RoutingSpec spec) {
+        OwnChoice(int[] endpoints, RoutingSpec spec, IntConsumer onSwitch) {
             this.endpoints = endpoints;
             this.spec = spec;
+            this.onSwitch = onSwitch;
         }
 
         @Override
@@ -69,6 +72,7 @@ interface Router {
             }
             failures = 0;
             decided = (decided + 1) % endpoints.length;
+            onSwitch.accept(endpoints[decided]);
             tryHomeAt = now + spec.retryHomeAfterNanos();
         }
 
@@ -94,13 +98,15 @@ interface Router {
     static final class CachedName implements Router {
         private final NameResolver name;
         private final long ttlNanos;
+        private final IntConsumer onSwitch;
         private int answer;
         private long answerUntil;
 
         /** Answers expire at an instant of this workload's own, drawn with {@code key}. */
-        CachedName(NameResolver name, long ttlNanos, long key) {
+        CachedName(NameResolver name, long ttlNanos, long key, IntConsumer onSwitch) {
             this.name = name;
             this.ttlNanos = ttlNanos;
+            this.onSwitch = onSwitch;
             this.answer = name.answer();
             this.answerUntil = (long) (Randomness.uniform(key) * ttlNanos);
         }
@@ -113,8 +119,12 @@ interface Router {
         @Override
         public int endpoint(long now) {
             if (now >= answerUntil) {
+                int previous = answer;
                 answer = name.answer();
                 answerUntil = now + ttlNanos;
+                if (answer != previous) {
+                    onSwitch.accept(answer);
+                }
             }
             return answer;
         }

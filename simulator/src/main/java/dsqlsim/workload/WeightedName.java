@@ -30,7 +30,7 @@ final class WeightedName implements Router {
         this.name = name;
         this.ttlNanos = ttlNanos;
         this.key = key;
-        this.preferred = new CachedName(name, ttlNanos, key);
+        this.preferred = new CachedName(name, ttlNanos, key, endpoint -> {});
     }
 
     /** The endpoint for the connection in one slot of the pool. */

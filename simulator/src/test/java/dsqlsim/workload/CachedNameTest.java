@@ -27,7 +27,7 @@ class CachedNameTest {
     @Test
     void withoutATimeToLiveEveryConnectionAsks() {
         int[] answer = {0};
-        CachedName name = new CachedName(() -> answer[0], 0, 1);
+        CachedName name = new CachedName(() -> answer[0], 0, 1, endpoint -> {});
         answer[0] = 1;
         assertThat(name.endpoint(1)).isEqualTo(1);
         answer[0] = 0;
@@ -37,7 +37,7 @@ class CachedNameTest {
     /** Nanoseconds from a change to the first use of the new answer, of a client that asks every 100 ms. */
     private static long follows(long key, long changedAt) {
         int[] answer = {0};
-        CachedName name = new CachedName(() -> answer[0], TTL, key);
+        CachedName name = new CachedName(() -> answer[0], TTL, key, endpoint -> {});
         for (long now = 0; ; now += S / 10) {
             answer[0] = now >= changedAt ? 1 : 0;
             if (name.endpoint(now) == 1) {

@@ -91,7 +91,7 @@ class RouterTest {
 
     @Test
     void threeFailuresInARowAreCountedAfresh() {
-        OwnChoice router = new OwnChoice(new int[] {4, 7, 9}, routing(RoutingSpec.By.CLIENT));
+        OwnChoice router = new OwnChoice(new int[] {4, 7, 9}, routing(RoutingSpec.By.CLIENT), endpoint -> {});
         router.failed(4, 0);
         router.failed(4, 0);
         router.served(4, false);
@@ -109,7 +109,7 @@ class RouterTest {
 
     @Test
     void theListIsGoneThroughInOrderAndRoundAgain() {
-        OwnChoice router = new OwnChoice(new int[] {4, 7, 9}, routing(RoutingSpec.By.CLIENT));
+        OwnChoice router = new OwnChoice(new int[] {4, 7, 9}, routing(RoutingSpec.By.CLIENT), endpoint -> {});
         int[] seen = new int[4];
         for (int i = 0; i < seen.length; i++) {
             seen[i] = router.endpoint(i);
@@ -122,7 +122,7 @@ class RouterTest {
 
     @Test
     void oneEndpointIsKeptWhateverHappens() {
-        OwnChoice router = new OwnChoice(new int[] {4}, RoutingSpec.only("us-east-1"));
+        OwnChoice router = new OwnChoice(new int[] {4}, RoutingSpec.only("us-east-1"), endpoint -> {});
         for (int i = 0; i < 100; i++) {
             router.failed(4, i);
         }

@@ -62,6 +62,7 @@ public final class EventPhrases {
             Map.entry(EventTypes.CLIENTS_REPOINTED, "clients move to the restored cluster"),
             Map.entry(EventTypes.CLIENTS_RECONFIGURED, "clients are reconfigured for the new primary region"),
             Map.entry(EventTypes.REROUTED, "the endpoint points to {place}"),
+            Map.entry(EventTypes.ENDPOINT_SWITCHED, "clients of {subject} switch {detail}"),
             Map.entry(EventTypes.DNS_CACHE_EXPIRED, "the old address expires in the clients' DNS cache"),
             Map.entry(EventTypes.DEAD_CONNECTION_CLOSED, "{subject} gives up a dead connection"),
             Map.entry(EventTypes.ENDPOINT_UNHEALTHY, "DNS health checks mark {subject} unhealthy"),
