@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.internal.Frozen;
+import dsqlsim.report.internal.ReplayedOutage;
 import java.util.List;
 import java.util.Map;
 
@@ -21,6 +22,7 @@ import java.util.Map;
  * @param waits the waits that set the length of the outage, the longest first; null in older files, and for workloads and endpoints
  */
 @JsonPropertyOrder({"subjects", "remedies", "without", "cause", "so-far", "waited-for", "spread", "waits"})
+@SuppressWarnings("InvalidBlockTag")
 public record OutageEvidence(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> subjects,
         @JsonProperty(required = true) List<String> remedies,
@@ -91,17 +93,37 @@ public record OutageEvidence(
     }
 
     /**
+     * Returns the same findings with another cause.
+     *
+     * @hidden
+     */
+    public OutageEvidence withWait(DecidingWait wait) {
+        return new OutageEvidence(subjects, remedies, without, cause, soFar, wait, spread, waits);
+    }
+
+    /**
      * The wait that decided the length of an outage.
      *
      * @param phase its recovery phase
      * @param condition the state that kept the database from serving, as a clause; null if the phase says enough
      * @param setting the model parameter or workload key that sets the length of the wait; null if none does
      * @param value the value of that setting in the run, also if it is a default
+     * @param replays the runs that tested the inferred wait and then any others, in order; empty if the wait is only inferred
      */
-    @JsonPropertyOrder({"phase", "condition", "setting", "value"})
+    @JsonPropertyOrder({"phase", "condition", "setting", "value", "replays"})
     public record DecidingWait(
             @JsonProperty(required = true) String phase,
             @JsonInclude(JsonInclude.Include.NON_NULL) String condition,
             @JsonInclude(JsonInclude.Include.NON_NULL) String setting,
-            @JsonInclude(JsonInclude.Include.NON_NULL) String value) {}
+            @JsonInclude(JsonInclude.Include.NON_NULL) String value,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ReplayedOutage> replays) {
+        public DecidingWait {
+            replays = Frozen.list(replays);
+        }
+
+        /** A wait that no replay has tested. */
+        public DecidingWait(String phase, String condition, String setting, String value) {
+            this(phase, condition, setting, value, List.of());
+        }
+    }
 }

@@ -7,6 +7,7 @@ import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.Scenario;
 import java.util.Optional;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** The option with which {@code run} repeats one row of a comparison. */
 final class ComparedOption {
@@ -25,6 +26,15 @@ final class ComparedOption {
     /** Returns the option for a command line, with a leading space; empty if it is not given. */
     String text() {
         return row == null ? "" : " --as " + Reproduction.quoted(row);
+    }
+
+    /** Returns empty if the row does not fit a scenario. */
+    Optional<Scenario> tryApplyTo(Scenario written, GoverningOptions options) {
+        try {
+            return Optional.of(applyTo(written, options));
+        } catch (ParameterException e) {
+            return Optional.empty();
+        }
     }
 
     Scenario applyTo(Scenario written, GoverningOptions options) {

@@ -6,6 +6,7 @@ import dsqlsim.cli.ScenarioOptions.ScenarioNames;
 import dsqlsim.cli.Terminal.Progress;
 import dsqlsim.compare.RecoveryRanges;
 import dsqlsim.compare.RunDiff;
+import dsqlsim.compare.internal.CauseReplay;
 import dsqlsim.kernel.Simulation.SimulationFailure;
 import dsqlsim.report.DiffReport;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
@@ -135,7 +136,7 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--ranges",
             description = "Report how much the recovery times change over the plausible ranges of unpublished model"
-                    + " parameters.")
+                    + " parameters, and test the cause of a single run by replays.")
     private boolean ranges;
 
     @Option(
@@ -375,6 +376,7 @@ public final class RunCommand implements Callable<Integer> {
         result = Reproduction.withCommand(result, result.run().reproduce() + compared.text());
         if (ranges) {
             result = RecoveryRanges.add(result, scenario, seed, threads);
+            result = CauseReplay.test(result, scenario, each -> compared.tryApplyTo(each, governing));
             result = Reproduction.withCommand(result, result.run().reproduce() + " --ranges");
         }
         String command = Reproduction.line(Terminal.command(), scenario, seed, !noChecks)

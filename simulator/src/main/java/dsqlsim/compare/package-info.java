@@ -9,6 +9,7 @@
  *   <li>{@code StrikeVerdict} adds runs until a verdict is settled. {@code Composition} builds the result, with {@code ComparisonTable},
  *       {@code PromiseFindings} and {@code PairedDifferences}.
  *   <li>{@code RunDiff} and {@code Regressions} compare two runs. {@code RecoveryRanges} and {@code ImpactStudy} vary parameters.
+ *       {@code internal.CauseReplay} tests the cause of an outage.
  * </ol>
  */
 package dsqlsim.compare;

@@ -6,6 +6,7 @@ import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.compare.Fit;
 import dsqlsim.compare.RecoveryRanges;
 import dsqlsim.compare.RunDiff;
+import dsqlsim.compare.internal.CauseReplay;
 import dsqlsim.json.JsonArray;
 import dsqlsim.json.JsonObject;
 import dsqlsim.ledger.Assumption;
@@ -56,6 +57,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.DoubleConsumer;
 
 /**
@@ -167,7 +169,7 @@ public final class LabEngine {
                 scenario, new Lens(scenario.warmupNanos(), scenario.faults().size()), progress);
     }
 
-    /** The same as {@code run --ranges}: recovery times have the range that comes of constants that nobody has published. */
+    /** Runs a scenario as {@code run --ranges} does: recovery times get their ranges, and replays test the cause. */
     public static String ranges(String path, String text, List<String> overrides, Tasks by, DoubleConsumer progress)
             throws InvalidScenario, InterruptedException {
         Scenario scenario = ScenarioReader.read(path, text, overrides);
@@ -175,7 +177,7 @@ public final class LabEngine {
         RunResult result = result(scenario, lens, share -> progress.accept(share * FIRST_RUN));
         RunResult ranged = RecoveryRanges.add(
                 result, scenario, scenario.seed(), by, share -> progress.accept(FIRST_RUN + share * (1 - FIRST_RUN)));
-        return tell(scenario, ranged, lens);
+        return tell(scenario, CauseReplay.test(ranged, scenario, Optional::of), lens);
     }
 
     /**

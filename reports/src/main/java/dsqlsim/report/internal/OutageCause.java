@@ -62,6 +62,11 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
                 time.downtime() == null ? null : time.downtime().evidence();
         RecoveryPhase phase = Outages.phase(time);
         String subject = Outages.subject(time, phase);
+        if (wait != null
+                && phase == RecoveryPhase.UNEXPLAINED
+                && !wait.replays().isEmpty()) {
+            return new OutageCause(phase, null, "replays found no single wait that decides this outage");
+        }
         if (wait != null && wait.condition() != null) {
             String condition = DetectorNotes.evictionExplains(result, time, phase)
                     ? wait.condition() + "; the model's inferred detector (health.*) decided that eviction"

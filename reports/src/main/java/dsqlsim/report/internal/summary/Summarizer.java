@@ -10,6 +10,7 @@ import dsqlsim.report.Gist;
 import dsqlsim.report.Headline;
 import dsqlsim.report.Judge;
 import dsqlsim.report.OutageEvidence.DecidingWait;
+import dsqlsim.report.OutageParts;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.Replications;
 import dsqlsim.report.Requirement;
@@ -28,6 +29,8 @@ import dsqlsim.report.internal.AssumedWaits;
 import dsqlsim.report.internal.DetectorNotes;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.PoolNotes;
+import dsqlsim.report.internal.RecoveryPhase;
+import dsqlsim.report.internal.ReplayedOutage;
 import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.RunAccount.RunEffect;
 import dsqlsim.report.internal.StudySummary;
@@ -379,10 +382,38 @@ public final class Summarizer {
         }
         PhaseFigures.longest(outage.fault(), outage.time())
                 .ifPresent(each -> sentences.add("Longest phase" + outage.run() + ": " + each + "."));
+        sentences.addAll(replays(outage));
         if (outage.cause().isPresent() && outage.causes().stream().anyMatch(WorstOutage::missesRto)) {
             sentences.add("To test remedies, run 'dsqlsim assess'.");
         }
         return sentences.isEmpty() ? List.of() : List.of(String.join(" ", sentences));
+    }
+
+    /** Returns the results of the replays of a tested cause. For a withheld cause, they are those of the first wait that was refuted. */
+    private List<String> replays(WorstOutage outage) {
+        DecidingWait wait = OutageCause.waitOf(outage.time());
+        if (wait == null || wait.replays().isEmpty()) {
+            return List.of();
+        }
+        List<String> sentences = new ArrayList<>();
+        if (PhaseFigures.longest(outage.fault(), outage.time()).isEmpty()) {
+            sentences.add("Phases: " + OutageParts.sum(outage.time()) + ".");
+        }
+        ReplayedOutage shown = wait.replays()
+                .get(
+                        RecoveryPhase.UNEXPLAINED.is(wait.phase())
+                                ? 0
+                                : wait.replays().size() - 1);
+        for (ReplayedOutage each : wait.replays()) {
+            if (shown.set().keySet().stream().limit(1).anyMatch(each.set()::containsKey)) {
+                List<String> values = new ArrayList<>();
+                each.set().forEach((path, value) -> values.add(path + " = " + value));
+                sentences.add(
+                        "With " + Words.listed(values) + (hasSeveralFaults() ? ", this downtime is " : ", the RTO is ")
+                                + (each.open() ? "at least " : "") + Figures.duration(each.seconds()) + ".");
+            }
+        }
+        return sentences;
     }
 
     private List<SummaryLine> findings() {
