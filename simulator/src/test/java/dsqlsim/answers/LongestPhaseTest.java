@@ -1,52 +1,32 @@
 package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
-import dsqlsim.ledger.Ledger;
+import dsqlsim.answers.CauseOracle.Grade;
+import dsqlsim.answers.OrdinarySystem.Fault;
+import dsqlsim.answers.OrdinarySystem.Scope;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OutageEvidence.DecidingWait;
-import dsqlsim.report.OutageParts;
-import dsqlsim.report.ParameterWait;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.internal.Outages;
-import dsqlsim.report.internal.RecoveryPhase;
-import dsqlsim.run.internal.Variation;
 import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.testing.Campaign;
-import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Lengthening the wait of an outage's longest phase lengthens the outage. That wait is a timer, or the fault itself. If a phase names a
- * saturated component, unlimited capacity also shortens the outage.
- */
+/** Scores the causes of generated outages with a {@link CauseOracle}. */
 @Tag("slow")
 class LongestPhaseTest implements AnswerProperty {
-    private static final Pattern AMOUNT = Pattern.compile("(\\d+(?:\\.\\d+)?)(?=(us|ms|s|m|h|d)\\b)");
-    private static final Pattern FAULT_LENGTH = Pattern.compile("id: first, at: \\w+, for: (\\d+)s");
-
-    /** The key {@code for} of random faults limits only the period in which they begin. */
-    private static final Pattern RANDOM_REPAIR = Pattern.compile("mttr: (\\d+)s");
-
-    /** A cached answer or a periodic check is met at a random point of its period, so twice the period can give a shorter wait. */
-    private static final int FACTOR = 3;
-
-    /** A change counts if it moves the outage by this share of the phase. */
-    private static final double EFFECT_SHARE = 0.1;
-
     private static final String PEERS = """
             dsqlsim: 1
             duration: %ds
@@ -57,33 +37,68 @@ class LongestPhaseTest implements AnswerProperty {
             %sfaults: [{id: first, at: 5s, for: %ds, partition: {isolate: [eu-west-1]}}]
             """;
 
-    /** The result of the property for one system. {@code miss} is empty if it holds. */
-    private record Finding(RecoveryPhase phase, String miss) {}
-
     @Test
     @Tag("campaign")
-    void holdsForNineSystemsInTen() throws Exception {
-        Map<String, Integer> tested = new TreeMap<>();
-        List<String> misses = new ArrayList<>();
-        int count = 0;
+    void fewCausesOfGeneratedSystemsAreWrongOrWithheld() throws Exception {
+        List<Grade> inferred = new ArrayList<>();
+        List<Grade> tested = new ArrayList<>();
         for (UserSystem system :
                 UserSystem.sequence(Integer.getInteger("dsqlsim.phase.systems", Campaign.size(4, 300)))) {
             Campaign.running("-Ddsqlsim.answers.only=" + system.seed);
-            Optional<Finding> finding = test(system);
-            if (finding.isPresent()) {
-                count++;
-                tested.merge(system.architecture, 1, Integer::sum);
-                tested.merge("phase " + finding.get().phase().id(), 1, Integer::sum);
-                if (!finding.get().miss().isEmpty()) {
-                    misses.add(AnswerProperty.write(system) + " " + system.architecture + ": "
-                            + finding.get().miss());
+            CauseOracle oracle = CauseOracle.of(system).orElse(null);
+            if (oracle != null) {
+                DecidingWait cause = oracle.tested();
+                boolean same = cause.phase().equals(oracle.inferred().phase())
+                        && Objects.equals(cause.setting(), oracle.inferred().setting());
+                Grade before = oracle.grade(oracle.inferred());
+                Grade after = same ? before : oracle.grade(cause);
+                inferred.add(before);
+                tested.add(after);
+                if (before == Grade.WRONG || after == Grade.WRONG) {
+                    System.out.println(
+                            AnswerProperty.write(system) + ": inferred " + before + ", tested " + after + ": " + cause);
                 }
             }
         }
-        System.out.println((count - misses.size()) + " of " + count + " hold: " + tested);
-        misses.forEach(System.out::println);
-        assertThat(count).isPositive();
-        assertThat(misses).hasSizeLessThanOrEqualTo(count / 10);
+        assertAll(() -> assertShares("inferred", inferred, 0.15, 0.1), () -> assertShares("tested", tested, 0.02, 0.2));
+    }
+
+    /** Every fourth outage is that of a lost zone. */
+    @Test
+    @Tag("campaign")
+    void fewCausesOfOrdinaryDsqlSystemsAreWrongOrWithheld() throws InvalidScenario {
+        int outages = Campaign.size(2, 80);
+        List<Grade> grades = new ArrayList<>();
+        for (OrdinarySystem system : OrdinarySystems.sequence(50 * outages)) {
+            int scored = grades.size() - Collections.frequency(grades, Grade.NO_TIME);
+            if (system.isDsql() && scored < outages) {
+                Fault first = system.faults().get(0);
+                Fault zone = new Fault(Scope.ZONE, first.atSeconds(), first.forSeconds(), "zone-outage: us-east-1a");
+                String text = (scored % 4 == 0 ? system.withFaults(List.of(zone)) : system).text();
+                CauseOracle.of(text).ifPresent(oracle -> {
+                    Grade grade = oracle.grade(oracle.inferred());
+                    grades.add(grade);
+                    if (grade == Grade.WRONG || grade == Grade.WITHHELD) {
+                        System.out.println(grade + ": " + oracle.inferred() + " in\n" + text);
+                    }
+                });
+            }
+        }
+        assertShares("ordinary DSQL, inferred", grades, 0.02, 0.1);
+    }
+
+    private static void assertShares(String name, List<Grade> grades, double wrongMax, double withheldMax) {
+        Map<Grade, Integer> counts = new TreeMap<>();
+        grades.forEach(each -> counts.merge(each, 1, Integer::sum));
+        System.out.println(name + ": " + counts);
+        double scored = grades.size() - counts.getOrDefault(Grade.NO_TIME, 0);
+        assertThat(scored).isPositive();
+        assertThat(counts.getOrDefault(Grade.WRONG, 0) / scored)
+                .as("%s: wrong", name)
+                .isLessThanOrEqualTo(wrongMax);
+        assertThat(counts.getOrDefault(Grade.WITHHELD, 0) / scored)
+                .as("%s: withheld", name)
+                .isLessThanOrEqualTo(withheldMax);
     }
 
     /** The fault ends during the health checks, or while clients still have the old answer. */
@@ -97,8 +112,7 @@ class LongestPhaseTest implements AnswerProperty {
                 "",
                 faultSeconds);
 
-        assertThat(test(text))
-                .hasValueSatisfying(each -> assertThat(each.miss()).isEmpty());
+        assertCauseHolds(text);
         RecoveryTime outage = worst(run(text, List.of())).orElseThrow();
         assertThat(outage.parts()).containsOnlyKeys("detect", "dns");
         double justBefore = Math.floor(outage.from() + outage.seconds() - 0.5);
@@ -116,8 +130,7 @@ class LongestPhaseTest implements AnswerProperty {
                 "  - {name: other, region: eu-central-1, arrivals: 20/s, transactions: {reads: 8}}\n",
                 12);
 
-        assertThat(test(text))
-                .hasValueSatisfying(each -> assertThat(each.miss()).isEmpty());
+        assertCauseHolds(text);
         assertThat(Outages.parts(worst(run(text, List.of())).orElseThrow()))
                 .containsOnlyKeys("detect", "evict", "fault", "readmit");
     }
@@ -161,109 +174,18 @@ class LongestPhaseTest implements AnswerProperty {
 
     @Override
     public void check(UserSystem system) throws InvalidScenario {
-        assertThat(test(system).map(Finding::miss).orElse("")).isEmpty();
+        CauseOracle.of(system)
+                .ifPresent(each -> assertThat(each.grade(each.inferred())).isNotEqualTo(Grade.WRONG));
     }
 
-    /** Many faults cause no outage that ends. Such a system gets a fault that stops servers instead. */
-    private static Optional<Finding> test(UserSystem system) throws InvalidScenario {
-        Optional<Finding> own = test(system.withFault());
-        return own.isPresent()
-                ? own
-                : test(system.withoutFaults() + "faults:\n"
-                        + system.faults()
-                                .another(
-                                        "first",
-                                        1000 * UserSystem.FAULT_AT,
-                                        "crash",
-                                        "zone-outage",
-                                        "region-outage",
-                                        "partition"));
-    }
-
-    /** Returns nothing if the system has no outage that ends, or if neither a time nor a repair ends its longest phase. */
-    private static Optional<Finding> test(String text) throws InvalidScenario {
-        RunResult result = run(text, List.of());
-        RecoveryTime outage = worst(result).orElse(null);
-        if (outage == null) {
-            return Optional.empty();
-        }
-        Map<String, Double> parts = Outages.parts(outage);
-        RecoveryPhase phase = Outages.phase(outage);
-        List<String> longer = lengthened(text, outage, phase);
-        String capacity = Outages.subject(outage, RecoveryPhase.SATURATION) + ".capacity";
-        boolean saturated = Ledger.find(capacity).isPresent();
-        if (longer.isEmpty() && !saturated) {
-            return Optional.empty();
-        }
-        RecoveryTime whole =
-                outage.seconds() != null ? outage : rerun(text, 2 * result.run().simulated(), List.of());
-        if (whole == null || whole.seconds() == null) {
-            return Optional.empty();
-        }
-        // A run of this length shows whether the outage has grown.
-        double end = whole.from() + 1.5 * whole.seconds() + 15;
-        String context =
-                result.faults().get(0).kind() + ": " + OutageParts.sum(outage) + "; " + whole.seconds() + " s in all, ";
-        if (!longer.isEmpty()) {
-            double grown = length(rerun(text, end, longer), end) - whole.seconds();
-            if (grown < EFFECT_SHARE * phase.secondsIn(parts)) {
-                return Optional.of(new Finding(phase, context + grown + " s more with " + longer));
-            }
-        }
-        if (saturated) {
-            double saved = whole.seconds() - length(rerun(text, end, List.of(capacity + "=unlimited")), end);
-            if (saved < EFFECT_SHARE * RecoveryPhase.SATURATION.secondsIn(parts)) {
-                return Optional.of(new Finding(phase, context + saved + " s less with an unlimited " + capacity));
-            }
-        }
-        return Optional.of(new Finding(phase, ""));
-    }
-
-    /** Returns the overrides that lengthen the wait of a phase; none if it has no such wait. */
-    private static List<String> lengthened(String text, RecoveryTime outage, RecoveryPhase phase)
-            throws InvalidScenario {
-        DecidingWait wait = Outages.evidence(outage).waitedFor();
-        if (RecoveryPhase.lastsWithFault(phase.id()) || phase == RecoveryPhase.DNS_FAILURE) {
-            Matcher repair = RANDOM_REPAIR.matcher(text);
-            if (repair.find()) {
-                return List.of("faults.first.random.mttr=" + FACTOR * Integer.parseInt(repair.group(1)) + "s");
-            }
-            Matcher length = FAULT_LENGTH.matcher(text);
-            return length.find()
-                    ? List.of("faults.first.for=" + FACTOR * Integer.parseInt(length.group(1)) + "s")
-                    : List.of();
-        }
-        boolean deciding = wait != null && phase.is(wait.phase());
-        String setting = deciding
-                ? wait.setting()
-                : Outages.evidence(outage).waits().stream()
-                        .filter(each -> phase.is(each.phase()))
-                        .map(ParameterWait::setting)
-                        .filter(Objects::nonNull)
-                        .findFirst()
-                        .orElse(null);
-        Scenario scenario = ScenarioReader.read("generated.yaml", text, List.of());
-        List<String> overrides = new ArrayList<>();
-        for (String id : setting == null ? List.<String>of() : Variation.coupled(setting)) {
-            String value = deciding && id.equals(setting) ? wait.value() : valueOf(scenario, id);
-            String more = AMOUNT.matcher(value)
-                    .replaceAll(each -> new BigDecimal(each.group())
-                            .multiply(BigDecimal.valueOf(FACTOR))
-                            .toPlainString());
-            if (!more.equals(value)) {
-                overrides.add(id + "=" + more);
-            }
-        }
-        return overrides;
-    }
-
-    /** Returns the value of a model parameter; empty for a key of a workload. */
-    private static String valueOf(Scenario scenario, String id) {
-        return scenario.settings().all().stream()
-                .filter(each -> each.assumption().id().equals(id))
-                .map(each -> each.text())
-                .findFirst()
-                .orElse("");
+    /** Judges the cause of an outage, which can be open, in a run that shows its end. */
+    private static void assertCauseHolds(String text) throws InvalidScenario {
+        DecidingWait cause =
+                Outages.evidence(worst(run(text, List.of())).orElseThrow()).waitedFor();
+        assertThat(CauseOracle.of(text.replaceFirst("duration: \\d+s", "duration: 70s"))
+                        .orElseThrow()
+                        .grade(cause))
+                .isIn(Grade.RIGHT, Grade.NO_GAIN);
     }
 
     private static Optional<RecoveryTime> worst(RunResult result) {
@@ -276,10 +198,6 @@ class LongestPhaseTest implements AnswerProperty {
         List<String> all = new ArrayList<>(overrides);
         all.add("duration=" + (long) Math.ceil(seconds) + "s");
         return worst(run(text, all)).orElse(null);
-    }
-
-    private static double length(RecoveryTime outage, double runEnd) {
-        return outage == null ? 0 : outage.seconds() == null ? runEnd - outage.from() : outage.seconds();
     }
 
     private static RunResult run(String text, List<String> overrides) throws InvalidScenario {

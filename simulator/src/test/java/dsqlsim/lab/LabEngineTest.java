@@ -230,6 +230,7 @@ class LabEngineTest {
                 """;
         JsonNode found = read(LabEngine.ranges("a.yaml", text, List.of(), Tasks.IN_TURN, share -> {}));
         assertThat(found.get("sure").asText()).contains("ranges from", "aurora.");
+        assertThat(found.get("report").asText()).containsPattern("With [^=]+ = .+, the RTO is \\d");
         assertThat(found.get("recoveries"))
                 .anySatisfy(
                         each -> assertThat(each.at("/parts/detect").asDouble()).isPositive());

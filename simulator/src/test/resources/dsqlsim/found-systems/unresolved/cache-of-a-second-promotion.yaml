@@ -1,4 +1,4 @@
-# Give this file to 'run'. Cause names the DNS cache, but a second promotion ends the outage.
+# Give this file to 'run'. Cause names the DNS cache, but a second promotion ends the outage. With --ranges, a replay refutes it.
 dsqlsim: 1
 duration: 130s
 topology: {architecture: aurora-global}

@@ -1,4 +1,4 @@
-# This system misses in LongestPhaseTest. The named phase is right. A timer ends it, and the test lengthens only the fault.
+# Give this file to 'run'. The phase of the cause is right, but it does not name the timer that ends it, so no replay tests it.
 # seed: 727014424
 # features: {"application":"external","architecture":"self-managed","fault":"zone-outage","length":"long","loop":"crowd","mix":"mixed","pool":"default","retry":"default","standby":"sync","timeout":"attempt","workloads":"two"}
 # draws: []

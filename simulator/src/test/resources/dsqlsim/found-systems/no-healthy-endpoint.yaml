@@ -1,4 +1,4 @@
-# This system misses in LongestPhaseTest. Its outage is charged to health checks, although no endpoint is healthy.
+# CauseReplayTest tests the inferred cause of this system. Its outage is charged to health checks, although no endpoint is healthy.
 # seed: 211006425
 # features: {"application":"external","architecture":"aurora-global","driver":"proxy","fault":"partition","forwarding":"off","length":"long","loop":"crowd","mix":"mixed","pool":"hikaricp","reads":"writer","retry":"custom","routing":"dns","timeout":"deadline","users":"remote","workloads":"one"}
 # draws: []

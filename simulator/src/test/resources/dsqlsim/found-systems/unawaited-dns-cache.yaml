@@ -1,4 +1,4 @@
-# This system misses in LongestPhaseTest. A longer value of the named DNS cache does not change its outage.
+# CauseReplayTest tests the inferred cause of this system. Only a shorter value of the named DNS cache changes its outage.
 # seed: 211007022
 # features: {"application":"external","architecture":"aurora-global","driver":"dns","fault":"blue-green","forwarding":"off","loop":"crowd","mix":"reads","pool":"hikaricp","reads":"reader","retry":"none","routing":"dns","timeout":"deadline","users":"home","workloads":"one"}
 # draws: []

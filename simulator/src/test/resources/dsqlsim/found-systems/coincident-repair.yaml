@@ -1,4 +1,4 @@
-# This system misses in LongestPhaseTest. Its outage is charged to the fault, whose end only happens to precede the failover.
+# CauseReplayTest tests the inferred cause of this system. Its outage is charged to the fault, whose end only happens to precede the failover.
 # seed: 211008761
 # features: {"application":"hosted","architecture":"self-managed","fault":"disk","length":"repeating","loop":"closed","mix":"mixed","pool":"small","retry":"default","standby":"async","timeout":"attempt","workloads":"one"}
 # draws: []

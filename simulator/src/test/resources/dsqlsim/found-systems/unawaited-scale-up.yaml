@@ -1,4 +1,4 @@
-# This system misses in LongestPhaseTest. A longer scale-up does not change the outage that is charged to it.
+# CauseReplayTest tests the inferred cause of this system. A longer scale-up does not change the outage that is charged to it.
 # seed: 613008200
 # features: {"application":"standby","architecture":"dsql-multi-region","fault":"pause","length":"long","loop":"closed","mix":"writes","pool":"small","retry":"none","routing":"dns","timeout":"attempt","users":"home","workloads":"one"}
 # draws: []

@@ -1,4 +1,4 @@
-# This system misses in LongestPhaseTest. Its outage is charged to the wait for a repair, but ends 11 s before the repair.
+# CauseReplayTest tests the inferred cause of this system. Its outage is charged to the wait for a repair, but ends 11 s before the repair.
 # seed: 613012960
 # features: {"application":"standby","architecture":"aurora-global","driver":"proxy","fault":"pause","forwarding":"session","length":"long","loop":"closed","mix":"writes","pool":"default","reads":"reader","retry":"custom","routing":"dns","timeout":"attempt","users":"remote","workloads":"two"}
 # draws: []

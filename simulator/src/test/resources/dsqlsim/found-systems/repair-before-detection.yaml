@@ -1,4 +1,4 @@
-# This system misses in LongestPhaseTest. The repair ends an outage that is charged to detection.
+# CauseReplayTest tests the inferred cause of this system. The repair ends an outage that is charged to detection.
 # seed: 47004016
 # features: {"application":"external","architecture":"aurora-global","driver":"dns","fault":"hot-keys","forwarding":"session","length":"long","loop":"crowd","mix":"reads","pool":"small","reads":"reader","retry":"none","routing":"client","timeout":"none","users":"home","workloads":"one"}
 # draws: ["  - {id: first, at: 20000ms, for: 13s, zone-outage: us-east-2a}\n"]

@@ -1,4 +1,4 @@
-# This system misses in LongestPhaseTest. An operator moves the users, but the named setting is the health check.
+# CauseReplayTest tests the inferred cause of this system. An operator moves the users, but the named setting is the health check.
 # seed: 727005704
 # features: {"application":"standby","architecture":"aurora-global","driver":"wrapper","fault":"connection-failure","forwarding":"session","length":"repeating","loop":"open","mix":"reads","pool":"hikaricp","reads":"writer","retry":"custom","routing":"client","timeout":"attempt","users":"home","workloads":"two"}
 # draws: []

@@ -1,4 +1,4 @@
-# This system misses in LongestPhaseTest. Its outage is charged to client rerouting, but ends with the repair.
+# CauseReplayTest tests the inferred cause of this system. Its outage is charged to client rerouting, but ends with the repair.
 # seed: 727013800
 # features: {"application":"external","architecture":"active-active-lww","fault":"disk","length":"brief","loop":"closed","mix":"writes","pool":"default","retry":"custom","routing":"client","timeout":"deadline","users":"home","workloads":"two"}
 # draws: []

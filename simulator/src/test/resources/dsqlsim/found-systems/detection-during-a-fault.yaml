@@ -1,4 +1,4 @@
-# This system misses in LongestPhaseTest. Its outage is charged to detection, although the only instance cannot restart before the repair.
+# CauseReplayTest tests the inferred cause of this system. Its outage is charged to detection, although the only instance cannot restart before the repair.
 # seed: 613001154
 # features: {"application":"external","architecture":"aurora-multi-az","driver":"wrapper","fault":"zone-outage","length":"brief","loop":"open","mix":"mixed","pool":"default","reads":"reader","retry":"custom","timeout":"attempt","workloads":"two"}
 # draws: []

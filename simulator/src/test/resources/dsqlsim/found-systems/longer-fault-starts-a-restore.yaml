@@ -1,4 +1,4 @@
-# This system misses in LongestPhaseTest. A longer fault is detected and starts a restore, which shortens the outage.
+# CauseReplayTest tests the inferred cause of this system. A longer fault is detected and starts a restore, which shortens the outage.
 # seed: 613009480
 # features: {"application":"external","architecture":"self-managed","fault":"crash","length":"repeating","loop":"crowd","mix":"writes","pool":"default","retry":"custom","standby":"none","timeout":"attempt","workloads":"two"}
 # draws: []

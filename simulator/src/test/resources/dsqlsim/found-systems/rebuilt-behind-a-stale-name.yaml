@@ -1,4 +1,4 @@
-# This system misses in LongestPhaseTest. Its outage is charged to the DNS cache, but ends when the old address serves again.
+# CauseReplayTest tests the inferred cause of this system. Its outage is charged to the DNS cache, but ends when the old address serves again.
 # seed: 613005292
 # features: {"application":"standby","architecture":"aurora-global","driver":"dns","fault":"failover","forwarding":"session","loop":"open","mix":"reads","pool":"hikaricp","reads":"writer","retry":"custom","routing":"own","timeout":"deadline","users":"remote","workloads":"one"}
 # draws: []

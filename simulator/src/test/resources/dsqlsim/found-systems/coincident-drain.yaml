@@ -1,4 +1,4 @@
-# This system misses in LongestPhaseTest. Its outage is charged to a drain that it did not wait for.
+# CauseReplayTest tests the inferred cause of this system. Its outage is charged to a drain that it did not wait for.
 # seed: 211004803
 # features: {"application":"standby","architecture":"dsql-multi-region","fault":"zone-outage","length":"brief","loop":"closed","mix":"writes","pool":"hikaricp","retry":"custom","routing":"client","timeout":"attempt","users":"remote","workloads":"one"}
 # draws: []

@@ -1,0 +1,174 @@
+package dsqlsim.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.answers.CauseOracle.Grade;
+import dsqlsim.cli.CommandAnswer;
+import dsqlsim.compare.internal.CauseReplay;
+import dsqlsim.event.EventTypes;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.internal.ReplayedOutage;
+import dsqlsim.report.internal.facts.WorstOutage;
+import dsqlsim.report.internal.words.EventPhrases;
+import dsqlsim.scenario.InvalidScenario;
+import java.nio.file.Files;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Replays confirm, replace or withhold an inferred cause, and {@code --set} reproduces their figures. */
+@Tag("slow")
+class CauseReplayTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            timeout: 10s                  | timeout
+            retry: none                   | connections.dead-after
+            client: [dsql-jdbc, hikaricp] | connections.validation-timeout
+            """)
+    void clientsOfALostZoneWaitForTheirOwnTimer(String client, String timer) throws InvalidScenario {
+        CauseOracle oracle = CauseOracle.of("""
+                dsqlsim: 1
+                seed: 23
+                duration: 45s
+                topology: {architecture: dsql-single-region}
+                workload: [{name: a, clients: {count: 4, think: 500ms}, transactions: {reads: 1, writes: 1}, %s}]
+                faults: [{at: 15s, zone-outage: us-east-1a}]
+                """.formatted(client)).orElseThrow();
+
+        assertThat(oracle.outage().time().parts()).containsOnlyKeys("dead-connection");
+        assertThat(oracle.inferred().setting()).isEqualTo("workload.a." + timer);
+        assertThat(oracle.tested().replays())
+                .singleElement()
+                .matches(each -> each.seconds() < 0.6 * oracle.outage().seconds());
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @ValueSource(
+            strings = {
+                "coincident-drain",
+                "coincident-repair",
+                "detection-during-a-fault",
+                "hang-after-a-failover",
+                "longer-fault-starts-a-restore",
+                "no-healthy-endpoint",
+                "rebuilt-behind-a-stale-name",
+                "repair-before-detection",
+                "rerouting-without-a-route",
+                "take-out-names-a-health-check",
+                "unawaited-dns-cache",
+                "unawaited-scale-up",
+                "unresolved/unseen-timer"
+            })
+    void noWrongCauseSurvives(String name) throws InvalidScenario {
+        CauseOracle oracle = CauseOracle.of(StoredSystem.read(name).system()).orElseThrow();
+        assertThat(oracle.grade(oracle.tested())).isIn(Grade.RIGHT, Grade.WITHHELD);
+    }
+
+    @Test
+    void aWorkloadWithoutANameIsChangedByItsIndex() throws InvalidScenario {
+        CauseOracle oracle = CauseOracle.of("""
+                dsqlsim: 1
+                duration: 25s
+                topology: {architecture: dsql-single-region}
+                workload: [{clients: {count: 8, think: 500ms}, transactions: {writes: 1}, timeout: 10s}]
+                faults: [{at: 5s, zone-outage: us-east-1a}]
+                """).orElseThrow();
+
+        assertThat(oracle.tested().replays().get(0).set()).containsEntry("workload.0.timeout", "5s");
+    }
+
+    @Test
+    void aRefutedCauseIsReplaced() throws InvalidScenario {
+        CauseOracle oracle = CauseOracle.of(
+                        StoredSystem.read("repair-before-detection").system())
+                .orElseThrow();
+
+        assertThat(oracle.inferred().phase()).isEqualTo("detect");
+        assertThat(oracle.tested().phase()).isEqualTo("fault");
+    }
+
+    @Test
+    void setReproducesTheFigureOfAnAdaptedScenario() throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: 60s
+                topology: {architecture: dsql-single-region}
+                workload: [{name: app, arrivals: 2/s, transactions: {writes: 1}}]
+                faults: [{at: 10s, zone-outage: us-east-1a}]
+                """;
+        String options =
+                "--as=aurora-multi-az;--seed=7;--set=workload.app.timeout=2s;--set=aurora.failover-detect=20s;";
+        String tested = CommandAnswer.of(text, "run", (options + "--ranges").split(";"))
+                .text()
+                .replaceAll("\\s+", " ");
+        Matcher replay = Pattern.compile("With aurora.failover-detect = 10s, the RTO is (\\S+ s)")
+                .matcher(tested);
+
+        assertThat(replay.find()).as(tested).isTrue();
+        assertThat(CommandAnswer.of(text, "run", (options + "--set=aurora.failover-detect=10s").split(";"))
+                        .text())
+                .containsPattern("RTO \\(downtime\\) +" + replay.group(1))
+                .doesNotContain("With aurora");
+    }
+
+    @Test
+    void aReplayRefutesTheKnownWrongCause() throws Exception {
+        CauseOracle oracle = CauseOracle.of(
+                        Files.readString(StoredSystem.FOLDER.resolve("unresolved/cache-of-a-second-promotion.yaml")))
+                .orElseThrow();
+        assertThat(oracle.grade(oracle.inferred())).isEqualTo(Grade.WRONG);
+        RunResult tested = CauseReplay.test(oracle.run().result, oracle.run().scenario, Optional::of);
+        assertThat(WorstOutage.explained(tested).orElseThrow().cause())
+                .contains("Cause: replays found no single wait that decides this outage.");
+        assertThat(tested.faults())
+                .usingRecursiveComparison()
+                .ignoringFieldsMatchingRegexes(".*waitedFor")
+                .isEqualTo(oracle.run().result.faults());
+    }
+
+    @Test
+    void overlappingFaultsAreReplayedAsWritten() throws InvalidScenario {
+        String text = """
+                dsqlsim: 1
+                duration: 40s
+                topology: {architecture: dsql-single-region}
+                workload: [{name: app, arrivals: 10/s, transactions: {writes: 1}, timeout: 1s}]
+                faults:
+                  - {at: 5s, for: 8s, conflict: {share: 100%}}
+                  - {at: 10s, for: 8s, conflict: {share: 100%}}
+                """;
+        CauseOracle oracle = CauseOracle.of(text).orElseThrow();
+        ReplayedOutage replay = oracle.tested().replays().get(0);
+        String[] overrides =
+                replay.set().entrySet().stream().map(Object::toString).toArray(String[]::new);
+
+        assertThat(oracle.run().result.faults())
+                .anyMatch(each -> each.findings().observed() != null);
+        assertThat(replay.seconds())
+                .isEqualTo(WorstOutage.ofRun(new LoggedRun(text, overrides).result)
+                        .orElseThrow()
+                        .seconds());
+    }
+
+    @Test
+    void theTimelineHasTheFirstSwitchEvenIfItFails() throws InvalidScenario {
+        LoggedRun run = new LoggedRun("""
+                dsqlsim: 1
+                duration: 20s
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2]}
+                workload: [{name: ohio, region: us-east-2, arrivals: 20/s, transactions: {writes: 2}, timeout: 1s, routing: {failover: [us-east-1]}}]
+                faults: [{at: 5s, region-outage: us-east-1}]
+                """);
+
+        assertThat(run.result.events())
+                .filteredOn(each -> each.type().equals(EventTypes.ENDPOINT_SWITCHED) && EventPhrases.isShown(each))
+                .extracting(EventPhrases::of)
+                .containsExactly("clients of ohio switch to us-east-1");
+    }
+}
