@@ -100,10 +100,8 @@ public final class WorkloadFigures {
         if (time.downtime() == null) {
             return own;
         }
-        // A doubt about the fault concerns its longest outage, unless the record of some workload shows the reason.
-        boolean open = fault.workloadRto().stream().anyMatch(Outages::isOpen)
-                ? Outages.isOpen(time)
-                : Outages.isOpen(fault, time);
+        // The doubts of a fault depend on its objective. They count only up to 0.9.0, whose records list no outages.
+        boolean open = time.downtime().outages().isEmpty() ? Outages.isOpen(fault, time) : Outages.isOpen(time);
         Extent total = Extent.of(time.downtime().total(), !open);
         return own.is(ExtentKind.UNTIL_REPAIR) ? total.untilRepair() : total;
     }

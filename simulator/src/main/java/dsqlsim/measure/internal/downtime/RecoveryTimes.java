@@ -136,8 +136,9 @@ public final class RecoveryTimes {
     private void addWorkload(List<SeriesDowntime> parts) {
         SeriesDowntime worst = parts.stream().reduce(this::worse).orElseThrow();
         if (worst.known()) {
-            ofWorkloads.add(details.time(
-                    worst.counted(), worst.mayResume(), name(parts.get(0).series()), service(parts)));
+            boolean open = parts.stream().anyMatch(each -> each.mayResume() || each.unfinished() != null);
+            ofWorkloads.add(
+                    details.time(worst.counted(), open, name(parts.get(0).series()), service(parts)));
         }
     }
 
