@@ -366,7 +366,7 @@ public final class EventTypes {
     /** A secondary cache region was promoted. */
     public static final String CACHE_PROMOTED = "cache-promoted";
 
-    /** Every type above. Expectations can name each of them. */
+    /** Every type above. Expectations can name each of them, except {@link #ENDPOINT_SWITCHED}. */
     public static final List<String> ALL = List.of(
             FAULT_INJECTED,
             FAULT_HEALED,

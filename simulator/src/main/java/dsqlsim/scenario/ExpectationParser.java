@@ -149,7 +149,11 @@ final class ExpectationParser {
             case REGION_OR_WORKLOAD -> both;
             case OPERATION -> MetricCatalog.OPERATIONS;
             case CHECK -> Checkers.ids();
-            case EVENT -> EventTypes.ALL;
+            // Switches are added to a finished result, so a metric would count none.
+            case EVENT ->
+                EventTypes.ALL.stream()
+                        .filter(each -> !each.equals(EventTypes.ENDPOINT_SWITCHED))
+                        .toList();
             case TABLE -> WorkloadRules.tableNames(specs);
         };
     }

@@ -194,4 +194,15 @@ class ScenarioProblemsTest {
                         "--set seed: expected path=value such as seed=7",
                         "--set adjudicator.lease=5: adjudicator.lease: expected a duration such as '20ms', not '5'");
     }
+
+    @Test
+    void anEventThatNoMetricCountsIsRefused() {
+        String text =
+                "dsqlsim: 1\nworkload: [{arrivals: 5/s, transactions: {reads: 1}}]\nexpect: ['events(%s) == 0']\n";
+        assertThat(Scenarios.problems(text.formatted("rerouted"))).isEmpty();
+        assertThat(Scenarios.problems(text.formatted("endpoint-switched")))
+                .singleElement()
+                .asString()
+                .contains("endpoint-switched");
+    }
 }
