@@ -123,6 +123,13 @@ class BusyVerdictsTest {
                         .max()
                         .orElseThrow())
                 .isGreaterThan(longest.faults().get(0).rpo().lost());
+
+        WorstCase stricter = compared(text.replace("rto: 1h", "rto: " + (int) (999 * row.rto()) + "ms"));
+
+        assertThat(stricter.verdict()).isEqualTo(Verdict.MET);
+        assertThat(stricter.findings().share().met()).isLessThan(stricter.findings().share().runs());
+        assertThat(stricter.rto()).isGreaterThanOrEqualTo(row.rto());
+        assertThat(stricter.failedObjectives()).isEmpty();
     }
 
     private static String system(Bottleneck bottleneck, SplittableRandom random) {

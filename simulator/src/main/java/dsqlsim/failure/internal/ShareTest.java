@@ -131,7 +131,7 @@ public final class ShareTest {
      *
      * @param verdict null if no objective applies
      * @param runs the runs that were examined, in the order of their replications
-     * @param shown those whose figures are reported. A pass leaves out its few runs that missed.
+     * @param shown those that support the verdict. A pass leaves out its few runs that missed.
      */
     public record ShareVerdict<T>(@Nullable Verdict verdict, List<T> runs, List<T> shown, RunShare share) {
         /** Compares by verdict, and then by share. */

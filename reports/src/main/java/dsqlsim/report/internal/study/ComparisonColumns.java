@@ -227,7 +227,7 @@ public final class ComparisonColumns {
             shares().stream().findFirst().ifPresent(each -> notes.add(each.rule()));
         }
         if (ran.stream().anyMatch(ComparisonColumns::passesWithMisses)) {
-            notes.add("A passing row leaves out its runs that missed.");
+            notes.add("The worst run of a PASS can be a rare miss.");
         }
         if (!shares().isEmpty() && ran.stream().anyMatch(each -> each.verdict() == Verdict.MISSED)) {
             notes.add("A FAIL stops early, so further runs can be worse.");
