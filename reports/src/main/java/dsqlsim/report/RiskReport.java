@@ -20,6 +20,7 @@ import dsqlsim.report.RiskResult.SavingChange;
 import dsqlsim.report.RiskResult.ShareOfMinutes;
 import dsqlsim.report.RiskResult.UnrecoveredFailure;
 import dsqlsim.report.internal.TableOf;
+import dsqlsim.report.internal.study.ComparisonColumns;
 import dsqlsim.report.internal.study.RiskFigures;
 import dsqlsim.report.internal.study.RiskHeadline;
 import dsqlsim.report.internal.summary.SharedLines;
@@ -134,10 +135,9 @@ public final class RiskReport {
                 .ifPresent(first -> {
                     table.figure(
                             "Runs met",
-                            each -> each.judged.share() == null
-                                    ? Figures.NONE
-                                    : each.judged.share().met() + " of "
-                                            + each.judged.share().runs());
+                            each -> ComparisonColumns.runsMet(
+                                    each.judged.share(),
+                                    Judge.worst(each.judged.rtoVerdict(), each.judged.rpoVerdict())));
                     notes.add(
                             new ReportText(
                                     Tone.SOFT,

@@ -114,6 +114,7 @@ record RiskFindings(
         suspectsFirst.sort(Comparator.comparing(
                 each -> studied.get(each).stream().allMatch(run -> run.sample().passes())));
         List<JudgedFailure> shown = new ArrayList<>();
+        List<JudgedFailure> counted = new ArrayList<>();
         ShareVerdict<JudgedFailure> deciding = null;
         for (int hazard : suspectsFirst) {
             if (deciding != null && deciding.verdict() == Verdict.MISSED) {
@@ -127,6 +128,7 @@ record RiskFindings(
             ShareVerdict<JudgedFailure> tested =
                     tested(objective, kind, studied.get(hazard), system, model, required, tasks);
             shown.addAll(tested.shown());
+            counted.addAll(tested.runs());
             if (tested.verdict() == Verdict.MET) {
                 studied.get(hazard).stream()
                         .filter(each -> each.sample().passes())
@@ -135,14 +137,20 @@ record RiskFindings(
             deciding = deciding == null || tested.isWorseThan(deciding) ? tested : deciding;
         }
         Verdict verdict = deciding.verdict();
+        List<JudgedFailure> figures = new ArrayList<>(shown);
+        if (verdict == Verdict.MET) {
+            counted.stream()
+                    .filter(each -> each.sample().verdict() == Verdict.MISSED)
+                    .forEach(figures::add);
+        }
         return new JudgedObjective(
                 objective,
-                shown.stream()
+                figures.stream()
                         .map(JudgedFailure::rto)
                         .filter(Objects::nonNull)
                         .max(Comparator.naturalOrder())
                         .orElse(null),
-                shown.stream().mapToDouble(JudgedFailure::rpo).max().orElse(0),
+                figures.stream().mapToDouble(JudgedFailure::rpo).max().orElse(0),
                 half(objective.rto(), shown, JudgedFailure::rtoVerdict, verdict),
                 half(objective.rpo(), shown, JudgedFailure::rpoVerdict, verdict),
                 deciding.share());

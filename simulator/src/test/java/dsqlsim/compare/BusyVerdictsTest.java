@@ -127,7 +127,8 @@ class BusyVerdictsTest {
         WorstCase stricter = compared(text.replace("rto: 1h", "rto: " + (int) (999 * row.rto()) + "ms"));
 
         assertThat(stricter.verdict()).isEqualTo(Verdict.MET);
-        assertThat(stricter.findings().share().met()).isLessThan(stricter.findings().share().runs());
+        assertThat(stricter.findings().share().met())
+                .isLessThan(stricter.findings().share().runs());
         assertThat(stricter.rto()).isGreaterThanOrEqualTo(row.rto());
         assertThat(stricter.failedObjectives()).isEmpty();
     }

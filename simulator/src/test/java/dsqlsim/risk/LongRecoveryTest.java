@@ -8,9 +8,11 @@ import dsqlsim.compare.Fit;
 import dsqlsim.report.ComposedReport;
 import dsqlsim.report.RiskReport;
 import dsqlsim.report.RiskResult;
+import dsqlsim.report.RiskResult.JudgedObjective;
 import dsqlsim.report.RiskResult.RiskOfDesign;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.internal.study.ComparisonColumns;
 import dsqlsim.risk.Episode.Failure;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
@@ -72,6 +74,23 @@ class LongRecoveryTest {
         assertThat(risk.minutesAway().mean()).isCloseTo(run.metrics().get("rto") / 60, withinPercentage(5));
         assertThat(risk.verdict()).isEqualTo(Verdict.MISSED);
         assertThat(risk.objectives().get(0).rpoVerdict()).isEqualTo(Verdict.MET);
+    }
+
+    @Test
+    void aPassShowsItsRareMiss() throws Exception {
+        String text = LOAD + """
+            topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+            settings: {rds.multi-az-instance: on}
+            risk: [{crash: {role: writer}, per-year: 1, for: 8h}]
+            objectives: {infrastructure: {rto: 2m}}
+            """;
+
+        RiskOfDesign risk = study(ScenarioReader.read("rare.yaml", text, List.of()), 1);
+
+        JudgedObjective row = risk.objectives().get(0);
+        assertThat(risk.verdict()).isEqualTo(Verdict.MET);
+        assertThat(ComparisonColumns.runsMet(row.share(), row.rtoVerdict())).endsWith("(95 % required)");
+        assertThat(row.rto()).isBetween(120.0, 600.0);
     }
 
     @Test

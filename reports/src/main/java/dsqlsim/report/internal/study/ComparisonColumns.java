@@ -296,9 +296,17 @@ public final class ComparisonColumns {
     }
 
     private static String runsMet(WorstCase design) {
-        RunShare share = design.findingsOrNone().share();
-        String required = passesWithMisses(design) ? " (" + Math.round(100 * share.required()) + " % required)" : "";
-        return share == null ? Figures.NONE : share.met() + " of " + share.runs() + required;
+        return runsMet(design.findingsOrNone().share(), design.verdict());
+    }
+
+    /** Returns the runs that met an objective, and the required share if a pass has misses. Both arguments can be null. */
+    public static String runsMet(RunShare share, Verdict verdict) {
+        if (share == null) {
+            return Figures.NONE;
+        }
+        boolean tolerated = verdict == Verdict.MET && share.met() < share.runs();
+        return share.met() + " of " + share.runs()
+                + (tolerated ? " (" + Math.round(100 * share.required()) + " % required)" : "");
     }
 
     private static boolean passesWithMisses(WorstCase design) {
