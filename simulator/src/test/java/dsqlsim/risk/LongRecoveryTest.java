@@ -80,17 +80,20 @@ class LongRecoveryTest {
     void aPassShowsItsRareMiss() throws Exception {
         String text = LOAD + """
             topology: {architecture: aurora-multi-az, regions: [us-east-1]}
-            settings: {rds.multi-az-instance: on}
+            settings: {rds.multi-az-instance: on, measure.pass-share: 90%}
             risk: [{crash: {role: writer}, per-year: 1, for: 8h}]
             objectives: {infrastructure: {rto: 2m}}
             """;
+        RiskOfDesign lax = study(ScenarioReader.read("lax.yaml", text, List.of()), 1);
+        double longest = lax.objectives().get(0).rto();
+        String stricter = "objectives.infrastructure.rto=" + (int) (999 * longest) + "ms";
 
-        RiskOfDesign risk = study(ScenarioReader.read("rare.yaml", text, List.of()), 1);
+        RiskOfDesign risk = study(ScenarioReader.read("strict.yaml", text, List.of(stricter)), 1);
 
         JudgedObjective row = risk.objectives().get(0);
         assertThat(risk.verdict()).isEqualTo(Verdict.MET);
-        assertThat(ComparisonColumns.runsMet(row.share(), row.rtoVerdict())).endsWith("(95 % required)");
-        assertThat(row.rto()).isBetween(120.0, 600.0);
+        assertThat(ComparisonColumns.runsMet(row.share(), row.rtoVerdict())).endsWith("(90 % required)");
+        assertThat(row.rto()).isBetween(0.999 * longest, 600.0);
     }
 
     @Test
