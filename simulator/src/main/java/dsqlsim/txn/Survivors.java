@@ -27,8 +27,8 @@ public interface Survivors {
     Found find(long attempt, int journal, long sequence, long commit);
 
     /**
-     * Returns whether a running component holds the data from before the run. An intact copy that awaits a failover counts, but a backup
-     * does not. The default is empty, and then only the run's unavailable commits can show that there is no such copy.
+     * Returns whether a running component holds the data from before the run. An intact copy that awaits a failover counts.
+     * The default is empty, and then only the run's unavailable commits can show that there is no such copy.
      */
     default Optional<Boolean> hasWorkingCopy() {
         return Optional.empty();

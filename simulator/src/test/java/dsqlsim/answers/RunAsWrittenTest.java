@@ -65,6 +65,7 @@ class RunAsWrittenTest {
             active-active-lww  | region-outage: us-east-1                                 | true
             active-active-lww  | disk: {role: replica, lose: true}                        | false
             self-managed       | region-outage: us-east-1                                 | false
+            self-managed       | disk: {role: database, lose: true}                       | true
             """)
     void theDeploymentSaysWhetherAWorkingCopyExists(String architecture, String fault, boolean exists)
             throws InvalidScenario {

@@ -169,9 +169,15 @@ final class SelfManagedDeployment implements Deployment, WaitSource, DeadlineSou
         return down ? Found.UNAVAILABLE : Found.LOST;
     }
 
+    /** Once every disk is lost, no repair returns the data. A readable backup is then the surviving copy, and bounds the loss. */
     @Override
     public Optional<Boolean> hasWorkingCopy() {
-        return Optional.of(site.machines.stream().anyMatch(each -> each.up() && each.timeline() >= 0));
+        List<Machine> holders =
+                site.machines.stream().filter(each -> each.timeline() >= 0).toList();
+        return Optional.of(
+                holders.isEmpty()
+                        ? site.store.up() && site.store.snapshots().stream().anyMatch(each -> each.usable)
+                        : holders.stream().anyMatch(Machine::up));
     }
 
     private boolean holds(int timeline, long lsn, int ofTimeline, long ofLsn) {

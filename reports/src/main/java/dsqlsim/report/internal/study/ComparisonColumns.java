@@ -215,7 +215,7 @@ public final class ComparisonColumns {
     public List<String> legend(boolean withLatency) {
         List<String> notes = new ArrayList<>();
         if (ran.stream().anyMatch(WorstCase::allUnavailable)) {
-            notes.add("* No data can be read until the failed component recovers.");
+            notes.add("* No data can be read: no working copy is left.");
         }
         if (withLatency && !clients.isEmpty()) {
             notes.add("Commit p50: " + clients.get(0) + " clients" + (hasFaults() ? ", before the fault." : "."));

@@ -428,7 +428,7 @@ public final class MeasurementReader {
         if (span == null) {
             return fault.leavesDamage()
                     ? "The data is still damaged."
-                    : "All data is unavailable until the failed component recovers.";
+                    : "All data is unavailable: no working copy is left.";
         }
         if (losesLaterWrites(fault)) {
             return "The restore discards up to " + Figures.duration(span) + " of writes that followed the mistake,"
