@@ -47,6 +47,28 @@ class CauseReplayTest {
                 .matches(each -> each.seconds() < 0.6 * oracle.outage().seconds());
     }
 
+    /** A repair, a drain and a client's timeout can fall within a few seconds. A single client has no others that are served. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            clients: {count: 1, think: 200ms}, timeout: 8s | zone-outage: us-east-1b                                 | dead-connection
+            clients: {count: 9, think: 400ms}, timeout: 9s | for: 10s, zone-outage: us-east-1b                       | dead-connection
+            clients: {count: 9, think: 400ms}              | for: 11s, zone-outage: us-east-1a                       | fault
+            arrivals: 30/s                                 | for: 9s, partition: {between: [us-east-1c, us-east-1a]} | suspect
+            """)
+    void theWaitThatEndedAnOutageIsItsCause(String load, String fault, String phase) throws InvalidScenario {
+        CauseOracle oracle = CauseOracle.of("""
+                dsqlsim: 1
+                seed: 82
+                duration: 36s
+                topology: {architecture: dsql-single-region}
+                workload: [{name: app, transactions: {reads: 1, writes: 1}, %s}]
+                faults: [{at: 6s, %s}]
+                """.formatted(load, fault)).orElseThrow();
+
+        assertThat(oracle.inferred().phase()).isEqualTo(phase);
+        assertThat(oracle.grade(oracle.inferred())).isEqualTo(Grade.RIGHT);
+    }
+
     @ParameterizedTest
     @Tag("long")
     @ValueSource(

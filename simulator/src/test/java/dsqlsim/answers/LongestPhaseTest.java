@@ -78,7 +78,7 @@ class LongestPhaseTest implements AnswerProperty {
                 CauseOracle.of(text).ifPresent(oracle -> {
                     Grade grade = oracle.grade(oracle.inferred());
                     grades.add(grade);
-                    if (grade == Grade.WRONG || grade == Grade.WITHHELD) {
+                    if (grade != Grade.RIGHT && grade != Grade.NO_GAIN) {
                         System.out.println(grade + ": " + oracle.inferred() + " in\n" + text);
                     }
                 });

@@ -200,7 +200,7 @@ final class OutageDetails {
                 outage.period().until(run.runEnd()),
                 outage.ended());
         int hung = series.grid().hungClients(outage.period());
-        if (outage.ended() && hung > 0 && hung < series.id().clients()) {
+        if (outage.ended() && hung > 0 && (hung < series.id().clients() || !parts.isExplained())) {
             parts.attributeToDeadConnections();
         }
         return parts;

@@ -131,14 +131,17 @@ final class RecoveryParts {
     }
 
     /**
-     * Replaces the phases if some clients only hung while the database served the others. They then waited for none of its steps, unless
-     * a repair reset their connections. A client's timeout is no recovery of the database, so {@link #isExplained} does not change.
+     * Replaces the phases if clients only hung while the database could serve. They then waited for none of its steps, but for their own
+     * timer or for a repair. A client's timeout is no recovery of the database, so {@link #isExplained} does not change.
      */
     void attributeToDeadConnections() {
-        if (all.healedAbout(end) == NONE && waits.onlyHung(from, end)) {
+        long healed = all.healedAbout(end);
+        if ((healed == NONE || end - healed <= SOON_NANOS) && waits.onlyHung(from, end)) {
             parts.clear();
             spans.clear();
             reached = from;
+            repairedNanos = from;
+            part(FAULT, healed == NONE || healed == end ? from : healed);
             add(DEAD_CONNECTION, end);
         }
     }
@@ -499,6 +502,13 @@ final class RecoveryParts {
             long timed = traits.timers().dueIn(reached, at, name::isTimedBy).stream()
                     .mapToLong(each -> each.nanos())
                     .sum();
+            if (name == RecoveryPhase.SUSPECT) {
+                // The detector starts no timer, but logs its wait.
+                timed = traits.timers().waitsIn(reached, at).stream()
+                        .filter(each -> name.isTimedBy(each.setting()) && each.toNanos() <= at + SLICE_NANOS)
+                        .mapToLong(each -> each.toNanos() - each.fromNanos())
+                        .reduce(0, Math::max);
+            }
             untilHealed(2 * timed > at - reached ? NONE : marks.healedUpTo(at), at);
             part(name, at);
             explained = true;
