@@ -1,10 +1,10 @@
 // Displays results. Each is the simulator's own report, in a frame.
 import {$, make} from './dom.js';
 
-export function showRun({name, status, answer, report, ranged, sure}) {
+export function showRun({name, status, answer, report, ranged, sure, cause}) {
   $('waiting').hidden = $('compared').hidden = true;
   $('answered').hidden = false;
-  $('ranges').hidden = !!ranged || !sure;
+  $('ranges').hidden = !!ranged || !(sure || cause); // The button also tests the cause.
   $('gist').textContent = `${status.text}. ${answer}`; // Screen readers do not announce a new frame.
   showReport('report', 'Report', report, name + '.html');
 }
