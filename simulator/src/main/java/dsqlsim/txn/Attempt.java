@@ -77,6 +77,8 @@ public final class Attempt {
     public boolean gotBrokenConnection;
     /** True if its pool validated a connection for it, and got no answer. */
     public boolean validationTimedOut;
+    /** The last time at which a limit of its client ended a wait on a connection; -1 if none did. */
+    public long timedOutAt = -1;
     /** The limit that left it without a connection; null if none did. */
     public ConnectionLimit refusedBy;
 

@@ -74,6 +74,9 @@ record CauseOracle(LoggedRun run, WorstOutage outage) {
         if (RecoveryPhase.UNEXPLAINED.is(cause.phase())) {
             return Grade.WITHHELD;
         }
+        if (RecoveryPhase.DEAD_CONNECTION.is(cause.phase()) && cause.setting() == null) {
+            return Grade.WRONG; // No timer of the clients fired, so something else ended their wait.
+        }
         String capacity = Outages.subject(outage.time(), RecoveryPhase.SATURATION) + ".capacity";
         boolean saturated = RecoveryPhase.SATURATION.is(cause.phase())
                 && Ledger.find(capacity).isPresent();

@@ -136,12 +136,14 @@ final class RecoveryParts {
      */
     void attributeToDeadConnections() {
         long healed = all.healedAbout(end);
-        if ((healed == NONE || end - healed <= SOON_NANOS) && waits.onlyHung(from, end)) {
+        boolean repaired = healed != NONE && healed < end;
+        boolean released = repaired ? end - healed <= SOON_NANOS : waits.hasTimeout(Math.max(from, end - SOON_NANOS), end + SOON_NANOS);
+        if (released && waits.onlyHung(from, end)) {
             parts.clear();
             spans.clear();
             reached = from;
             repairedNanos = from;
-            part(FAULT, healed == NONE || healed == end ? from : healed);
+            part(FAULT, repaired ? healed : from);
             add(DEAD_CONNECTION, end);
         }
     }

@@ -28,6 +28,11 @@ public record WaitEvidence(
         return from < to && log.successes.between(new long[] {from, to})[0] > 0;
     }
 
+    /** Returns true if a client gave up waiting on a connection in an interval. */
+    public boolean hasTimeout(long from, long to) {
+        return log.timeouts.between(new long[] {from, to})[0] > 0;
+    }
+
     /** Returns true if the unserved requests of an interval began in its first half, and then waited for answers that never came. */
     public boolean onlyHung(long from, long to) {
         return log.arrivals.between(new long[] {from + (to - from) / 2, to})[0] == 0

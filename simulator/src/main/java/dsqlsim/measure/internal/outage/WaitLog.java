@@ -43,6 +43,9 @@ public final class WaitLog {
     /** The waits for the pool in which the validation of a connection timed out. */
     final Occupancy validating = new Occupancy();
 
+    /** The times at which clients gave up waiting on a connection. */
+    final Occupancy timeouts = new Occupancy();
+
     /** The starts of the requests. */
     final Occupancy arrivals = new Occupancy();
 

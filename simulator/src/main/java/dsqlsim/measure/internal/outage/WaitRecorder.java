@@ -103,6 +103,9 @@ public final class WaitRecorder {
             Attempt attempt = attempts.get(i);
             boolean retried = i + 1 < attempts.size();
             long sent = attempt.beganAt < 0 ? (retried ? attempt.endedAt : now) : attempt.beganAt;
+            if (attempt.timedOutAt >= 0) {
+                log.timeouts.addInstant(attempt.timedOutAt, WaitLog.COUNT_NANOS);
+            }
             if (sent > attempt.startedAt) {
                 log.of(WaitState.POOL).add(attempt.startedAt, sent);
                 if (attempt.validationTimedOut) {
