@@ -4,7 +4,7 @@ import {$, make} from './dom.js';
 export function showRun({name, status, answer, report, ranged, sure, cause}) {
   $('waiting').hidden = $('compared').hidden = true;
   $('answered').hidden = false;
-  $('ranges').hidden = !!ranged || !(sure || cause); // The button also tests the cause.
+  $('ranges').hidden = !!ranged || !(sure || cause.length); // The button also tests the cause.
   $('gist').textContent = `${status.text}. ${answer}`; // Screen readers do not announce a new frame.
   showReport('report', 'Report', report, name + '.html');
 }

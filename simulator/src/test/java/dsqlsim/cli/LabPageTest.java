@@ -129,6 +129,25 @@ class LabPageTest {
 
     @Test
     @FullOnly
+    void aCauseWithoutAnAssumedWaitCanBeTested() throws IOException {
+        open("#own");
+        until("$('gist').textContent && $('cancel').hidden");
+        driver.executeScript("document.getElementById('scenario').value = arguments[0]", """
+                dsqlsim: 1
+                duration: 25s
+                topology: {architecture: dsql-single-region}
+                workload: [{name: app, clients: {count: 9, think: 400ms}, transactions: {writes: 1}, timeout: 6s}]
+                faults: [{at: 6s, zone-outage: us-east-1b}]
+                """);
+        button("Run").click();
+        until("$('gist').textContent.includes('dead connections') && $('cancel').hidden");
+        button("Estimate RTO range").click();
+        until("$('ranges').hidden");
+        assertThat(browser.framedText("report", "body")).contains("With workload.app.timeout = 3s");
+    }
+
+    @Test
+    @FullOnly
     void designsAreComparedAndRangesTold() throws IOException {
         open("#own");
         until("document.getElementById('gist').textContent && document.getElementById('cancel').hidden");
