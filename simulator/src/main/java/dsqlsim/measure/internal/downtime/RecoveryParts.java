@@ -137,7 +137,9 @@ final class RecoveryParts {
     void attributeToDeadConnections() {
         long healed = all.healedAbout(end);
         boolean repaired = healed != NONE && healed < end;
-        boolean released = repaired ? end - healed <= SOON_NANOS : waits.hasTimeout(Math.max(from, end - SOON_NANOS), end + SOON_NANOS);
+        boolean released = repaired
+                ? end - healed <= SOON_NANOS
+                : waits.hasTimeout(Math.max(from, end - SOON_NANOS), end + SOON_NANOS);
         if (released && waits.onlyHung(from, end)) {
             parts.clear();
             spans.clear();
