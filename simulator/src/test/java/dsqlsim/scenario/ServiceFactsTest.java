@@ -77,7 +77,8 @@ class ServiceFactsTest {
     @Test
     void everyEventTypeCanBeNamed() throws Exception {
         for (Field field : EventTypes.class.getFields()) {
-            if (field.getType() == String.class) {
+            // No metric counts switches. ScenarioProblemsTest checks that they are refused.
+            if (field.getType() == String.class && !field.get(null).equals(EventTypes.ENDPOINT_SWITCHED)) {
                 assertThat(with("expect=['events(" + field.get(null) + ") >= 0']")
                                 .expectations())
                         .hasSize(1);
