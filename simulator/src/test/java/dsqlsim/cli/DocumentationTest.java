@@ -37,6 +37,7 @@ class DocumentationTest {
     private static final int GUIDE_WORDS_MAX = 1_200;
     private static final int ALL_GUIDES_WORDS_MAX = 15_000;
     private static final int HAND_WRITTEN_WORDS_MAX = 59_500;
+    private static final int RELEASE_WORDS_MAX = 600;
     private static final int CELL_WORDS_MAX = 50;
     private static final Pattern WORD = Pattern.compile("\\S+");
     private static final Pattern TEST_CLASS = Pattern.compile("`[A-Z]\\w+Test`");
@@ -255,6 +256,14 @@ class DocumentationTest {
         assertThat(words)
                 .as("words in the guides and the hand-written reference; give each subject one home, and link to it")
                 .isLessThanOrEqualTo(HAND_WRITTEN_WORDS_MAX);
+    }
+
+    @Test
+    void theNewestSectionOfTheChangelogStaysWithinItsWordLimit() throws IOException {
+        List<String> sections = Splitter.on("\n## ").splitToList(Files.readString(Path.of("../CHANGELOG.md")));
+        assertThat(words(sections.get(1)))
+                .as("words in the newest section of CHANGELOG.md")
+                .isLessThanOrEqualTo(RELEASE_WORDS_MAX);
     }
 
     @Test
