@@ -7,5 +7,6 @@ workload:
     arrivals: 100/s
     transactions: {reads: 2, writes: 2}
     keys: {space: 1000}
+    routing: {failover: [us-east-2]}
 faults: [{at: 20s, region-outage: us-east-2}]
 objectives: {region: {rto: 30s, rpo: 0s}}

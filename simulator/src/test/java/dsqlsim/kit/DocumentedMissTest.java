@@ -30,8 +30,11 @@ class DocumentedMissTest {
     private static final Pattern SAVED = Pattern.compile("again: dsqlsim run (\\S+)");
 
     @Provide
-    Arbitrary<Dsqlsim> failures() {
-        Dsqlsim system = Dsqlsim.scenario("../docs/quickstart.yaml")
+    Arbitrary<Dsqlsim> failures() throws IOException {
+        String withoutRouting =
+                Files.readString(Path.of("../docs/quickstart.yaml")).replaceAll(" +routing: .*\\R", "");
+        Path mine = Files.createDirectories(Path.of("target/documented-miss")).resolve("mine.yaml");
+        Dsqlsim system = Dsqlsim.scenario(Files.writeString(mine, withoutRouting).toString())
                 .set("workload.orders.arrivals", "10/s")
                 .set("workload.orders.application", "external");
         return AnyScenario.failuresOf(system, "second-fault");
