@@ -33,8 +33,10 @@ public final class KillTable {
             Each planted bug (`faults.planted-bug`) disables one protocol rule. `dsqlsim explore --kill-table docs/contributors/KILL-TABLE.md --seed %s`
             generates this table from %s consecutive seeds with at most %s runs each. Delete a row to regenerate it.
 
-            A bug is detected when a check fails that passes without the bug. Parentheses show the runs that each seed needed.
+            A bug is detected when a check fails that passes without the bug. The table lists only one of the failing checks.
+            Parentheses show the runs that each seed needed.
             [Testing strategy](TESTING.md#planted-bugs) describes the method.
+            The other mutants are in [`wrong-protocols.txt`](../../simulator/src/test/resources/dsqlsim/wrong-protocols.txt).
 
             | bug | detected by | found with | median runs | smallest scenario | model |
             |---|---|---|---|---|---|
