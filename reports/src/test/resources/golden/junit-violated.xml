@@ -11,6 +11,7 @@
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.expectations" name="rpo == 0s" time="0"><failure message="measured 412 ms">measured 412 ms
 line 38
 Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. The safety checks found 3 'durability' violations.
+Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 At 63.404 s: us-east-2 is evicted
 At 63.668 s: 2 shards elect leaders
 At 101.25 s: the load in us-east-1 recovers after 41.3 s of downtime
@@ -24,13 +25,13 @@ Latency of commits, and of whole transactions that succeeded
 Workload         Commit mean  Commit p99  Transaction mean  Transaction p99
 virginia-orders      16.4 ms     44.1 ms           26.2 ms          70.5 ms
 ohio-orders          16.4 ms     44.1 ms           26.2 ms          70.5 ms
-Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 warning: &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`
 Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.expectations" name="abort-rate &lt; 2% during &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`" time="0"><failure message="unknown: no samples">unknown: no samples
 line 41
 Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. The safety checks found 3 'durability' violations.
+Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 At 63.404 s: us-east-2 is evicted
 At 63.668 s: 2 shards elect leaders
 At 101.25 s: the load in us-east-1 recovers after 41.3 s of downtime
@@ -44,7 +45,6 @@ Latency of commits, and of whole transactions that succeeded
 Workload         Commit mean  Commit p99  Transaction mean  Transaction p99
 virginia-orders      16.4 ms     44.1 ms           26.2 ms          70.5 ms
 ohio-orders          16.4 ms     44.1 ms           26.2 ms          70.5 ms
-Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 warning: &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`
 Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
@@ -52,6 +52,7 @@ Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.objectives" name="RTO of cut &lt;b&gt;off&lt;/b&gt; at most 30 s (region)" time="0"><failure message="3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes had not recovered when the run ended, reads had not recovered when the run ended.">3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes had not recovered when the run ended, reads had not recovered when the run ended.
 Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. The safety checks found 3 'durability' violations.
+Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 At 63.404 s: us-east-2 is evicted
 At 63.668 s: 2 shards elect leaders
 At 101.25 s: the load in us-east-1 recovers after 41.3 s of downtime
@@ -65,12 +66,12 @@ Latency of commits, and of whole transactions that succeeded
 Workload         Commit mean  Commit p99  Transaction mean  Transaction p99
 virginia-orders      16.4 ms     44.1 ms           26.2 ms          70.5 ms
 ohio-orders          16.4 ms     44.1 ms           26.2 ms          70.5 ms
-Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 warning: &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`
 Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.objectives" name="RPO of cut &lt;b&gt;off&lt;/b&gt; at most 0 s (region)" time="0"><failure message="3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes had not recovered when the run ended, reads had not recovered when the run ended.">3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes had not recovered when the run ended, reads had not recovered when the run ended.
 Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. The safety checks found 3 'durability' violations.
+Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 At 63.404 s: us-east-2 is evicted
 At 63.668 s: 2 shards elect leaders
 At 101.25 s: the load in us-east-1 recovers after 41.3 s of downtime
@@ -84,7 +85,6 @@ Latency of commits, and of whole transactions that succeeded
 Workload         Commit mean  Commit p99  Transaction mean  Transaction p99
 virginia-orders      16.4 ms     44.1 ms           26.2 ms          70.5 ms
 ohio-orders          16.4 ms     44.1 ms           26.2 ms          70.5 ms
-Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 warning: &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`
 Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
@@ -92,6 +92,7 @@ Reproduce: dsqlsim run region-isolation --seed 1</failure>
 transaction ohio-orders/17/204 was acknowledged at 60.2 s and is in no surviving journal
 &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`
 Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. The safety checks found 3 'durability' violations.
+Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 At 63.404 s: us-east-2 is evicted
 At 63.668 s: 2 shards elect leaders
 At 101.25 s: the load in us-east-1 recovers after 41.3 s of downtime
@@ -105,7 +106,6 @@ Latency of commits, and of whole transactions that succeeded
 Workload         Commit mean  Commit p99  Transaction mean  Transaction p99
 virginia-orders      16.4 ms     44.1 ms           26.2 ms          70.5 ms
 ohio-orders          16.4 ms     44.1 ms           26.2 ms          70.5 ms
-Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 warning: &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`
 Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>

@@ -86,11 +86,13 @@ public final class RunReport {
         return new ComposedReport(
                 report.head(),
                 List.of(
-                        new Section("inputs", "System and load", SummaryScreen.blocks(report.summary.inputs())),
                         report.answer(requirements),
+                        report.expectations(),
+                        report.replications(),
+                        new Section("cause", "Cause and findings", report.explanation()),
+                        new Section("inputs", "System and load", SummaryScreen.blocks(report.summary.inputs())),
                         EventTimeline.section(result, report.summary.timeline()),
                         StateReport.of(result),
-                        new Section("cause", "", report.explanation()),
                         report.errors(),
                         report.faults(),
                         ContentionReport.of(result),
@@ -99,8 +101,7 @@ public final class RunReport {
                         report.availability(),
                         new WorkloadReport(result).section(),
                         report.safety(),
-                        report.expectations(),
-                        report.replications(),
+                        new Section("assumed", "Assumed values and warnings", report.caveats()),
                         report.assumptions(),
                         report.again()));
     }
@@ -140,7 +141,7 @@ public final class RunReport {
                 summary.reasons());
     }
 
-    /** A page has the cause and the warnings here, below its cards. Text has them after the states. */
+    /** A page has the cause and the warnings here, below its cards. Text has them in sections of their own. */
     private Section answer(List<Requirement> requirements) {
         List<ReportBlock> blocks = new ArrayList<>();
         List<Headline> cards = new RunFigures(result).all();
@@ -169,7 +170,12 @@ public final class RunReport {
 
     private List<ReportText> explanation() {
         List<ReportText> blocks = cause();
-        blocks.addAll(SummaryScreen.blocks(summary.notes()));
+        blocks.addAll(SummaryScreen.blocks(summary.findings()));
+        return blocks;
+    }
+
+    private List<ReportText> caveats() {
+        List<ReportText> blocks = new ArrayList<>(SummaryScreen.blocks(summary.assumptions()));
         blocks.addAll(warnings());
         return blocks;
     }

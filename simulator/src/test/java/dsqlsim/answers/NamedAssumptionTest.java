@@ -3,7 +3,9 @@ package dsqlsim.answers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.compare.RecoveryRanges;
+import dsqlsim.report.RunReport;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.TerminalReport;
 import dsqlsim.report.RunResult.FailoverGap;
 import dsqlsim.report.Story;
 import dsqlsim.report.Verdict;
@@ -96,8 +98,11 @@ class NamedAssumptionTest {
         assertThat(assumed(ranged))
                 .startsWith(
                         "Not published: membership.detect = 3s (plausible: 1s to 60s; coupled with adjudicator.takeover-timeout)")
-                .containsSubsequence("passes while detection takes at most", "ranges from")
+                .contains("passes while detection takes at most")
                 .doesNotContain("adjudicator.election-time =");
+        assertThat(TerminalReport.render(RunReport.brief(ranged, List.of()), false, 200))
+                .containsPattern("RTO \\(downtime\\) .* range: .* to [\\d.]+ s\n")
+                .containsSubsequence("Cause ", "Range ", "ranges from", "System ");
         double limit =
                 Outages.longest(ranged.faults()).orElseThrow().range().margin().limit();
         for (double factor : List.of(1.0, 1.3)) {

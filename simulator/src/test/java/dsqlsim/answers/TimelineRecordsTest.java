@@ -92,8 +92,9 @@ class TimelineRecordsTest implements AnswerProperty {
         // The line to paste is never broken.
         assertThat(screen.lines()).as(screen).allMatch(each -> each.length() <= 100 || each.startsWith("again: "));
         List<String> parts = new ArrayList<>(List.of(summary.subject(), summary.headline()));
-        summary.inputs().forEach(each -> parts.add(each.text()));
         summary.measures().forEach(each -> parts.add(each.label()));
+        summary.explanation().forEach(each -> parts.add(each.text()));
+        summary.inputs().forEach(each -> parts.add(each.text()));
         lines.forEach(each -> parts.add(each.text()));
         parts.add(summary.table());
         // Only a strip with a mark has a legend, and only that strip belongs in the summary.
@@ -101,7 +102,7 @@ class TimelineRecordsTest implements AnswerProperty {
         if (verbose.contains("# served")) {
             parts.add("Availability");
         }
-        summary.explanation().forEach(each -> parts.add(each.text()));
+        parts.addAll(summary.assumed());
         parts.addAll(summary.warnings());
         String words = screen.replaceAll("\\s", "");
         int from = 0;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Gist;
 import dsqlsim.report.HtmlReport;
+import dsqlsim.report.MarkdownReport;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunReport;
@@ -55,7 +56,6 @@ class FirstBlockTest {
         assertThat(words(result))
                 .startsWith("NO OBJECTIVE ")
                 .containsSubsequence(
-                        "keys (uniform, default)",
                         "RTO",
                         "RPO",
                         "Abort rate",
@@ -64,9 +64,16 @@ class FirstBlockTest {
                         "Failed requests",
                         "Late requests",
                         slowest,
+                        "Cause",
+                        "no partial or duplicate transaction",
+                        "keys (uniform, default)",
                         "What happened",
+                        "Period",
                         "###",
-                        "no partial or duplicate transaction");
+                        "Assumed",
+                        "again: ");
+        assertThat(MarkdownReport.render(RunReport.of(result, List.of())))
+                .containsSubsequence("| RTO", "**Cause**", "**System**", "### What happened", "Period", "**Assumed**");
         assertThat(PassStatus.of(result).label()).isEqualTo("NOTHING EXPECTED");
         assertThat(Summarizer.summaryOf(result).text()).containsSubsequence("Cause:", "fault begins", "Period");
 

@@ -49,30 +49,32 @@ public record Summary(
     /** The periods of one workload, in the order of time. {@code pool} is null without a limit. */
     public record WorkloadStates(String workload, Integer pool, List<WorkloadPeriod> periods) {}
 
-    /** Returns the cause, the findings and the assumptions under their labels. */
+    /** Returns the cause and the findings under their labels. */
     public List<SummaryLine> explanation() {
         List<SummaryLine> lines = new ArrayList<>();
         cause.forEach(each -> lines.add(new SummaryLine("Cause", each)));
-        lines.addAll(notes());
+        lines.addAll(findings);
         return lines;
     }
 
     /** Returns the findings and the assumptions under their labels. */
     public List<SummaryLine> notes() {
         List<SummaryLine> lines = new ArrayList<>(findings);
-        assumed.forEach(each -> lines.add(new SummaryLine("Assumed", each)));
+        lines.addAll(assumptions());
         return lines;
     }
 
-    /** Returns the headline, the cause, the timeline, the table, the notes and the warnings as lines of plain text. */
+    /** Returns the assumptions under their label. */
+    public List<SummaryLine> assumptions() {
+        return assumed.stream().map(each -> new SummaryLine("Assumed", each)).toList();
+    }
+
+    /** Returns the headline, the explanation, the timeline, the table, the assumptions and the warnings as plain text. */
     public String text() {
         List<String> lines = new ArrayList<>(List.of(headline));
-        if (!cause.isEmpty()) {
-            lines.add("Cause: " + String.join(" ", cause));
-        }
+        explanation().forEach(each -> lines.add(each.label + ": " + each.text));
         timeline.forEach(each -> lines.add("At " + Figures.moment(each.at()) + ": " + each.text()));
         lines.addAll(List.of(table.split("\n+", -1)));
-        findings.forEach(each -> lines.add(each.label + ": " + each.text));
         if (!assumed.isEmpty()) {
             lines.add("Assumed: " + String.join(" ", assumed));
         }

@@ -99,21 +99,28 @@ public final class FaultWords {
 
     /** The range of a fault's longest outage; empty if no range was computed. */
     public static Optional<String> range(RunResult result, FaultResult fault) {
-        List<RecoveryTime> ranging =
-                fault.rto().stream().filter(time -> time.range() != null).toList();
         Double objective = fault.objective() == null ? null : fault.objective().rto();
-        return ranging.stream()
-                .max(Comparator.comparingDouble(RecoveryTime::seconds).thenComparingDouble(FaultWords::most))
-                .map(longest -> widest(longest, ranging))
+        return ranged(fault)
                 .map(time -> ("The " + outage(time)
                                 + RunAsWritten.whyDifferent(fault)
                                         .map(why -> " (fault " + fault.id() + ", " + why + ")")
                                         .orElse("")
                                 + " ranges from "
-                                + time.range().coverage() + further(time, ranging)
+                                + time.range().coverage() + further(time, ranging(fault))
                                 + time.range().against(objective) + ". "
                                 + assumed(result, time.range().restsOn()))
                         .strip());
+    }
+
+    /** Returns the outage whose range stands for a fault's RTO; empty if no range was computed. */
+    public static Optional<RecoveryTime> ranged(FaultResult fault) {
+        return ranging(fault).stream()
+                .max(Comparator.comparingDouble(RecoveryTime::seconds).thenComparingDouble(FaultWords::most))
+                .map(longest -> widest(longest, ranging(fault)));
+    }
+
+    private static List<RecoveryTime> ranging(FaultResult fault) {
+        return fault.rto().stream().filter(time -> time.range() != null).toList();
     }
 
     /** Sentences that name unpublished parameters and their values in a run. Values that the user set are named separately. */

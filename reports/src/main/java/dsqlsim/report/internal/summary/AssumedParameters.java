@@ -57,11 +57,15 @@ public final class AssumedParameters {
                     .findFirst()
                     .ifPresent(sentences::add);
         }
-        WorstOutage.explained(result)
+        return sentences.isEmpty() ? List.of() : List.of(String.join(" ", sentences));
+    }
+
+    /** Returns the sentence on the range of the outage that the summary explains; empty without {@code --ranges}. */
+    static Optional<String> range(RunResult result) {
+        return WorstOutage.explained(result)
                 .flatMap(worst -> FaultWords.range(result, RunAsWritten.sameFault(result, worst.fault())))
                 // The full report also lists every parameter that the range varies.
-                .ifPresent(range -> sentences.add(Words.split(range).get(0)));
-        return sentences.isEmpty() ? List.of() : List.of(String.join(" ", sentences));
+                .map(range -> Words.split(range).get(0));
     }
 
     /** Returns a parameter with its value, its plausible range, and the timer that is coupled with it. */

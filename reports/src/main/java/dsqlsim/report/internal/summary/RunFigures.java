@@ -94,7 +94,8 @@ public final class RunFigures {
 
     /** Returns the RTO and the RPO of one group. {@code group} is null if it is the only one. */
     private List<Headline> recovery(String group, List<FaultResult> faults) {
-        Headline rto = group == null ? rtoOfRun(faults) : judgedRto("RTO (" + group + " faults)", faults);
+        Headline plain = group == null ? rtoOfRun(faults) : judgedRto("RTO (" + group + " faults)", faults);
+        Headline rto = range(faults).map(each -> noting(plain, each)).orElse(plain);
         Headline rpo = rpo(group == null ? "RPO (data loss)" : "RPO (" + group + " faults)", faults);
         ObjectiveResult objective = objective(faults);
         return objective == null
@@ -102,6 +103,17 @@ public final class RunFigures {
                 : List.of(
                         rto.against(objective.rto(), Judge.worst(faults, Judge::rtoVerdict)),
                         rpo.against(objective.rpo(), Judge.worst(faults, Judge::rpoVerdict)));
+    }
+
+    /** Returns the ends of the range of the worst fault's RTO; empty without {@code --ranges}. */
+    Optional<String> range(List<FaultResult> faults) {
+        return WorstOutage.of(result, faults)
+                .filter(worst -> !Double.isInfinite(worst.seconds()))
+                .flatMap(worst -> FaultWords.ranged(worst.fault())
+                        .map(time -> "range: " + time.range().text()
+                                + RunAsWritten.whyDifferent(worst.fault())
+                                        .map(why -> " for " + worst.fault().id() + " (" + why + ")")
+                                        .orElse("")));
     }
 
     /** Returns the downtime of the run. If that alone would get another verdict, the note gives the figure that was judged. */

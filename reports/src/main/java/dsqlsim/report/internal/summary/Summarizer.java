@@ -145,12 +145,14 @@ public final class Summarizer {
                 wait.filter(each -> AssumedWaits.isAssumed(result, each.setting()))
                         .isPresent(),
                 misses());
+        List<String> assumed = assumed(EventTimeline.of(result));
+        AssumedParameters.range(result).ifPresent(assumed::add);
         return new RunAccount(
                 run.seed(),
                 DatabaseName.of(result),
                 result.run().reproduce(),
                 lines,
-                assumed(EventTimeline.of(result)),
+                assumed,
                 effect,
                 WorkloadFigures.effects(result),
                 IntervalTable.steady(result),
@@ -419,6 +421,7 @@ public final class Summarizer {
     private List<SummaryLine> findings() {
         List<SummaryLine> lines = new ArrayList<>();
         String end = FigureOverRuns.firstRun(result) + ".";
+        AssumedParameters.range(result).ifPresent(each -> add(lines, "Range", each));
         add(lines, "Safety", SafetyWords.invariant(result));
         add(lines, "Safety", SafetyWords.kept(result));
         add(lines, "Safety", SafetyWords.duplicates(result));

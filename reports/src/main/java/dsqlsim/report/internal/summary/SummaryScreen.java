@@ -48,8 +48,8 @@ public final class SummaryScreen {
         if (summary.measures().stream().noneMatch(each -> each.status() == PassStatus.UNKNOWN)) {
             reasons.removeAll(new RunFigures(result).failedObjectives()); // The table of measures has them.
         }
-        List<SummaryLine> notes = summary.explanation();
-        summary.warnings().forEach(each -> notes.add(new SummaryLine(WARNING, each)));
+        List<SummaryLine> caveats = new ArrayList<>(summary.assumptions());
+        summary.warnings().forEach(each -> caveats.add(new SummaryLine(WARNING, each)));
         PassStatus status = summary.status();
         return new ComposedReport(
                 new ReportHead(
@@ -61,16 +61,17 @@ public final class SummaryScreen {
                         "",
                         reasons),
                 List.of(
-                        part(blocks(summary.inputs())),
                         part(List.of(new KeyFigures(measures(), FigureOverRuns.statistic(result)).table())),
                         part(List.of(WorkloadFigures.table(result))),
-                        EventTimeline.section(result, summary.timeline()),
-                        part(IntervalTable.brief(result)),
-                        part(strip),
                         part(replications.blocks().stream()
                                 .map(each -> each instanceof ReportTable table ? table.atMost(REPLICATED_SHOWN) : each)
                                 .toList()),
-                        part(blocks(notes)),
+                        part(blocks(summary.explanation())),
+                        part(blocks(summary.inputs())),
+                        EventTimeline.section(result, summary.timeline()),
+                        part(IntervalTable.brief(result)),
+                        part(strip),
+                        part(blocks(caveats)),
                         part(footer.blocks())));
     }
 
@@ -85,10 +86,11 @@ public final class SummaryScreen {
                 && summary.downtime() != null
                 && (summary.downtime().seconds() > 0
                         || WorstOutage.isUnknown(result.faults().get(0)));
+        String range = new RunFigures(result).range(result.faults()).orElse("");
         return summary.measures().stream()
                 .map(each -> named && each.definition().equals("rto")
                         ? new Headline(
-                                each.label(), "rto", each.value(), "", each.tone(), each.objective(), each.status())
+                                each.label(), "rto", each.value(), range, each.tone(), each.objective(), each.status())
                         : each)
                 .toList();
     }
