@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param detector by client region, the part of DSQL's detector in its outage: it {@code evicted} the clients' region, {@code kept} a
  *     degraded part, or was {@code off}
  * @param observed the outages of the run as written, if the fault's own figures differ from them. The type is not API.
+ * @param plannedEnd the simulated second at which the last injection was to end, if the run ended first
  */
 @JsonPropertyOrder({
     "exposure",
@@ -35,7 +36,8 @@ import java.util.Optional;
     "data-loss",
     "open",
     "detector",
-    "observed"
+    "observed",
+    "planned-end"
 })
 public record FaultDetail(
         @JsonInclude(JsonInclude.Include.NON_NULL) RpoExposure exposure,
@@ -55,7 +57,10 @@ public record FaultDetail(
 
         @JsonInclude(JsonInclude.Include.NON_NULL) OpenQuestions open,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> detector,
-        @JsonInclude(JsonInclude.Include.NON_NULL) ObservedOutages observed) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) ObservedOutages observed,
+
+        @JsonProperty("planned-end") @JsonInclude(JsonInclude.Include.NON_NULL)
+        Double plannedEnd) {
     /** The detail of a fault without findings. */
     public static final FaultDetail NONE = new FaultDetail(null, null, null);
 
@@ -74,7 +79,7 @@ public record FaultDetail(
             Extent dataLoss,
             OpenQuestions open,
             Map<String, String> detector) {
-        this(exposure, notCompleted, failingLoad, application, settled, downtime, dataLoss, open, detector, null);
+        this(exposure, notCompleted, failingLoad, application, settled, downtime, dataLoss, open, detector, null, null);
     }
 
     /** The findings without those about the detector. */
@@ -112,7 +117,8 @@ public record FaultDetail(
                 dataLoss,
                 OpenQuestions.NONE.equals(questions) ? null : questions,
                 detector,
-                observed);
+                observed,
+                plannedEnd);
     }
 
     /** Returns {@link #open}, or {@link OpenQuestions#NONE} in place of null. */
@@ -123,25 +129,25 @@ public record FaultDetail(
     /** The same with the state before and after the fault. */
     public FaultDetail withSettled(SettledState state) {
         return new FaultDetail(
-                exposure, notCompleted, failingLoad, application, state, downtime, dataLoss, open, detector, observed);
+                exposure, notCompleted, failingLoad, application, state, downtime, dataLoss, open, detector, observed, plannedEnd);
     }
 
     /** The same with the two recovery times. */
     public FaultDetail withApplication(ServiceRecovery recovery) {
         return new FaultDetail(
-                exposure, notCompleted, failingLoad, recovery, settled, downtime, dataLoss, open, detector, observed);
+                exposure, notCompleted, failingLoad, recovery, settled, downtime, dataLoss, open, detector, observed, plannedEnd);
     }
 
     /** The same with the part of the detector in each region's outage. */
     public FaultDetail withDetector(Map<String, String> kinds) {
         return new FaultDetail(
-                exposure, notCompleted, failingLoad, application, settled, downtime, dataLoss, open, kinds, observed);
+                exposure, notCompleted, failingLoad, application, settled, downtime, dataLoss, open, kinds, observed, plannedEnd);
     }
 
     /** Returns these findings with other observed outages. Their type is not API. */
     public FaultDetail withObserved(ObservedOutages outages) {
         return new FaultDetail(
-                exposure, notCompleted, failingLoad, application, settled, downtime, dataLoss, open, detector, outages);
+                exposure, notCompleted, failingLoad, application, settled, downtime, dataLoss, open, detector, outages, plannedEnd);
     }
 
     /** Returns the reason why the fault verifies no RTO, as a clause; null if there is none. */

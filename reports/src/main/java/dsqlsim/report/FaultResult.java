@@ -15,7 +15,7 @@ import java.util.function.Function;
  * @param description what it was in a few words, such as {@code us-east-2 isolated}
  * @param disruption {@code application}, {@code infrastructure}, {@code zone} or {@code region}
  * @param at seconds of the (first) injection
- * @param healed seconds of the (last) healing, null when it lasts
+ * @param healed seconds of the (last) healing; null if the run ended first
  * @param windows every injection of a fault that repeats; empty when there is just the one
  * @param rto per client region and operation, for the workload that was hit worst; unknown recovery times are left out
  * @param endpointRto per regional endpoint and operation
@@ -351,7 +351,8 @@ public record FaultResult(
                         dataLoss,
                         old.open(),
                         old.detector(),
-                        old.observed()))
+                        old.observed(),
+                        old.plannedEnd()))
                 .build();
     }
 

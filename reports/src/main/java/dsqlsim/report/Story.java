@@ -137,7 +137,12 @@ public final class Story {
             return "at " + first;
         }
         String times = fault.windows().size() > 1 ? fault.windows().size() + " times " : "";
-        if (fault.healed() == null && fault.windows().stream().anyMatch(each -> each.healed() != null)) {
+        Double planned = fault.findings().plannedEnd();
+        if (planned != null && times.isEmpty()) {
+            return "from " + first + " until its planned end at " + Figures.instant(planned);
+        }
+        if (fault.healed() == null
+                && (planned != null || fault.windows().stream().anyMatch(each -> each.healed() != null))) {
             return times + "from " + first + " until the run ends";
         }
         return times

@@ -2,6 +2,7 @@ package dsqlsim.measure;
 
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.Figures;
+import dsqlsim.report.Judge;
 import dsqlsim.report.MeasuredRange;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
@@ -37,20 +38,34 @@ public final class ExpectationEvaluator {
             return result(expected, null, Verdict.UNKNOWN, unobserved.get());
         }
         Double value = measures.value(expected.metric(), expected.arguments(), expected.phase());
-        if (value != null && value.isInfinite()) {
+        MeasuredRange range = measures.range(expected.metric(), expected.arguments(), expected.phase());
+        boolean endless = value != null && value.isInfinite();
+        boolean open = range != null && (endless ? Double.isFinite(range.least()) : value == null && range.least() > 0);
+        if (open && expected.metric().endsWith("rto")) {
+            return ofOpenOutage(expected, range);
+        }
+        if (endless) {
             return result(
                     expected,
                     null,
                     Verdict.MISSED,
                     expected.metric().equals("rpo") ? "all data unavailable" : "not recovered");
         }
-        MeasuredRange range = measures.range(expected.metric(), expected.arguments(), expected.phase());
-        if (range == null) {
+        if (range == null || (value == null && expected.metric().endsWith("rto"))) {
             String reason = expected.metric().equals("rto") ? measures.whyRtoIsUnknown(expected.phase()) : null;
             return result(expected, null, Verdict.UNKNOWN, reason);
         }
         boolean isFinal = value != null && range.least() == value && range.most() == value;
         return result(expected, value, expected.judge(range), isFinal ? null : describe(range, expected.metric()));
+    }
+
+    /** An open outage passes no comparison, not even a lower limit, because the run does not show a recovery. */
+    private static ExpectationResult ofOpenOutage(Expected expected, MeasuredRange range) {
+        return result(
+                expected,
+                null,
+                Judge.worst(expected.judge(range), Verdict.UNKNOWN),
+                describe(range, expected.metric()));
     }
 
     private static String describe(MeasuredRange range, String metric) {

@@ -14,9 +14,11 @@ import dsqlsim.measure.internal.downtime.RecoveryTimes;
 import dsqlsim.measure.internal.outage.SeriesId;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.MeasuredRange;
+import dsqlsim.txn.RestoredCluster.Damage;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /** The metrics of faults: data loss, downtime, and the steps of a recovery. */
@@ -129,13 +131,23 @@ final class RecoveryMetrics {
         return worst(part, times -> times.ofEndpoints);
     }
 
-    /** Returns a lower bound if a longer run could add to a downtime; otherwise null. */
+    /** Returns a lower bound if a longer run could add to a downtime; otherwise null. An unrestored mistake has no end. */
     private static MeasuredRange unconfirmed(RunPart part, boolean ofClients, Double seconds) {
-        boolean open = part.faults().stream()
-                .flatMap(fault -> recovery(part, fault).times().unconfirmed.stream())
-                .anyMatch(each -> each.ofClients() == ofClients
-                        && isAsked(part, part.recorder.plan.regions().get(each.place()), each.operation()));
-        return open && seconds != null ? MeasuredRange.atLeast(seconds) : null;
+        Predicate<SeriesId> asked = each -> each.ofClients() == ofClients
+                && isAsked(part, part.recorder.plan.regions().get(each.place()), each.operation());
+        boolean open = false;
+        double least = seconds == null || seconds.isInfinite() ? 0 : seconds;
+        for (int fault : part.faults()) {
+            RecoveryTimes times = recovery(part, fault).times();
+            if (times.unconfirmed.stream().anyMatch(asked)) {
+                if (part.recorder.audit.loss(fault).damage() == Damage.LASTING) {
+                    return MeasuredRange.exactly(Double.POSITIVE_INFINITY);
+                }
+                open = true;
+            }
+            least = Math.max(least, times.leastSeconds(asked));
+        }
+        return open ? MeasuredRange.atLeast(least) : null;
     }
 
     private static Double worst(RunPart part, Function<RecoveryTimes, List<RecoveryTime>> times) {

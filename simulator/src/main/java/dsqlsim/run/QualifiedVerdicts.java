@@ -11,6 +11,7 @@ import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultDetail;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.FaultResult.FaultWindow;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Judge;
 import dsqlsim.report.MistakeResult;
@@ -21,6 +22,7 @@ import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.txn.internal.Deadline;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /** Collects the findings of a finished run that limit what its measurements prove, and lets {@link Judge} apply them. */
@@ -51,11 +53,17 @@ final class QualifiedVerdicts {
     FaultResult fault(FaultResult measured, PoolFindings pools) {
         int index = run.faults.indexOf(measured.id());
         FaultDetail detail = new FaultDetail(
-                        exposure(index, measured),
-                        notCompleted(index, measured),
-                        pools.advised(measured.findings().failingLoad()))
-                .withOpen(measured.findings().questions())
-                .withObserved(measured.findings().observed());
+                exposure(index, measured),
+                notCompleted(index, measured),
+                pools.advised(measured.findings().failingLoad()),
+                null,
+                null,
+                null,
+                null,
+                measured.findings().open(),
+                Map.of(),
+                measured.findings().observed(),
+                plannedEnd(index, measured));
         FaultResult fault = measured.toBuilder().detail(detail).build();
         boolean diverges = fault.healed() == null
                 && run.faults.exposures.diverges()
@@ -72,6 +80,15 @@ final class QualifiedVerdicts {
     /** Returns an operation that was rejected at once. Its RTO is unknown. */
     FaultResult rejected(FaultResult operation) {
         return operation.notStarted(failedOrder(operation.kind(), operation.at()));
+    }
+
+    /** Returns the second at which a fault that outlasted the run was to end; null if it ended, or is permanent. */
+    private Double plannedEnd(int index, FaultResult measured) {
+        if (index < 0 || measured.healed() != null || scenario.faults().get(index).lasts()) {
+            return null;
+        }
+        double last = measured.windows().stream().map(FaultWindow::at).reduce(measured.at(), Math::max);
+        return last + scenario.faults().get(index).forNanos() / 1e9;
     }
 
     private RpoExposure exposure(int index, FaultResult measured) {

@@ -33,6 +33,7 @@ final class ExpectationParser {
     private static final Pattern GRAMMAR = Pattern.compile(
             "([a-z0-9._-]{1,60}) ?(?:\\(([^()]{0,200})\\))? ?(<=|>=|==|!=|<>|<|>|=) ?([^<>=].{0,59}?)(?: during (.{1,120}))?",
             Pattern.CASE_INSENSITIVE);
+    private static final Pattern WRITE_LATENCY = Pattern.compile("latency\\.writes?\\.?(.*)");
     private static final Shape<String> TEXT = Shape.of(
             "an expectation such as 'rto(us-east-1, write) < 15s'",
             text -> Optional.of(text).filter(t -> !t.isBlank()),
@@ -87,8 +88,13 @@ final class ExpectationParser {
         return cause.isEmpty() && text.contains("(") != text.contains(")") ? "; a parenthesis is missing" : cause;
     }
 
-    /** The nearest metric; for a statistic alone, that of commits. */
+    /** Suggests the nearest metric. A statistic alone gets that of commits, and one of writes gets that of transactions. */
     private static String suggestion(String given) {
+        Matcher write = WRITE_LATENCY.matcher(Keywords.fold(given));
+        if (write.matches()) {
+            String statistic = MetricCatalog.STATISTICS.contains(write.group(1)) ? write.group(1) : "p99";
+            return "; did you mean 'latency.transaction." + statistic + "'?";
+        }
         return MetricCatalog.STATISTICS.contains(given)
                 ? "; did you mean 'latency.commit." + given + "'?"
                 : Suggestion.of(given, MetricCatalog.names());

@@ -179,6 +179,8 @@ class ScenarioProblemsTest {
     @Test
     void expectationsInAWrongFormAreToldTheRightOne() {
         assertThat(withExpectation("p99 < 3ms")).contains("unknown metric 'p99'; did you mean 'latency.commit.p99'?");
+        assertThat(withExpectation("latency.write.p99 < 3ms")).contains("did you mean 'latency.transaction.p99'?");
+        assertThat(withExpectation("latency.write.mean < 3ms")).contains("did you mean 'latency.transaction.mean'?");
         assertThat(withExpectation("rpo = 0")).isEmpty();
         assertThat(problems(SHORT + "expect: [rto(us-east-1, write) < 5s]\n")).isEmpty();
         assertThat(withExpectation("rto(us-east-1 < 5s")).endsWith("a parenthesis is missing");

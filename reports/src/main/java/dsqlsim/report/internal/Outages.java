@@ -69,6 +69,16 @@ public final class Outages {
         return (all.isEmpty() || all.get(all.size() - 1).equals(outage)) && isOpen(fault, time);
     }
 
+    /** Returns an open outage of a workload that began after all outages of a finished recovery time. */
+    public static Optional<OutageSpan> later(FaultResult fault, RecoveryTime time) {
+        return fault.workloadRto().stream()
+                .flatMap(each -> spans(each).stream())
+                .filter(each -> each.open() && fault.downtime().is(ExtentKind.AT_LEAST))
+                .filter(each -> !spans(time).isEmpty()
+                        && spans(time).stream().allMatch(own -> !own.open() && own.to() <= each.from()))
+                .min(Comparator.comparingDouble(OutageSpan::from));
+    }
+
     private static List<OutageSpan> spans(RecoveryTime time) {
         return time.downtime() == null ? List.of() : time.downtime().outages();
     }

@@ -10,6 +10,7 @@ import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Story;
 import dsqlsim.report.WorkloadResult;
+import dsqlsim.report.internal.Outages;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
@@ -69,7 +70,7 @@ public final class FigureOverRuns {
     public static Extent extent(FaultResult fault, RecoveryTime time) {
         Extent worst = fault.downtime();
         if (time.seconds() != null) {
-            boolean longest = fault.rtoUnknown() == null
+            boolean longest = (fault.rtoUnknown() == null || Outages.later(fault, time).isPresent())
                     && fault.rto().stream().allMatch(RecoveryTime::recovered)
                     && time.seconds() > 0
                     && time.seconds() >= worst.seconds();

@@ -147,6 +147,13 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
                         || (fault.rtoUnknown() != null && !missesRto(fault)));
     }
 
+    /** True if the run ended during an outage of a fault, or before its recovery was confirmed. */
+    public static boolean isOpen(FaultResult fault) {
+        return !fault.downtime().is(ExtentKind.MEASURED)
+                && Stream.concat(fault.rto().stream(), fault.workloadRto().stream())
+                        .anyMatch(Outages::isOpen);
+    }
+
     /** True if there are faults, none acted on the architecture, and no other replication had an outage under them. */
     public static boolean hadNoEffect(RunResult result, List<FaultResult> faults) {
         return !faults.isEmpty()
@@ -303,7 +310,15 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
         String what = degraded()
                 .map(each -> time.recovered() ? each.sentence(Extent.of(seconds, true)) : each.sentence())
                 .orElseGet(() -> Words.capitalized(subject()) + " " + course() + "." + queue());
-        return what + shared();
+        return what + later() + shared();
+    }
+
+    private String later() {
+        return Outages.later(fault, time)
+                .filter(each -> !FigureOverRuns.isRepeated(result))
+                .map(each -> " Another outage began at " + Figures.instant(Math.round(each.from() * 10) / 10.0)
+                        + ", and was still open when the run ended.")
+                .orElse("");
     }
 
     private String course() {

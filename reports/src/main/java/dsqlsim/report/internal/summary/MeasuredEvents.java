@@ -202,7 +202,7 @@ final class MeasuredEvents {
                     (isOnlyDegraded(time) ? "a degradation of " : "an outage of ") + subject + " begins",
                     Tone.UNSURE);
         }
-        boolean endless = longest && time.seconds() == null;
+        boolean endless = (longest && time.seconds() == null) || (span.open() && span.to() > end - 1e-6);
         double at = endless ? end : span.to();
         String length = Figures.duration(span.seconds());
         boolean recovered = !Outages.isOpen(fault, time, span);

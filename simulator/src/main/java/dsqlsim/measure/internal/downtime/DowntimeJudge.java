@@ -53,6 +53,7 @@ final class DowntimeJudge {
      * @param met false if the series carries transactions, and sent none during any injection
      * @param mayResume true if the last outage ended, but a longer run could add downtime
      * @param soFar the outages up to the end of a run that was too short for the objective; otherwise null
+     * @param leastNanos the greater of {@code provenNanos} and the proven length of an open outage, however brief that is
      */
     record SeriesDowntime(
             SeriesCharges counted,
@@ -62,7 +63,8 @@ final class DowntimeJudge {
             boolean endedEarly,
             boolean met,
             boolean mayResume,
-            SeriesCharges soFar) {
+            SeriesCharges soFar,
+            long leastNanos) {
         /** The range of the downtime. It is infinite for an outage that outlasted both the objective and the run. */
         MeasuredRange range() {
             return doubts.isEmpty()
@@ -78,20 +80,20 @@ final class DowntimeJudge {
                     .toList();
             SeriesCharges same =
                     other.counted.nanos() > counted.nanos() ? new SeriesCharges(series(), charges) : counted;
-            return new SeriesDowntime(same, provenNanos, doubts, unfinished, endedEarly, met, mayResume, soFar);
+            return new SeriesDowntime(same, provenNanos, doubts, unfinished, endedEarly, met, mayResume, soFar, leastNanos);
         }
 
         SeriesDowntime withoutSilences() {
             List<Doubt> others =
                     doubts.stream().filter(each -> !each.isSilence()).toList();
-            return new SeriesDowntime(counted, provenNanos, others, unfinished, endedEarly, met, mayResume, soFar);
+            return new SeriesDowntime(counted, provenNanos, others, unfinished, endedEarly, met, mayResume, soFar, leastNanos);
         }
 
         /** Returns what the run showed, even if that was too brief for the objective. */
         SeriesDowntime observed() {
             return soFar == null
                     ? this
-                    : new SeriesDowntime(soFar, provenNanos, List.of(), unfinished, endedEarly, met, mayResume, null);
+                    : new SeriesDowntime(soFar, provenNanos, List.of(), unfinished, endedEarly, met, mayResume, null, leastNanos);
         }
 
         SeriesId series() {
@@ -100,6 +102,11 @@ final class DowntimeJudge {
 
         boolean hasOutage() {
             return !counted.charges().isEmpty();
+        }
+
+        /** Returns an open outage that follows the counted ones; null without one. */
+        ServiceOutage later() {
+            return hasOutage() && counted.unfinished() == null ? unfinished : null;
         }
 
         /** False if the run gives no figure at all for the series. */
@@ -154,6 +161,7 @@ final class DowntimeJudge {
         boolean visible = open == null
                 ? seen.runEnd - seen.exposures.get(0).injection.at() >= 2 * withinNanos && !seen.overloaded
                 : !briefRelapse && observedNanos(open) >= withinNanos;
+        long openNanos = open == null ? 0 : prove(List.of(charged.last()), new ArrayList<>());
         return new SeriesDowntime(
                 counted,
                 provenNanos,
@@ -162,7 +170,8 @@ final class DowntimeJudge {
                 endedEarly,
                 metFault(),
                 open == null && aboutRelapse(counted).isPresent(),
-                endedEarly && visible ? charged : null);
+                endedEarly && visible ? charged : null,
+                Math.max(provenNanos, openNanos));
     }
 
     /** True if there is an objective, and a downtime meets it. */
@@ -249,8 +258,7 @@ final class DowntimeJudge {
             if (!allows(counted.nanos())) {
                 return Optional.empty();
             }
-            long to =
-                    counted.charges().get(counted.charges().size() - 1).outage().to();
+            long to = counted.last().outage().to();
             if (to < seen.runEnd && to + pauseNanos(to) >= seen.runEnd) {
                 return Optional.of(doubt(DoubtKind.SILENT_AT_END, seen.runEnd - to));
             }
@@ -280,7 +288,7 @@ final class DowntimeJudge {
         if (isRecurring(counted)) {
             return Optional.of(doubt(DoubtKind.RECURRING, 0));
         }
-        Charge last = counted.charges().get(counted.charges().size() - 1);
+        Charge last = counted.last();
         long servedNanos = seen.runEnd - last.outage().to();
         long requiredNanos = seen.endedByChance
                 ? last.outage().to() - last.causes().get(0).at()

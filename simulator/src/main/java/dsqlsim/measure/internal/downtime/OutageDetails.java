@@ -65,6 +65,12 @@ final class OutageDetails {
 
     /** The recovery time of a series. {@code workload} is null unless one workload was hit worst. */
     RecoveryTime time(SeriesCharges found, boolean mayResume, String workload, ServiceReturn service) {
+        return time(found, mayResume, null, workload, service);
+    }
+
+    /** {@code later} is null, or an open outage that is listed after the others and does not change the recovery time. */
+    RecoveryTime time(
+            SeriesCharges found, boolean mayResume, ServiceOutage later, String workload, ServiceReturn service) {
         MeasuredSeries series = run.series(found.series());
         Charge longest = found.longest();
         if (longest == null) {
@@ -93,13 +99,16 @@ final class OutageDetails {
         RecoveryPhase current = recurs ? RecoveryPhase.longest(parts) : phases.current();
         ServiceGrid grid = series.grid();
         SeriesId id = series.id();
+        List<ServiceOutage> all =
+                new ArrayList<>(found.charges().stream().map(Charge::outage).toList());
+        // The outages of a series can be those of a slightly longer one, which may overlap its own.
+        if (later != null && later.from() >= found.last().outage().to()) {
+            all.add(later);
+        }
         Downtime downtime = new Downtime(
                 id.transaction(),
-                found.charges().size(),
-                found.charges().stream()
-                                .mapToLong(each -> each.outage().nanosUntil(run.runEnd()))
-                                .sum()
-                        / 1e9,
+                all.size(),
+                all.stream().mapToLong(each -> each.nanosUntil(run.runEnd())).sum() / 1e9,
                 found.charges().get(0).outage().from() / 1e9,
                 outage.unserved(),
                 outage.unserved() * grid.failedOfUnserved(outage.period()),
@@ -118,16 +127,15 @@ final class OutageDetails {
                         outage.ended() && series.id().ofClients() ? main.spread(sum) : List.of(),
                         waits),
                 outage.ended() && found.worst().size() > 1 ? (Double) (outage.nanos() / 1e9) : null,
-                spans(found.charges(), mayResume));
+                spans(all, mayResume));
         Double seconds = outage.ended() ? (Double) (found.nanos() / 1e9) : null;
         return time(series, outage.from() / 1e9, seconds, outage.ended() ? parts : Map.of(), workload, downtime);
     }
 
-    private List<OutageSpan> spans(List<Charge> charges, boolean mayResume) {
+    private List<OutageSpan> spans(List<ServiceOutage> outages, boolean mayResume) {
         List<OutageSpan> spans = new ArrayList<>();
-        for (Charge each : charges) {
-            ServiceOutage outage = each.outage();
-            boolean open = !outage.ended() || (mayResume && spans.size() == charges.size() - 1);
+        for (ServiceOutage outage : outages) {
+            boolean open = !outage.ended() || (mayResume && spans.size() == outages.size() - 1);
             spans.add(new OutageSpan(outage.from() / 1e9, outage.nanosUntil(run.runEnd()) / 1e9, open));
         }
         return spans;

@@ -14,6 +14,7 @@ import dsqlsim.report.ServiceReturn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The recovery times that a fault's result lists. Each region and workload is represented by its worst series. No verdict reads them. */
@@ -53,7 +54,8 @@ public final class RecoveryTimes {
         this.entry = run.plan().faults().get(fault);
         this.details = new OutageDetails(run, fault, omitted);
         this.judged = new SeriesDowntime[run.series().size()];
-        clients.forEach(each -> judged[each.series().index()] = each);
+        Stream.concat(clients.stream(), endpoints.stream())
+                .forEach(each -> judged[each.series().index()] = each);
         clients.stream()
                 .filter(each -> each.series().source() == SeriesSource.REGION)
                 .forEach(this::addRegion);
@@ -78,6 +80,15 @@ public final class RecoveryTimes {
             ofRegions.removeIf(each -> each.operation().equals("connect") && isHarmless(each));
             ofEndpoints.removeIf(this::isHarmless);
         }
+    }
+
+    /** Returns the longest downtime in seconds that the requests of some series prove. It includes open outages. */
+    public double leastSeconds(Predicate<SeriesId> asked) {
+        return Stream.of(judged)
+                        .filter(each -> each != null && asked.test(each.series()))
+                        .mapToLong(SeriesDowntime::leastNanos)
+                        .reduce(0, Math::max)
+                / 1e9;
     }
 
     /** A pool's last attempt to connect can be under way when the run ends, so that alone leaves no doubt. */
@@ -137,8 +148,8 @@ public final class RecoveryTimes {
         SeriesDowntime worst = parts.stream().reduce(this::worse).orElseThrow();
         if (worst.known()) {
             boolean open = parts.stream().anyMatch(each -> each.mayResume() || each.unfinished() != null);
-            ofWorkloads.add(
-                    details.time(worst.counted(), open, name(parts.get(0).series()), service(parts)));
+            ofWorkloads.add(details.time(
+                    worst.counted(), open, worst.later(), name(parts.get(0).series()), service(parts)));
         }
     }
 

@@ -34,9 +34,11 @@ record SeriesCharges(SeriesId series, List<Charge> charges) {
 
     /** Returns the last outage if it did not end, and otherwise null. */
     ServiceOutage unfinished() {
-        ServiceOutage last =
-                charges.isEmpty() ? null : charges.get(charges.size() - 1).outage();
-        return last == null || last.ended() ? null : last;
+        return charges.isEmpty() || last().outage().ended() ? null : last().outage();
+    }
+
+    Charge last() {
+        return charges.get(charges.size() - 1);
     }
 
     SeriesCharges withoutLast() {

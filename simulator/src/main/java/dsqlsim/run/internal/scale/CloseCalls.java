@@ -293,7 +293,8 @@ public final class CloseCalls {
         MeasuredRange sampled = found.verdict() == Verdict.UNKNOWN
                 ? null
                 : measures.range(stated.metric(), stated.arguments(), stated.phase());
-        if (sampled == null || Double.isInfinite(sampled.least())) {
+        Double value = sampled == null ? null : measures.value(stated.metric(), stated.arguments(), stated.phase());
+        if (sampled == null || (value != null && value.isInfinite())) {
             boolean mayHaveRecovered = sampled != null
                     && stated.metric().endsWith("rto")
                     && (gaps.skippedChange() || mayRecoverInTime(stated, found));

@@ -196,7 +196,7 @@ class EstimateAgreementTest {
         RunResult estimate =
                 run(text, "expect: [rto <= 110s]\n", List.of(Scenario.ESTIMATE + "=on", BUDGET + "=1000000"));
 
-        assertThat(estimate.expectations().get(0).found()).startsWith("not recovered");
+        assertThat(estimate.expectations().get(0).found()).startsWith("at least");
         assertThat(estimate.expectations().get(0).verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(estimate.faults().get(0).objective().rtoVerdict()).isEqualTo(Verdict.UNKNOWN);
     }
