@@ -33,7 +33,7 @@ public final class AssessmentReport {
 
     /** Returns the web page with warnings below its verdict. A warning has no final full stop. */
     public static String html(AssessmentResult result, List<String> warnings) {
-        ComposedReport document = new AssessmentSections(result).document(warnings);
+        ComposedReport document = new AssessmentSections(result).document(warnings, true);
         ComposedReport report = document.showing(HtmlReport.SHOWN);
         // Links to an empty section lead to the end of the page.
         List<String> anchors = document.sections().stream()
@@ -57,7 +57,7 @@ public final class AssessmentReport {
 
     /** Returns the Markdown document with warnings below its verdict. A warning has no final full stop. */
     public static String markdown(AssessmentResult result, List<String> warnings) {
-        return MarkdownReport.render(new AssessmentSections(result).document(warnings), true);
+        return MarkdownReport.render(new AssessmentSections(result).document(warnings, false), true);
     }
 
     /** Returns JUnit XML with a test case for each cell. Only the file's own architecture can fail; other misses are skipped cases. */

@@ -19,6 +19,7 @@ import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.WorkloadResult.ErrorCount;
 import dsqlsim.report.internal.RunAccount;
+import dsqlsim.report.internal.RunAccount.SteadyState;
 import dsqlsim.report.internal.TableOf;
 import dsqlsim.report.internal.drawing.Svg;
 import dsqlsim.report.internal.study.ComparisonColumns;
@@ -56,8 +57,7 @@ public final class ComparisonReport {
         this.summary = new ComparisonSummary(comparison, false);
         this.columns = new ComparisonColumns(comparison);
         Map<String, RunAccount> accounts = new LinkedHashMap<>();
-        ranked().forEach(each ->
-                accounts.put(each.architecture(), each.findingsOrNone().run()));
+        ranked().forEach(each -> accounts.put(each.architecture(), runOf(each)));
         this.rows = new RunRows("Architecture", accounts);
     }
 
@@ -68,18 +68,18 @@ public final class ComparisonReport {
                 report.head(),
                 List.of(
                         report.summary(),
+                        report.rto(),
+                        report.uncertainty(),
+                        DowntimeByFault.of(comparison),
+                        report.rows.workloads(),
                         new MissCauses(comparison).section(),
                         report.rows.inputs(),
-                        report.rto(),
-                        report.rows.workloads(),
-                        DowntimeByFault.of(comparison),
                         report.rows.states(),
                         report.rows.isEmpty()
                                 ? StateReport.of(report.ranked())
                                 : StateReport.of(report.ranked()).collapsed(),
                         report.details(),
                         report.errors().collapsed(),
-                        report.uncertainty(),
                         report.rows.assumed(),
                         report.overTime(),
                         report.figures().collapsed(),
@@ -117,11 +117,7 @@ public final class ComparisonReport {
     }
 
     private List<Section> belowTable(boolean written) {
-        List<Section> sections = new ArrayList<>(
-                List.of(new MissCauses(comparison).section(), rows.inputs(), rows.workloads(), rows.states()));
-        if (summary.stated().isEmpty()) {
-            sections.add(DowntimeByFault.brief(comparison));
-        }
+        List<Section> sections = new ArrayList<>();
         List<ReportText> ranges = ranked().stream()
                 .filter(each -> each.range() != null
                         && (each.range().high() == null || each.range().high() > 0))
@@ -129,6 +125,14 @@ public final class ComparisonReport {
                 .toList();
         sections.add(
                 new Section("certainty", "Range of the RTO over seeds and plausible parameter values", "", ranges));
+        if (summary.stated().isEmpty()) {
+            sections.add(DowntimeByFault.brief(comparison));
+        }
+        Section causes = new MissCauses(comparison).section();
+        sections.addAll(
+                comparison.reproduce().startsWith("dsqlsim decide ")
+                        ? List.of(latencies(), causes, rows.inputs())
+                        : List.of(rows.workloads(), causes, rows.inputs(), rows.states()));
         sections.add(rows.assumed());
         sections.add(new Section(
                         "notes",
@@ -144,6 +148,26 @@ public final class ComparisonReport {
         CommandToRepeat again = new CommandToRepeat(comparison.reproduce());
         sections.add(new Section("again", "", written ? List.of(again) : List.of(more, again)));
         return sections;
+    }
+
+    /** {@code decide} has a workload for each region. Its terminal shows their range in place of a table for each. */
+    private Section latencies() {
+        TableOf<WorstCase> table = new TableOf<>(rows.isEmpty() ? List.<WorstCase>of() : ranked())
+                .name("Architecture", WorstCase::architecture)
+                .figure("Commit mean", each -> RunRows.firstLatency(runOf(each), SteadyState::commitMean))
+                .figure("Write mean", each -> RunRows.firstLatency(runOf(each), SteadyState::writeMean));
+        if (ranked().stream().anyMatch(each -> each.ran() && StateReport.orZero(columns.abortRate(each)) > 0)) {
+            table.figure("Abort rate", each -> each.ran() ? columns.abortRates(each) : Figures.NONE);
+        }
+        return new Section(
+                "steady",
+                "Latency before the fault (range over the workloads; Write is a whole transaction)",
+                "",
+                List.of(table.table("Latency").asRecords()));
+    }
+
+    private static RunAccount runOf(WorstCase design) {
+        return design.findingsOrNone().run();
     }
 
     /** The recommendation can depend on what the comparison added to the scenario, such as a restore. Every RTO includes its operator's time. */
@@ -197,9 +221,7 @@ public final class ComparisonReport {
                 : "";
     }
 
-    private TableOf<WorstCase> verdictTable() {
-        TableOf<WorstCase> table =
-                new TableOf<>(ranked()).drawn("Architecture", WorstCase::architecture, this::described);
+    private void addVerdicts(TableOf<WorstCase> table) {
         for (ComparisonColumns.SummaryColumn column : columns.main()) {
             if (!rows.isEmpty()
                     && (column.title().startsWith("Failed")
@@ -219,7 +241,13 @@ public final class ComparisonReport {
             table.figure("Failed region", each -> each.struck() == null ? Figures.NONE : each.struck())
                     .only(DETAIL);
         }
-        return table;
+    }
+
+    /** Only the runs with the faults as written have expectations. */
+    private List<ExpectationResult> expectations(WorstCase design) {
+        return comparison.runsOf(design).stream()
+                .flatMap(each -> each.expectations().stream())
+                .toList();
     }
 
     private Section summary() {
@@ -227,8 +255,13 @@ public final class ComparisonReport {
         blocks.add(new ReportText(summary.title() + "."));
         blocks.addAll(rows.results(
                 "Worst result of each architecture",
-                this::verdictTable,
-                each -> each.findingsOrNone().run(),
+                () -> new TableOf<>(ranked()).drawn("Architecture", WorstCase::architecture, this::described),
+                this::addVerdicts,
+                RunRows.expectations(
+                        ranked(),
+                        this::expectations,
+                        each -> each.architecture().equals(comparison.primary())),
+                ComparisonReport::runOf,
                 Integer.MAX_VALUE));
         if (ranked().stream().anyMatch(columns::isClose)) {
             blocks.add(RunRows.closeNote());

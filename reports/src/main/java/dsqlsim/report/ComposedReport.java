@@ -1,6 +1,7 @@
 package dsqlsim.report;
 
 import dsqlsim.report.Plot.LegendEntry;
+import dsqlsim.report.internal.CommandLabel;
 import dsqlsim.report.internal.TableOf;
 import dsqlsim.report.internal.page.TimelinePicture;
 import dsqlsim.report.internal.words.Words;
@@ -416,8 +417,24 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
         }
     }
 
-    /** The command line that reproduces the result. */
-    public record CommandToRepeat(String text) implements ReportBlock {}
+    /**
+     * A command line. No format wraps it.
+     *
+     * @param label null for the command that reproduces the result
+     */
+    public record CommandToRepeat(String text, CommandLabel label) implements ReportBlock {
+        /** The command that reproduces the result. */
+        public CommandToRepeat(String text) {
+            this(text, null);
+        }
+
+        @Override
+        public ReportBlock showing(Set<Importance> shown) {
+            return label == null || shown.contains(Importance.DETAIL)
+                    ? this
+                    : new FileLines(label.inTerminal() ? List.of(label.text() + ": " + text) : List.of());
+        }
+    }
 
     /** Lines to paste into a file. No format wraps them. */
     public record FileLines(List<String> lines) implements ReportBlock {

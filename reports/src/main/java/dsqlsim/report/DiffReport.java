@@ -27,6 +27,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** The composition of a report on the differences between two runs, which it calls a and b. */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public final class DiffReport {
     private static final int METRICS_SHOWN = 12;
     private static final int METRICS_NAMED = 3;
@@ -53,17 +54,34 @@ public final class DiffReport {
 
     /** The report of a difference. */
     public static ComposedReport of(Diff diff) {
-        DiffReport report = new DiffReport(diff);
-        List<Section> sections = new ArrayList<>(diff.outcome() == null ? List.of() : report.summaries());
+        return new DiffReport(diff).compose(Importance.DETAIL);
+    }
+
+    /**
+     * Returns the report of a control run. No page has it, so the terminal also lists single transactions.
+     *
+     * @hidden
+     */
+    public static ComposedReport ofControl(Diff diff) {
+        return new DiffReport(diff).compose(Importance.FIRST);
+    }
+
+    private ComposedReport compose(Importance singleTransactions) {
+        List<Section> sections = new ArrayList<>(outcome == null ? List.of() : results());
+        boolean older = runs.isEmpty()
+                || summaries.values().stream()
+                        .anyMatch(each -> each.worst().states().isEmpty());
         sections.addAll(List.of(
-                report.metrics(),
-                report.runs.causes(each -> true),
-                report.runs.assumed(),
-                report.transactions(),
-                report.firstEvent(),
-                report.warnings(),
-                report.sides()));
-        return new ComposedReport(report.head(), sections);
+                metrics(),
+                transactions(singleTransactions),
+                runs.causes(each -> true),
+                runs.inputs(),
+                firstEvent(),
+                older ? PeriodTable.of("run", summaries) : runs.states(),
+                runs.assumed(),
+                warnings(),
+                sides()));
+        return new ComposedReport(head(), sections);
     }
 
     private ReportHead head() {
@@ -158,13 +176,21 @@ public final class DiffReport {
         return List.copyOf(first.values());
     }
 
-    private record SummaryRow(String title, String a, String b, ReportText judgement) {}
+    private record SummaryRow(String title, ReportText a, ReportText b, ReportText judgement) {
+        SummaryRow(String title, String a, String b, ReportText judgement) {
+            this(title, new ReportText(a), new ReportText(b), judgement);
+        }
+    }
 
     private SummaryRow row(String title, String metric, Function<StudySummary, String> figure) {
         return new SummaryRow(title, figure.apply(outcome.a()), figure.apply(outcome.b()), judgement(metric));
     }
 
-    private List<Section> summaries() {
+    private static List<ExpectationResult> expectations(StudySummary side) {
+        return side.details().expectations();
+    }
+
+    private List<Section> results() {
         List<SummaryRow> rows = new ArrayList<>();
         rows.add(row("Verdict", "verdict", each -> each.verdict() + closeMark(each)));
         rows.add(row("RTO (downtime)", "rto", each -> PeriodTable.text(each.downtime())));
@@ -177,6 +203,13 @@ public final class DiffReport {
                     total.a().equals(total.b()) ? new ReportText("") : label(total)));
         }
         rows.add(row("RPO (data at risk)", StudySummary.DATA_AT_RISK, each -> PeriodTable.text(each.dataAtRisk())));
+        for (String text : RunRows.texts(List.copyOf(summaries.values()), DiffReport::expectations)) {
+            rows.add(new SummaryRow(
+                    text,
+                    RunRows.cell(expectations(outcome.a()), text, true),
+                    RunRows.cell(expectations(outcome.b()), text, true),
+                    new ReportText("")));
+        }
         rows.add(row("Monthly cost", "cost", each -> Figures.value(each.cost(), "USD")));
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(new TableOf<>(rows)
@@ -185,8 +218,8 @@ public final class DiffReport {
                                 ? "Worst run"
                                 : isRepeated() ? "Worst of " + outcome.a().runs() + " runs" : "Result",
                         SummaryRow::title)
-                .figure("a", SummaryRow::a)
-                .figure("b", SummaryRow::b)
+                .column(CellKind.FIGURE, "a", SummaryRow::a)
+                .column(CellKind.FIGURE, "b", SummaryRow::b)
                 .column(CellKind.NAME, "", SummaryRow::judgement)
                 .table("Summary")
                 .asRecords());
@@ -202,17 +235,14 @@ public final class DiffReport {
         List<ReportBlock> requests = runs.results(
                 "Requests and longest phase",
                 () -> new TableOf<>(letters).name("Run", each -> each),
+                table -> {},
+                List.of(),
                 each -> summaries.get(each).worst(),
                 letters.size());
-        boolean older = runs.isEmpty()
-                || summaries.values().stream()
-                        .anyMatch(each -> each.worst().states().isEmpty());
         return List.of(
-                runs.inputs(),
                 new Section("answer", "Summary", blocks),
                 new Section("requests", "Requests", requests),
                 runs.workloads(),
-                older ? PeriodTable.of("run", summaries) : runs.states(),
                 latencies());
     }
 
@@ -259,6 +289,7 @@ public final class DiffReport {
                 .asRecords();
         List<ReportBlock> blocks = new ArrayList<>(List.of(table));
         blocks.addAll(runs.commands());
+        blocks.addAll(RunRows.exactCommands(summaries));
         return new Section("runs", "Runs compared", blocks);
     }
 
@@ -267,7 +298,8 @@ public final class DiffReport {
     }
 
     private Section firstEvent() {
-        return new Section("first-event", "First divergence", List.of(new ReportText(parting())));
+        Importance importance = diff.firstEvent() == null ? Importance.FIRST : Importance.DETAIL;
+        return new Section("first-event", "First divergence", List.of(new ReportText(parting()).only(importance)));
     }
 
     private String parting() {
@@ -364,7 +396,7 @@ public final class DiffReport {
 
     // ---- transactions
 
-    private Section transactions() {
+    private Section transactions(Importance single) {
         TransactionChanges changes = diff.transactions();
         if (changes == null) {
             return new Section("transactions", "", List.of());
@@ -394,7 +426,8 @@ public final class DiffReport {
                 .prose("a", each -> fate(each.a()))
                 .prose("b", each -> fate(each.b()))
                 .table("Most affected transactions in a")
-                .atMost(TRANSACTIONS_SHOWN));
+                .atMost(TRANSACTIONS_SHOWN)
+                .only(single));
         return new Section("transactions", "Affected transactions", blocks);
     }
 

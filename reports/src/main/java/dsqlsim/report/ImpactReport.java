@@ -61,8 +61,8 @@ public final class ImpactReport {
                         "Each model parameter is set to both ends of its plausible range. Coupled timers move together.",
                         ""),
                 List.of(
-                        PeriodTable.of("run", summary == null ? Map.of() : Map.of("baseline", summary)),
                         new Section("metrics", "", blocks),
+                        PeriodTable.of("run", summary == null ? Map.of() : Map.of("baseline", summary)),
                         new Section("skipped", "Skipped values", skipped),
                         new Section("again", "Reproduce", again)));
     }

@@ -35,6 +35,8 @@ import java.util.function.Function;
 public final class RiskReport {
     private static final int CAUSES_SHOWN = 3;
     private static final String NOT_SEEN = "< ";
+    private static final String ASSUMED =
+            "Assumed, not published: the failure rates (risk.*), estimated from public incident reports.";
 
     private final RiskResult result;
     private final List<Double> longerThan;
@@ -62,14 +64,14 @@ public final class RiskReport {
                         headline.conditions()),
                 List.of(
                         report.summary(),
-                        SharedLines.section("inputs", "System and load", result.inputs()),
                         report.objectives(),
-                        report.unrecovered(),
                         report.year(),
                         report.rates(),
+                        report.unrecovered(),
                         report.causes(),
                         report.parts(),
                         report.changes(),
+                        SharedLines.section("inputs", "System and load", result.inputs()),
                         report.failures(),
                         report.notes(),
                         report.again()));
@@ -102,8 +104,7 @@ public final class RiskReport {
                     "* This architecture also overwrites updates silently. They are not counted as lost commits."));
         }
         if (result.failures().stream().anyMatch(FailureSource::assumed)) {
-            blocks.add(new ReportText(
-                    "Assumed, not published: the failure rates (risk.*), estimated from public incident reports."));
+            blocks.add(new ReportText(ASSUMED).only(FULL));
         }
         return new Section("summary", "", blocks);
     }
@@ -330,8 +331,7 @@ public final class RiskReport {
         if (assumed) {
             blocks.add(new ReportText(
                     Tone.SOFT,
-                    "These rates are estimates from public incident reports (dsqlsim assumptions, risk.*)."
-                            + " Put your own rates in the scenario's 'risk' section."));
+                    ASSUMED + " 'dsqlsim assumptions' lists them. Put your own rates in the scenario's 'risk' section."));
         }
         return new Section("failures", "Failure rates", "", blocks);
     }

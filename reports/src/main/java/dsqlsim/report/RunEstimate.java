@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
@@ -17,6 +18,7 @@ import java.util.List;
  * @param closeCalls the reasons why objectives or expectations are unknown that the exact run would decide, as clauses
  */
 @JsonPropertyOrder({"scale", "shortened", "omitted-checks", "exact", "unscaled", "close-calls"})
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public record RunEstimate(
         @JsonProperty(required = true) double scale,
         List<ShortenedPeriod> shortened,
@@ -46,14 +48,32 @@ public record RunEstimate(
 
     /** Returns the sentences that say what was simulated, with the command of the exact run. */
     public String note() {
-        if (scale == 1 && shortened.isEmpty() && omittedChecks.isEmpty()) {
+        return warning() + (isWhole() ? "" : " Exact run: " + exact);
+    }
+
+    /**
+     * Returns the same without the command.
+     *
+     * @hidden
+     */
+    public String warning() {
+        if (isWhole()) {
             return "This estimate simulated every transaction, so it equals the exact run.";
         }
         double seconds = sampledSeconds();
         return "This is an estimate, so a close call is UNKNOWN."
                 + (unscaled == null ? "" : " The load was not scaled, because " + unscaled + ".")
-                + (seconds == 0 ? "" : " Samples stand for " + Figures.duration(seconds) + " of steady load.")
-                + " Exact run: " + exact;
+                + (seconds == 0 ? "" : " Samples stand for " + Figures.duration(seconds) + " of steady load.");
+    }
+
+    /**
+     * Returns true if this estimate equals the exact run.
+     *
+     * @hidden
+     */
+    @JsonIgnore
+    public boolean isWhole() {
+        return scale == 1 && shortened.isEmpty() && omittedChecks.isEmpty();
     }
 
     private double sampledSeconds() {

@@ -16,6 +16,7 @@ import dsqlsim.report.SweepResult.PairedDifference;
 import dsqlsim.report.SweepResult.PathEffect;
 import dsqlsim.report.SweepResult.Point;
 import dsqlsim.report.internal.AbortSample;
+import dsqlsim.report.internal.CommandLabel;
 import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.SampledRuns;
 import dsqlsim.report.internal.StudySummary;
@@ -92,7 +93,12 @@ public final class SweepReport {
             brief.retainAll(hasFaults ? List.of() : List.of("abort-rate", "latency.commit.p99"));
         }
         Map<String, RunAccount> accounts = new LinkedHashMap<>();
-        first(sweep.points()).forEach(each -> accounts.put(label(each), account(each)));
+        String prices = RunRows.range( // The table has the price of each point.
+                sweep.points().stream().map(each -> each.summary().cost()), each -> Figures.value(each, "USD"));
+        for (Point point : first(sweep.points())) {
+            RunAccount worst = point.summary().worst();
+            accounts.put(label(point), worst == null || point.summary().cost() == null ? worst : worst.priced(prices));
+        }
         this.rows = new RunRows(titles(), accounts);
         this.asked = metrics;
         if (metrics.contains("rpo") && !metrics.contains(StudySummary.DATA_AT_RISK)) {
@@ -127,18 +133,19 @@ public final class SweepReport {
                         sweep.scenario().question(),
                         ""),
                 List.of(
-                        report.rows.inputs(),
                         report.effects(),
                         report.table(),
                         report.metrics(),
                         report.differences(),
                         report.ofGrid(report.rows.workloads()),
-                        report.ofGrid(report.rows.states()),
-                        report.pooledStates(),
                         report.pictures(),
                         report.rows.causes(each -> each.effect().status() != RunStatus.PASS),
+                        report.rows.inputs(),
+                        report.ofGrid(report.rows.states()),
+                        report.pooledStates(),
                         report.rows.assumed(),
                         report.warnings(),
+                        report.commands(),
                         report.again()));
     }
 
@@ -155,9 +162,14 @@ public final class SweepReport {
         return hasFaults && RunRows.dependsOnLength(metric);
     }
 
-    private static RunAccount account(Point point) {
-        RunAccount worst = point.summary().worst();
-        return worst == null ? null : worst.costing(point.summary().cost());
+    private static List<ExpectationResult> expectations(Point point) {
+        return point.summary().details().expectations();
+    }
+
+    /** Returns true if an expectation limits the metric. */
+    private boolean isExpected(String metric) {
+        return RunRows.texts(first(sweep.points()), SweepReport::expectations).stream()
+                .anyMatch(each -> each.replaceFirst("\\s*[<>=!].*", "").equals(metric));
     }
 
     /** Sampled points are too many for a table of their periods. */
@@ -182,7 +194,10 @@ public final class SweepReport {
         List<Point> line = pictures.lines().values().iterator().next();
         List<String> told = hasFaults && asked.isEmpty()
                 ? List.of()
-                : metrics.stream().filter(each -> !mixesPeriods(each)).toList();
+                : metrics.stream()
+                        .filter(each -> !mixesPeriods(each))
+                        .sorted(Comparator.comparing(each -> asked.isEmpty() && !isExpected(each)))
+                        .toList();
         if (told.isEmpty()) {
             return verdicts(path, line) + downtimes();
         }
@@ -283,7 +298,7 @@ public final class SweepReport {
     /** An older folder has no sample sizes, so only the size of a change counts there. */
     private boolean differs(Point a, Point b, String metric) {
         double before = a.series().mean(metric);
-        boolean large = Math.abs(b.series().mean(metric) - before) > (asked.isEmpty() ? NOTABLE : FLAT) * before;
+        boolean large = Math.abs(b.series().mean(metric) - before) > (asked.isEmpty() && !isExpected(metric) ? NOTABLE : FLAT) * before;
         boolean measurable = a.summary().attempts() == 0 || new Significance(a.series(), b.series()).trend(metric) != 0;
         return (large && measurable) || a.isLowerBound(metric) != b.isLowerBound(metric);
     }
@@ -401,7 +416,12 @@ public final class SweepReport {
 
     private Section table() {
         List<ReportBlock> blocks = new ArrayList<>(rows.results(
-                "Results", this::verdictTable, each -> each.summary().worst(), rowsShown()));
+                "Results",
+                () -> byPoint(sweep.points()),
+                this::addVerdicts,
+                RunRows.expectations(first(sweep.points()), SweepReport::expectations, each -> true),
+                each -> each.summary().worst(),
+                rowsShown()));
         grouped(point -> Stream.ofNullable(point.summary().reason())
                         .map(each -> status(point) + ", because " + each + otherRun(point)))
                 .forEach(each -> blocks.add(new ReportText(each + ".")));
@@ -427,8 +447,7 @@ public final class SweepReport {
                 : " (with --seed " + all.seed() + ")";
     }
 
-    private TableOf<Point> verdictTable() {
-        TableOf<Point> table = byPoint(sweep.points());
+    private void addVerdicts(TableOf<Point> table) {
         if (sweep.points().stream().anyMatch(each -> !status(each).equals(PassStatus.NO_OBJECTIVES.text()))) {
             table.name(
                     "Result",
@@ -451,7 +470,6 @@ public final class SweepReport {
                         || sweep.points().stream().map(cost).distinct().count() > 1)) {
             table.figure("Monthly cost", cost);
         }
-        return table;
     }
 
     /** Each figure is the worst of all runs. */
@@ -555,11 +573,15 @@ public final class SweepReport {
 
     /** One run has few aborts, so files also show the rates of all runs together. A folder of an earlier release has only these. */
     private Section pooledStates() {
-        Map<String, StudySummary> summaries = new LinkedHashMap<>();
-        first(sweep.points()).forEach(each -> summaries.put(label(each), each.summary()));
         boolean shown = sweep.repeat() > 1 ? hasFaults : rows.isEmpty();
         return ofGrid(PeriodTable.of(
-                titles(), shown ? summaries : Map.of(), rows.isEmpty() ? Importance.FIRST : Importance.DETAIL));
+                titles(), shown ? summaries() : Map.of(), rows.isEmpty() ? Importance.FIRST : Importance.DETAIL));
+    }
+
+    private Map<String, StudySummary> summaries() {
+        Map<String, StudySummary> summaries = new LinkedHashMap<>();
+        first(sweep.points()).forEach(each -> summaries.put(label(each), each.summary()));
+        return summaries;
     }
 
     private String titles() {
@@ -614,16 +636,25 @@ public final class SweepReport {
         sweep.warnings().forEach(each -> all.add(each.replaceFirst("\\.$", "")));
         all.addAll(
                 grouped(point -> point.summary().details().warnings().stream().filter(each -> !rows.assumes(each))));
-        return new Section(
-                "warnings",
-                "Warnings",
-                all.stream()
-                        .map(each -> new ReportText("Warning: " + each + "."))
-                        .toList());
+        List<ReportBlock> blocks = new ArrayList<>();
+        for (String warning : all) {
+            String[] parts = warning.split("; again: ", 2); // An internal error comes with the command of its run.
+            blocks.add(new ReportText("Warning: " + parts[0] + "."));
+            if (parts.length > 1) {
+                blocks.addAll(new CommandLabel("that run", true).blocks(parts[1]));
+            }
+        }
+        return new Section("warnings", "Warnings", blocks);
+    }
+
+    private Section commands() {
+        List<ReportBlock> blocks = new ArrayList<>(rows.commands());
+        blocks.addAll(RunRows.exactCommands(summaries()));
+        return new Section("commands", "The run of each row", blocks).collapsed();
     }
 
     private Section again() {
-        List<ReportBlock> blocks = new ArrayList<>(rows.commands());
+        List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(new ReportText("seed " + sweep.seed() + ", " + Words.program(sweep.version(), sweep.model())));
         blocks.add(new CommandToRepeat(sweep.reproduce()));
         return new Section("again", "Reproduce", blocks);

@@ -373,16 +373,12 @@ public final class RunCommand implements Callable<Integer> {
         if (result == null) {
             return 0;
         }
-        result = Reproduction.withCommand(result, result.run().reproduce() + compared.text());
         if (ranges) {
             result = RecoveryRanges.add(result, scenario, seed, threads);
             result = CauseReplay.test(result, scenario, each -> compared.tryApplyTo(each, governing));
-            result = Reproduction.withCommand(result, result.run().reproduce() + " --ranges");
         }
-        String command = Reproduction.line(Terminal.command(), scenario, seed, !noChecks)
-                + compared.text()
-                + (ranges ? " --ranges" : "")
-                + (without.isEmpty() ? "" : " --without " + String.join(",", without));
+        result = Reproduction.withCommand(result, result.run().reproduce() + flags());
+        String command = command(scenario, seed);
         List<Requirement> requirements = requirements(runner, result);
         Verdicts said = new Verdicts(new Output(spec), result, requirements, command);
         double seconds = (System.nanoTime() - started) / 1e9;
@@ -392,7 +388,7 @@ public final class RunCommand implements Callable<Integer> {
                 out.line("FAIL  The control run is worse than its baseline.");
                 requirements.forEach(each -> each.unmet().forEach(out::paragraph));
             }
-            out.report(DiffReport.of(difference.diff()));
+            out.report(DiffReport.ofControl(difference.diff()));
             out.line("");
         }
         if (quiet) {
@@ -408,6 +404,18 @@ public final class RunCommand implements Callable<Integer> {
         }
         write(scenario, several, baseline.recordedIn(result), requirements, said);
         return status(runner, result, requirements);
+    }
+
+    /** Returns the options that a run's own command lacks, each with a leading space. */
+    private String flags() {
+        return compared.text() + (ranges ? " --ranges" : "");
+    }
+
+    /** Returns the command that repeats a run from the user's folder. */
+    private String command(Scenario scenario, long seed) {
+        return Reproduction.line(Terminal.command(), scenario, seed, !noChecks)
+                + flags()
+                + (without.isEmpty() ? "" : " --without " + Reproduction.quoted(String.join(",", without)));
     }
 
     /** Runs the scenario with all its faults, and the control run without some. */
@@ -488,10 +496,7 @@ public final class RunCommand implements Callable<Integer> {
         Output.error(err, scenario.name() + ": internal error: this is a bug in dsqlsim " + ProgramVersion.NUMBER);
         Output.error(err, "  " + failure);
         Output.error(err, "  seed " + its);
-        Output.error(
-                err,
-                "  again: " + Reproduction.line(Terminal.command(), scenario, its, !noChecks) + compared.text()
-                        + (its == seed ? "" : " --set repeat=1"));
+        Output.error(err, "  again: " + command(scenario, its) + (its == seed ? "" : " --set repeat=1"));
         return CommandErrors.bugReport(failure, "scenario file", err);
     }
 }

@@ -53,7 +53,7 @@ public record Fit(Architecture architecture, Scenario scenario, List<String> cha
      */
     public Optional<Scenario> failing(String region) {
         return StruckScenario.of(this, region == null).stream()
-                .filter(each -> region == null || region.equals(each.region()))
+                .filter(each -> region == null || region.equalsIgnoreCase(each.region()))
                 .findFirst()
                 .map(strike -> {
                     List<String> caveats = new ArrayList<>(scenario.caveats());

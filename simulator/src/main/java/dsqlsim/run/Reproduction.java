@@ -1,6 +1,8 @@
 package dsqlsim.run;
 
+import dsqlsim.report.RunEstimate;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +21,7 @@ public final class Reproduction {
 
     private static final String PROGRAM = "dsqlsim ";
     private static final String STANDARD_INPUT = "-";
+    private static final String ESTIMATE = " --set " + Scenario.ESTIMATE + "=";
 
     private Reproduction() {}
 
@@ -35,10 +38,13 @@ public final class Reproduction {
 
     /** Returns the command that runs the scenario of an estimate exactly. */
     public static String exact(Scenario scenario, long seed, boolean checks) {
-        String line = line(scenario, seed, checks).replace(" --set " + Scenario.ESTIMATE + "=on", "");
-        boolean stated =
-                line.contains(Scenario.ESTIMATE) || scenario.source().text().contains("estimate");
-        return stated ? line + " --set " + Scenario.ESTIMATE + "=off" : line;
+        return exact(line(scenario, seed, checks), scenario.source().text().contains("estimate"));
+    }
+
+    /** {@code stated} is true if the scenario's file may ask for the estimate. */
+    private static String exact(String command, boolean stated) {
+        String line = command.replace(ESTIMATE + "on", "");
+        return stated || line.contains(Scenario.ESTIMATE) ? line + ESTIMATE + "off" : line;
     }
 
     /** Another command on a scenario, as results name it. */
@@ -72,10 +78,16 @@ public final class Reproduction {
                 + (path < 0 ? rest : rest.substring(0, path) + reached + rest.substring(path + named.length()));
     }
 
-    /** Returns a result that names another command as the one that reproduces it. */
+    /** Returns a result that names another command as the one that reproduces it. The exact run of an estimate follows that command. */
     public static RunResult withCommand(RunResult result, String command) {
-        return result.with(
-                result.run().reproducedBy(command), result.verdict(), result.replications(), result.warnings());
+        RunSummary run = result.run().reproducedBy(command);
+        RunEstimate old = run.estimate();
+        if (old != null) {
+            String exact = exact(command, old.exact().endsWith(ESTIMATE + "off"));
+            run = run.estimated(new RunEstimate(
+                    old.scale(), old.shortened(), old.omittedChecks(), exact, old.unscaled(), old.closeCalls()));
+        }
+        return result.with(run, result.verdict(), result.replications(), result.warnings());
     }
 
     /** The command for a scenario that has no file. It passes the scenario's text on standard input. */

@@ -27,6 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** The replications of one scenario that a store keeps, put together as if they had just been run. */
 public final class StoredReplications implements JudgedReplications {
@@ -120,14 +121,21 @@ public final class StoredReplications implements JudgedReplications {
     @Override
     public List<ExpectationResult> expectation(int which) {
         ExpectationResult asked = first.expectations().get(which);
-        VerdictColumn its = column(asked.text());
-        return each(r -> new ExpectationResult(
-                asked.text(),
-                Double.isNaN(its.value(r)) ? null : (Double) its.value(r),
-                verdict(Verdict.class, its.verdict(r)),
-                asked.line(),
-                asked.unit(),
-                its.found(r)));
+        return expectation(asked, column(asked.text()));
+    }
+
+    /** Returns the results of an expectation in the runs that were judged. */
+    static List<ExpectationResult> expectation(ExpectationResult asked, VerdictColumn its) {
+        return IntStream.range(0, its.size())
+                .filter(r -> its.verdict(r) != null)
+                .mapToObj(r -> new ExpectationResult(
+                        asked.text(),
+                        Double.isNaN(its.value(r)) ? null : (Double) its.value(r),
+                        verdict(Verdict.class, its.verdict(r)),
+                        asked.line(),
+                        asked.unit(),
+                        its.found(r)))
+                .toList();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dsqlsim.study;
 
 import dsqlsim.measure.MetricCatalog;
 import dsqlsim.measure.ReplicationScalars;
+import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.Replications;
 import dsqlsim.report.Replications.Samples;
 import dsqlsim.report.Replications.Scalar;
@@ -157,7 +158,10 @@ public final class StudyAnswer {
         if (open > 0 && ++openLossPoints <= NAMED) {
             warnings.add(StudyRun.OPEN_LOSS + " at " + values + ": a run ended before its data loss was final");
         }
-        StudySummary summary = runs.summary(point).pooling(runs.settled(point).values());
+        StudySummary merged = runs.summary(point);
+        StudySummary summary = merged.pooling(
+                runs.settled(point).values(),
+                expectations(point, merged.details().expectations()));
         List<Scalar> scalars = new ArrayList<>();
         List<PairedDifference> differences = new ArrayList<>();
         if (any || isSobol()) {
@@ -183,6 +187,18 @@ public final class StudyAnswer {
                 differences,
                 open,
                 summary);
+    }
+
+    /** Judges the expectations of a point's first run over all its runs. */
+    private List<ExpectationResult> expectations(int point, List<ExpectationResult> asked) throws IOException {
+        if (asked.isEmpty() || study.plan().repeat() == 1) {
+            return asked;
+        }
+        Map<String, VerdictColumn> columns =
+                runs.verdicts(point, asked.stream().map(ExpectationResult::text).toList());
+        return asked.stream()
+                .map(each -> ExpectationResult.over(StoredReplications.expectation(each, columns.get(each.text()))))
+                .toList();
     }
 
     private boolean isSobol() {

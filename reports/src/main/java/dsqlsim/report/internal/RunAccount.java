@@ -73,7 +73,13 @@ public record RunAccount(
             @JsonProperty("abort-rate") String abortRate,
             @JsonProperty("commit-mean") Double commitMean,
             @JsonProperty("read-p99") Double readP99,
-            @JsonProperty("write-p99") Double writeP99) {}
+            @JsonProperty("write-p99") Double writeP99,
+            @JsonProperty("write-mean") Double writeMean) {
+        public SteadyState(
+                String workload, String state, String abortRate, Double commitMean, Double readP99, Double writeP99) {
+            this(workload, state, abortRate, commitMean, readP99, writeP99, null);
+        }
+    }
 
     public RunRank rank() {
         return new RunRank(
@@ -91,9 +97,14 @@ public record RunAccount(
 
     /** Returns this account with the highest price of the row's runs, as {@code run --repeat} shows it. */
     public RunAccount costing(Double dollars) {
-        String price = Matcher.quoteReplacement("about " + Figures.value(dollars, "USD") + " a month");
+        return dollars == null ? this : priced(Figures.value(dollars, "USD"));
+    }
+
+    /** Returns this account with another monthly price, such as a range. */
+    public RunAccount priced(String dollars) {
+        String price = Matcher.quoteReplacement("about " + dollars + " a month");
         List<SummaryLine> priced = inputs.stream()
-                .map(each -> dollars != null && each.label().equals("System")
+                .map(each -> each.label().equals("System")
                         ? new SummaryLine(each.label(), each.text().replaceFirst("about [^;]*? a month", price))
                         : each)
                 .toList();

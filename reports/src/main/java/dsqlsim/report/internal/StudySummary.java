@@ -74,13 +74,22 @@ public record StudySummary(
     public static final int CONFIRMING_RUNS = 20;
 
     /**
-     * The facts that only the first run gives. The abort rates of its states pool all runs.
+     * The facts that only the first run gives. Its expectations and the abort rates of its states cover all runs of a point.
      *
      * @param attempts those that committed or aborted, by phase and by {@code workload/transaction}; null in older files
+     * @param expectations empty up to 0.10.0
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record FirstRun(
-            List<WorkloadStates> states, List<String> warnings, RunEstimate estimate, Map<String, Long> attempts) {}
+            List<WorkloadStates> states,
+            List<String> warnings,
+            RunEstimate estimate,
+            Map<String, Long> attempts,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExpectationResult> expectations) {
+        public FirstRun {
+            expectations = Frozen.list(expectations);
+        }
+    }
 
     /** Returns the summary of a run of which only the status is stored. */
     public static StudySummary of(RunStatus status, long seed) {
@@ -149,7 +158,8 @@ public record StudySummary(
 
     /** Summarizes a result of any release. */
     public static StudySummary of(RunResult of, Summary all) {
-        FirstRun first = new FirstRun(all.states(), of.warnings(), of.run().estimate(), attemptsByPart(of));
+        FirstRun first =
+                new FirstRun(all.states(), of.warnings(), of.run().estimate(), attemptsByPart(of), of.expectations());
         if (of.replications().summary() != null) {
             return of.replications().summary().with(first);
         }
@@ -273,7 +283,7 @@ public record StudySummary(
     }
 
     public FirstRun details() {
-        return first == null ? new FirstRun(List.of(), List.of(), null, null) : first;
+        return first == null ? new FirstRun(List.of(), List.of(), null, null, null) : first;
     }
 
     /** Returns the real transactions that a simulated one stands for. */
@@ -309,8 +319,12 @@ public record StudySummary(
                 status, runs, alike, seed, reason, downtime, dataAtRisk, rto, rpo, cost, attempts, first, close, run);
     }
 
-    /** Returns this summary with pooled abort rates. Each list holds the states of all runs around one fault. */
-    public StudySummary pooling(Collection<List<SettledState>> faults) {
+    /**
+     * Returns this summary with pooled abort rates and the expectations of all runs.
+     *
+     * @param faults each list holds the states of all runs around one fault
+     */
+    public StudySummary pooling(Collection<List<SettledState>> faults, List<ExpectationResult> expectations) {
         List<WorkloadStates> pooled = new ArrayList<>();
         for (WorkloadStates each : details().states) {
             List<WorkloadPeriod> periods = new ArrayList<>(each.periods());
@@ -322,7 +336,7 @@ public record StudySummary(
             }
             pooled.add(new WorkloadStates(each.workload(), each.pool(), periods));
         }
-        return with(new FirstRun(pooled, details().warnings, details().estimate, details().attempts));
+        return with(new FirstRun(pooled, details().warnings, details().estimate, details().attempts, expectations));
     }
 
     /** Returns the metrics of a single run, together with its downtime and its data at risk. */

@@ -54,18 +54,20 @@ public final class AssessmentSections {
         this.recommendation = AssessmentWords.recommendation(result);
     }
 
-    public ComposedReport document(List<String> warnings) {
+    /** A page has the inputs above its picture of the results. Without that picture, the table of results comes first. */
+    public ComposedReport document(List<String> warnings, boolean page) {
         FirstPage first = new FirstPage(result);
         OptionSections options = new OptionSections(result);
+        Section matrix = MatrixSections.nowAndFixed(result, options.cells());
         List<Section> sections = new ArrayList<>(List.of(
                 first.titleBlock(warnings),
-                first.inputs(),
+                page ? first.inputs() : matrix,
                 first.changes(),
                 DrillSections.measured(result),
                 first.problems(),
                 first.picture(),
                 options.fix(ROOM),
-                MatrixSections.nowAndFixed(result, options.cells()),
+                page ? matrix : first.inputs(),
                 first.assumed(ROOM),
                 alternatives()));
         Stream.of(
@@ -99,13 +101,13 @@ public final class AssessmentSections {
         ComposedReport report = new ComposedReport(
                 head(DatabaseName.of(result.own())),
                 List.of(
-                        first.inputs(),
                         first.changes(),
                         DrillSections.measured(result),
                         first.problems(),
                         first.picture(),
                         options.fix(room),
                         MatrixSections.withFix(result, options.cells()),
+                        first.inputs(),
                         new Section("again", "", end)));
         boolean fits = lines(report) - lines(new ComposedReport(null, List.of(first.inputs()))) <= SUMMARY_LINES;
         return fits || room == 1 || result.findingsOf(result.own().name()).size() > 2 ? report : summary(room - 1);

@@ -49,6 +49,9 @@ public final class ComparisonColumns {
     private static final double MILLION = 1e6;
     private static final double MINUTES_MIN = 0.1;
 
+    /** The loss of a single commit has a nominal span of 1 ns, which is not shown. */
+    private static final double SPAN_MIN_SECONDS = 1e-6;
+
     private final Comparison comparison;
     private final List<WorstCase> ran;
     /** The regions of the clients; the main table shows the latency of the first. */
@@ -412,7 +415,8 @@ public final class ComparisonColumns {
             boolean undercounted = design.detail() != null
                     && design.detail().loadReducedAt() != null
                     && comparison.hardest(design).faults().stream().anyMatch(each -> each.mistake() != null);
-            String span = exposure == null ? " (" + new Extent(kind, design.rpo()).text() + ")" : "";
+            boolean instant = kind == ExtentKind.MEASURED && design.rpo() < SPAN_MIN_SECONDS;
+            String span = exposure == null && !instant ? " (" + new Extent(kind, design.rpo()).text() + ")" : "";
             parts.add((undercounted ? "over " : "") + commits + span);
         }
         if (design.leavesDamage()) {

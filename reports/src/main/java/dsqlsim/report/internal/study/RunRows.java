@@ -1,13 +1,17 @@
 package dsqlsim.report.internal.study;
 
-import dsqlsim.report.ComposedReport.FileLines;
 import dsqlsim.report.ComposedReport.Importance;
 import dsqlsim.report.ComposedReport.ReportBlock;
 import dsqlsim.report.ComposedReport.ReportText;
 import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
+import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.Figures;
+import dsqlsim.report.PassStatus;
 import dsqlsim.report.ReportTable;
+import dsqlsim.report.ReportTable.CellKind;
+import dsqlsim.report.RunEstimate;
+import dsqlsim.report.internal.CommandLabel;
 import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.RunAccount.RunEffect;
 import dsqlsim.report.internal.RunAccount.SteadyState;
@@ -19,11 +23,14 @@ import dsqlsim.report.internal.summary.IntervalTable;
 import dsqlsim.report.internal.summary.SharedLines;
 import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -118,21 +125,45 @@ public final class RunRows {
     }
 
     /**
-     * Returns a report's own table with the unserved requests and the longest phase of each row, followed by the timers. A terminal that
-     * is too narrow for that gets two tables.
+     * Returns a report's own table with the expectations, the unserved requests and the longest phase of each row, followed by the
+     * timers. If that is too wide for a terminal, it is split.
+     *
+     * @param names begins a table with the columns that name a row
+     * @param expectations each adds one column
      */
     public <T> List<ReportBlock> results(
-            String name, Supplier<TableOf<T>> own, Function<T, RunAccount> account, int most) {
-        ReportTable whole = effects(own.get(), account).table(name).asRecords().atMost(most);
+            String name,
+            Supplier<TableOf<T>> names,
+            Consumer<TableOf<T>> own,
+            List<Consumer<TableOf<T>>> expectations,
+            Function<T, RunAccount> account,
+            int most) {
+        Function<List<Consumer<TableOf<T>>>, ReportTable> build = parts -> {
+            TableOf<T> table = names.get();
+            parts.forEach(each -> each.accept(table));
+            return table.table(name).asRecords().atMost(most);
+        };
+        Predicate<List<Consumer<TableOf<T>>>> fits =
+                parts -> IntervalTable.fits(build.apply(parts).showing(Set.of(Importance.FIRST)));
+        List<Consumer<TableOf<T>>> parts = new ArrayList<>(List.of(own));
+        parts.addAll(expectations);
+        Consumer<TableOf<T>> effects = table -> effects(table, account);
+        if (build.apply(List.of(effects)).columns().size()
+                > build.apply(List.of()).columns().size()) {
+            parts.add(effects);
+            if (!fits.test(parts)) {
+                Collections.rotate(parts.subList(1, parts.size()), 1); // The expectations then stay together.
+            }
+        }
         List<ReportBlock> blocks = new ArrayList<>();
-        if (isEmpty() || IntervalTable.fits(whole.showing(Set.of(Importance.FIRST)))) {
-            blocks.add(whole);
-        } else {
-            blocks.add(own.get().table(name).asRecords().atMost(most));
-            blocks.add(effects(new TableOf<>(List.copyOf(rows.keySet())).name(title, each -> each), rows::get)
-                    .table("Requests and longest phase")
-                    .asRecords()
-                    .atMost(most));
+        for (int from = 0, to = 1; to <= parts.size(); to++) {
+            if (to == parts.size() || !fits.test(parts.subList(from, to + 1))) {
+                String title = from == 0
+                        ? name
+                        : parts.get(from).equals(effects) ? "Requests and longest phase" : "Expectations";
+                blocks.add(build.apply(parts.subList(from, to)).titled(title));
+                from = to;
+            }
         }
         List<String> timers = timers(rows.size());
         int shown = timers(most).size();
@@ -143,6 +174,42 @@ public final class RunRows {
         return blocks;
     }
 
+    /** Returns a column for each expectation of any row. {@code judges} is false for a row whose status ignores its expectations. */
+    public static <T> List<Consumer<TableOf<T>>> expectations(
+            List<T> rows, Function<T, List<ExpectationResult>> of, Predicate<T> judges) {
+        List<Consumer<TableOf<T>>> columns = new ArrayList<>();
+        for (String text : texts(rows, of)) {
+            columns.add(table -> table.column(CellKind.FIGURE, text, row -> cell(of.apply(row), text, judges.test(row))));
+        }
+        return columns;
+    }
+
+    /** Returns the texts of the expectations of all rows. */
+    public static <T> List<String> texts(List<T> rows, Function<T, List<ExpectationResult>> of) {
+        return rows.stream()
+                .flatMap(each -> of.apply(each).stream())
+                .map(ExpectationResult::text)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the worst value of an expectation with its verdict. */
+    public static ReportText cell(List<ExpectationResult> all, String text, boolean judges) {
+        for (ExpectationResult each : all) {
+            if (each.text().equals(text)) {
+                Double value = each.worst() == null ? each.value() : each.worst();
+                String found = each.found() != null
+                        ? each.found()
+                        : value == null ? "no samples" : Figures.value(value, each.unit());
+                PassStatus status = PassStatus.of(each.verdict());
+                return judges
+                        ? new ReportText(status.tone(), found + " " + status.text())
+                        : new ReportText(found + " (" + each.verdict().name().toLowerCase(Locale.ROOT) + ")");
+            }
+        }
+        return new ReportText(Figures.NONE);
+    }
+
     /** Returns the explanation of {@link #CLOSE}. */
     public static ReportText closeNote() {
         return new ReportText(
@@ -151,7 +218,7 @@ public final class RunRows {
                         + StudySummary.CONFIRMING_RUNS + ".");
     }
 
-    private <T> TableOf<T> effects(TableOf<T> table, Function<T, RunAccount> account) {
+    private <T> void effects(TableOf<T> table, Function<T, RunAccount> account) {
         counts(
                 table,
                 row -> account.apply(row) == null
@@ -166,7 +233,6 @@ public final class RunRows {
                             ? ""
                             : phase(account.apply(row).effect(), timers));
         }
-        return table;
     }
 
     private <T> void counts(TableOf<T> table, Function<T, List<WorkloadEffect>> workloads) {
@@ -208,9 +274,12 @@ public final class RunRows {
         return effect.setting() + " = " + effect.value() + (effect.assumed() ? ", assumed" : "");
     }
 
-    /** Returns the downtime and the unserved requests of each workload; empty if there is only one. */
+    /** Returns the downtime and the unserved requests of each workload; empty if there is only one, or if nothing affected any. */
     public Section workloads() {
         List<LabelledPart<WorkloadEffect>> parts = parts(each -> hasSeveralWorkloads() ? each.workloads() : List.of());
+        if (parts.stream().map(LabelledPart::part).allMatch(RunRows::isUnaffected)) {
+            parts.clear();
+        }
         TableOf<LabelledPart<WorkloadEffect>> table = labelled(parts).name("Workload", each -> each.part.name());
         optional(table, parts, "Downtime", each -> Objects.toString(each.downtime(), Figures.NONE));
         counts(table, each -> List.of(each.part));
@@ -221,17 +290,49 @@ public final class RunRows {
                 List.of(table.table("Results by workload").asRecords().atMost(ROWS_SHOWN)));
     }
 
+    private static boolean isUnaffected(WorkloadEffect workload) {
+        return workload.downtime() == null
+                && Stream.of(workload.failed(), workload.late(), workload.unfinished())
+                        .allMatch(each -> each == null || each == 0);
+    }
+
     /** Returns a table of the steady periods for each workload. */
     public Section states() {
-        List<String> names = parts(RunAccount::states).stream()
-                .map(each -> each.part.workload())
-                .distinct()
-                .toList();
+        List<SteadyState> all =
+                parts(RunAccount::states).stream().map(LabelledPart::part).toList();
+        boolean noAborts =
+                all.stream().noneMatch(RunRows::hasAborts) && all.stream().anyMatch(each -> each.commitMean() != null);
         return new Section(
                 "steady",
-                "Steady periods (p99 is that of whole transactions)",
+                "Steady periods (Read and Write are whole transactions" + (noAborts ? "; none had an abort)" : ")"),
                 "",
-                names.stream().map(this::states).toList());
+                all.stream()
+                        .map(SteadyState::workload)
+                        .distinct()
+                        .map(this::states)
+                        .toList());
+    }
+
+    private static boolean hasAborts(SteadyState state) {
+        return !state.abortRate().equals(Figures.NONE) && !state.abortRate().matches("0 %( \\(0-.*)?");
+    }
+
+    /** Returns the range of a latency over the workloads of a row, in the first period of each. */
+    public static String firstLatency(RunAccount run, Function<SteadyState, Double> latency) {
+        Map<String, SteadyState> first = new LinkedHashMap<>();
+        if (run != null) {
+            run.states().forEach(each -> first.putIfAbsent(each.workload(), each));
+        }
+        return range(first.values().stream().map(latency), Figures::duration);
+    }
+
+    /** Returns the lowest and the highest value, or one value if they look the same. */
+    public static String range(Stream<Double> values, Function<Double, String> format) {
+        List<String> sorted =
+                values.filter(Objects::nonNull).sorted().map(format).distinct().toList();
+        return sorted.isEmpty()
+                ? Figures.NONE
+                : sorted.get(0) + (sorted.size() == 1 ? "" : " to " + sorted.get(sorted.size() - 1));
     }
 
     private ReportTable states(String workload) {
@@ -240,10 +341,13 @@ public final class RunRows {
                 .toList());
         TableOf<LabelledPart<SteadyState>> table = labelled(parts)
                 .name(hasSeveralWorkloads() ? "State of " + workload : "State", each -> each.part.state());
-        optional(table, parts, "Abort rate (95 % CI)", SteadyState::abortRate);
+        if (parts.stream().anyMatch(each -> hasAborts(each.part))) {
+            table.figure("Abort rate (95 % CI)", each -> each.part.abortRate());
+        }
         optional(table, parts, "Commit mean", each -> Figures.duration(each.commitMean()));
-        optional(table, parts, "Read p99", each -> Figures.duration(each.readP99()));
+        optional(table, parts, "Write mean", each -> Figures.duration(each.writeMean()));
         optional(table, parts, "Write p99", each -> Figures.duration(each.writeP99()));
+        optional(table, parts, "Read p99", each -> Figures.duration(each.readP99()));
         return table.table("Steady periods of " + workload).asRecords().atMost(ROWS_SHOWN);
     }
 
@@ -273,20 +377,28 @@ public final class RunRows {
 
     /** Returns the command of each row. The terminal omits them if they are many, or if they contain a whole scenario. */
     public List<ReportBlock> commands() {
-        List<String> lines = new ArrayList<>();
-        rows.forEach((label, account) -> lines.add(label + ": " + account.command()));
-        if (rows.size() <= COMMANDS_SHOWN
-                && rows.values().stream().allMatch(each -> each.command().startsWith("dsqlsim"))) {
-            return isEmpty() ? List.of() : List.of(new FileLines(lines));
+        boolean brief = rows.size() <= COMMANDS_SHOWN
+                && rows.values().stream().allMatch(each -> each.command().startsWith("dsqlsim"));
+        List<ReportBlock> blocks = new ArrayList<>();
+        rows.forEach((label, account) -> blocks.addAll(new CommandLabel(label, brief).blocks(account.command())));
+        if (!brief) {
+            blocks.add(new ReportText("The --html and --json files have a 'run' command for each row.")
+                    .only(Importance.BRIEF));
         }
-        return List.of(
-                new TableOf<>(List.copyOf(rows.keySet()))
-                        .name(title, each -> each)
-                        .code("Command", each -> rows.get(each).command())
-                        .table("The run of each row")
-                        .asRecords()
-                        .only(Importance.DETAIL),
-                new ReportText("The --html and --json files have a 'run' command for each row.")
-                        .only(Importance.BRIEF));
+        return blocks;
+    }
+
+    /** Returns the exact command of each row that is an estimate. */
+    public static List<ReportBlock> exactCommands(Map<String, StudySummary> byLabel) {
+        List<ReportBlock> blocks = new ArrayList<>();
+        int count = 0;
+        for (Map.Entry<String, StudySummary> row : byLabel.entrySet()) {
+            RunEstimate estimate = row.getValue().details().estimate();
+            if (estimate != null && !estimate.isWhole()) {
+                String label = CommandLabel.EXACT + " of " + row.getKey();
+                blocks.addAll(new CommandLabel(label, count++ < COMMANDS_SHOWN).blocks(estimate.exact()));
+            }
+        }
+        return blocks;
     }
 }

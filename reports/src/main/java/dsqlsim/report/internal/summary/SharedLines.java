@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Merges the summary lines of several rows. Each line appears once, with the names of its rows unless all rows have it. */
 public final class SharedLines {
@@ -15,31 +16,29 @@ public final class SharedLines {
     /** The terminal shows this many lines under one label. */
     private static final int LINES_SHOWN = 12;
 
-    private static final List<String> LABELS =
-            List.of("System", "Cost", "Load", "Clients", "Fault", "Action", "Objective", "Cause", "Assumed", "Method");
+    /** The versions of an input share one line, unless that is longer than this share of their own lines. */
+    private static final double MERGED_LENGTH = 0.9;
+
+    private static final List<String> INPUTS =
+            List.of("System", "Cost", "Load", "Clients", "Fault", "Action", "Objective");
+
+    private static final List<String> NOTES = List.of("Cause", "Assumed", "Method");
 
     private SharedLines() {}
 
     public static Section section(String id, String title, Map<String, List<SummaryLine>> byRow) {
-        Map<SummaryLine, List<String>> owners = new LinkedHashMap<>();
-        byRow.forEach((row, lines) -> lines.stream()
-                .distinct()
-                .forEach(each -> owners.computeIfAbsent(each, absent -> new ArrayList<>())
-                        .add(row)));
-        String separator = byRow.keySet().stream().anyMatch(each -> each.contains(",")) ? "; " : ", ";
+        List<String> rows = List.copyOf(byRow.keySet());
         List<ReportText> blocks = new ArrayList<>();
-        for (String label : LABELS) {
-            List<SummaryLine> lines = new ArrayList<>();
-            owners.forEach((line, rows) -> {
-                if (line.label().equals(label) && rows.size() == byRow.size()) {
-                    lines.add(line);
-                }
-            });
-            owners.forEach((line, rows) -> {
-                if (line.label().equals(label) && rows.size() < byRow.size()) {
-                    lines.add(new SummaryLine(label, "[" + String.join(separator, rows) + "] " + line.text()));
-                }
-            });
+        for (String label : Stream.concat(INPUTS.stream(), NOTES.stream()).toList()) {
+            List<List<String>> own = byRow.values().stream()
+                    .map(lines -> lines.stream()
+                            .filter(each -> each.label().equals(label))
+                            .map(SummaryLine::text)
+                            .distinct()
+                            .toList())
+                    .toList();
+            List<SummaryLine> lines = (INPUTS.contains(label) ? merged(rows, own) : separate(rows, own))
+                    .stream().map(each -> new SummaryLine(label, each)).toList();
             List<ReportText> texts = SummaryScreen.blocks(lines);
             texts.stream().limit(LINES_SHOWN).forEach(blocks::add);
             texts.stream().skip(LINES_SHOWN).forEach(each -> blocks.add(each.only(Importance.DETAIL)));
@@ -50,5 +49,49 @@ public final class SharedLines {
             }
         }
         return new Section(id, title, blocks);
+    }
+
+    /** Merges the lines at the same position, if all rows have equally many. */
+    private static List<String> merged(List<String> rows, List<List<String>> own) {
+        if (own.stream().map(List::size).distinct().count() != 1) {
+            return separate(rows, own);
+        }
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < own.get(0).size(); i++) {
+            int position = i;
+            List<String> texts = own.stream().map(each -> each.get(position)).toList();
+            List<String> apart = separate(rows, texts.stream().map(List::of).toList());
+            lines.addAll(MergedLine.of(rows, texts)
+                    .filter(each -> each.length()
+                            <= MERGED_LENGTH * String.join("", apart).length())
+                    .map(List::of)
+                    .orElse(apart));
+        }
+        return lines;
+    }
+
+    /** Returns the lines that all rows have, and then the others. */
+    private static List<String> separate(List<String> rows, List<List<String>> own) {
+        Map<String, List<String>> owners = new LinkedHashMap<>();
+        for (int i = 0; i < rows.size(); i++) {
+            for (String text : own.get(i)) {
+                owners.computeIfAbsent(text, absent -> new ArrayList<>()).add(rows.get(i));
+            }
+        }
+        List<String> shared = new ArrayList<>();
+        List<String> others = new ArrayList<>();
+        owners.forEach((text, those) -> {
+            if (those.size() == rows.size()) {
+                shared.add(text);
+            } else {
+                others.add("[" + names(those) + "] " + text);
+            }
+        });
+        shared.addAll(others);
+        return shared;
+    }
+
+    static String names(List<String> rows) {
+        return String.join(rows.stream().anyMatch(each -> each.contains(",")) ? "; " : ", ", rows);
     }
 }

@@ -44,7 +44,7 @@ public final class EstimatedRun {
                 Reproduction.exact(stated, sample.run().seed(), checks),
                 model.scalesLoad() ? null : Objects.requireNonNullElse(model.obstacle(), "it is small enough"),
                 calls.reasons());
-        List<String> warnings = new ArrayList<>(List.of(estimate.note()));
+        List<String> warnings = new ArrayList<>(List.of(estimate.warning()));
         warnings.addAll(sample.warnings());
         return judged.toBuilder()
                 .run(sample.run().estimated(estimate))

@@ -1,0 +1,23 @@
+package dsqlsim.report.internal;
+
+import dsqlsim.report.ComposedReport.CommandToRepeat;
+import dsqlsim.report.ComposedReport.Importance;
+import dsqlsim.report.ComposedReport.ReportBlock;
+import dsqlsim.report.ComposedReport.ReportText;
+import java.util.List;
+
+/**
+ * The name of a command other than the one that repeats the report.
+ *
+ * @param inTerminal false if only Markdown and pages show the command
+ */
+public record CommandLabel(String text, boolean inTerminal) {
+
+    /** The label of an estimate's exact run. */
+    public static final String EXACT = "exact run";
+
+    /** Returns the blocks of a command. The terminal prints the label in front of it, and other formats above it. */
+    public List<ReportBlock> blocks(String command) {
+        return List.of(new ReportText(text + ":").only(Importance.DETAIL), new CommandToRepeat(command, this));
+    }
+}
