@@ -17,6 +17,7 @@ import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.StudySummary;
 import dsqlsim.report.internal.Summary;
+import dsqlsim.report.internal.Summary.SummaryLine;
 import dsqlsim.report.internal.summary.Summarizer;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.Scenario;
@@ -58,7 +59,7 @@ class DiffAgreesTest {
             String screen = screen(diff);
             List<String> waits = new ArrayList<>();
             for (StudySummary side : List.of(diff.outcome().a(), diff.outcome().b())) {
-                waits.addAll(checkSide(text, side, screen));
+                waits.addAll(checkSide(text, side, diff, screen));
             }
             matches("(?m)^(\\[\\d+]|Cause) .*", screen)
                     .forEach(each -> assertThat(waits).as(each).containsAll(matches(SETTING, each)));
@@ -67,7 +68,7 @@ class DiffAgreesTest {
     }
 
     /** Returns the settings that the outages of the side's plain run waited for. */
-    private static List<String> checkSide(String text, StudySummary side, String screen) throws Exception {
+    private static List<String> checkSide(String text, StudySummary side, Diff diff, String screen) throws Exception {
         RunAccount row = side.worst();
         String flags = row.command().replace("dsqlsim run system.yaml ", "") + " --json -";
         RunResult run = ResultJson.read(
@@ -75,9 +76,9 @@ class DiffAgreesTest {
         Summary plain = Summarizer.summaryOf(run);
         assertThat(screen).contains(row.command());
         // The price is the highest of the side's runs.
-        plain.inputs()
-                .forEach(each -> assertThat(screen)
-                        .containsIgnoringWhitespaces(each.text().split("about \\S+ a month", -1)));
+        List<List<SummaryLine>> rows = List.of(
+                diff.outcome().a().worst().inputs(), diff.outcome().b().worst().inputs());
+        InputLineChecks.check(screen, plain.inputs(), rows, "about \\S+ a month");
         assertThat(matches(SETTING, screen)).containsAll(matches(SETTING, String.join(" ", plain.assumed())));
         if (side.downtime() != null) {
             assertThat(Summarizer.studyOf(run).downtime().seconds())

@@ -7,7 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.cli.ShellCommand;
+import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.Extent;
+import dsqlsim.report.Figures;
+import dsqlsim.report.PassStatus;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
@@ -22,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +85,35 @@ class RowsAgreeTest {
         check(
                 "dsqlsim: 1\nduration: 12s\ntopology: {architecture: aurora-global}\nworkload: [{region: us-east-2, arrivals: 20/s, transactions: {reads: 1, writes: 1}}]",
                 "sweep FILE --vary workload.0.keys.space=3,1000");
+    }
+
+    @Test
+    void eachExpectationHasTheWorstValueOfItsRuns() throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: 4s
+                workload: [{name: app, arrivals: 50/s, transactions: {writes: 1, work: 30ms}, keys: {space: 10}}]
+                expect: [availability >= 95%, latency.transaction.p99 < 10s, safety(durability) == ok, throughput > 1/s]
+                """;
+        String attempts = "workload.app.retry.attempts=";
+        String sweep = CommandAnswer.of(text, "sweep", "--repeat=2", "--vary=" + attempts + "1,8")
+                .text();
+        for (String point : List.of("1", "8")) {
+            RunResult run = ResultJson.read(
+                    CommandAnswer.of(text, "run", "--repeat=2", "--set=" + attempts + point, "--json=-")
+                            .text());
+            for (ExpectationResult each : run.expectations()) {
+                String cell = (each.found() == null ? Figures.value(each.worst(), each.unit()) : each.found()) + " "
+                        + PassStatus.of(each.verdict()).text();
+                assertThat(sweep)
+                        .containsPattern(
+                                Pattern.quote("  " + each.text()) + ".*\\n(  .*\\n)?  " + point + " .*" + Pattern.quote(cell));
+            }
+        }
+        assertThat(sweep)
+                .containsSubsequence("Result", "FAIL, because", "\nSystem", "\nClients", "Steady periods", "again: ")
+                .containsOnlyOnce("a pool of")
+                .containsOnlyOnce("a month");
     }
 
     @Test
@@ -150,6 +181,10 @@ class RowsAgreeTest {
         List<JsonNode> rows = report.findValues("worst-run");
         assertThat(rows)
                 .hasSize(report.path("points").size() + report.path("worst").size());
+        List<List<SummaryLine>> inputs = new ArrayList<>();
+        for (JsonNode row : rows) {
+            inputs.add(List.of(JSON.treeToValue(row.get("inputs"), SummaryLine[].class)));
+        }
         List<String> waits = new ArrayList<>();
         for (JsonNode row : rows) {
             String line = row.get("command").asText().replace(" system.yaml ", " " + file + " ");
@@ -160,7 +195,7 @@ class RowsAgreeTest {
             }
             waits.add(row.at("/effect/waited-for").asText());
             for (String document : List.of(terminal, Files.readString(markdown).replace("\\", ""))) {
-                checkLines(document, Summarizer.summaryOf(run), isExact(row));
+                checkLines(document, Summarizer.summaryOf(run), inputs, isExact(row));
             }
         }
         Pattern.compile("(?m)^\\[\\d+] .*")
@@ -216,12 +251,8 @@ class RowsAgreeTest {
     }
 
     /** The price is the highest of a row's runs. */
-    private static void checkLines(String document, Summary summary, boolean exact) {
-        for (SummaryLine each : summary.inputs()) {
-            assertThat(document)
-                    .containsIgnoringWhitespaces(Stream.of(each.text().split("about \\S+ a month|; RTO .*", -1))
-                            .toArray(String[]::new));
-        }
+    private static void checkLines(String document, Summary summary, List<List<SummaryLine>> rows, boolean exact) {
+        InputLineChecks.check(document, summary.inputs(), rows, "about \\S+ a month|; RTO .*");
         summary.assumed()
                 .forEach(line -> settings(line)
                         .forEach(each -> assertThat(document)
