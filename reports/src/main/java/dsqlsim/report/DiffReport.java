@@ -32,6 +32,7 @@ public final class DiffReport {
     private static final int METRICS_SHOWN = 12;
     private static final int METRICS_NAMED = 3;
     private static final int TRANSACTIONS_SHOWN = 8;
+    private static final String EXPECTATION = "expectation ";
 
     /** The metrics that mix the periods around a fault: availability, and the statistics of a latency. */
     private static final Pattern MIXED = Pattern.compile("(availability|[^( ]*\\.(p\\d|mean|max)).*");
@@ -190,6 +191,10 @@ public final class DiffReport {
         return side.details().expectations();
     }
 
+    private List<String> expected() {
+        return RunRows.texts(List.copyOf(summaries.values()), DiffReport::expectations);
+    }
+
     private List<Section> results() {
         List<SummaryRow> rows = new ArrayList<>();
         rows.add(row("Verdict", "verdict", each -> each.verdict() + closeMark(each)));
@@ -203,12 +208,12 @@ public final class DiffReport {
                     total.a().equals(total.b()) ? new ReportText("") : label(total)));
         }
         rows.add(row("RPO (data at risk)", StudySummary.DATA_AT_RISK, each -> PeriodTable.text(each.dataAtRisk())));
-        for (String text : RunRows.texts(List.copyOf(summaries.values()), DiffReport::expectations)) {
+        for (String text : expected()) {
             rows.add(new SummaryRow(
                     text,
                     RunRows.cell(expectations(outcome.a()), text, true),
                     RunRows.cell(expectations(outcome.b()), text, true),
-                    new ReportText("")));
+                    judgement(EXPECTATION + text)));
         }
         rows.add(row("Monthly cost", "cost", each -> Figures.value(each.cost(), "USD")));
         List<ReportBlock> blocks = new ArrayList<>();
@@ -374,6 +379,7 @@ public final class DiffReport {
         String paired = diff.a().replications() == diff.b().replications() ? "" : " of paired runs";
         return new TableOf<>(rows.stream()
                         .filter(each -> !each.name().equals("verdict"))
+                        .filter(each -> expected().stream().noneMatch(text -> each.name().equals(EXPECTATION + text)))
                         .toList())
                 .name(repeated ? "mean of the runs" : "whole run", JudgedChange::name)
                 .figure("a", JudgedChange::a)

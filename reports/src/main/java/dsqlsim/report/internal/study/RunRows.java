@@ -10,6 +10,7 @@ import dsqlsim.report.Figures;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.ReportTable;
 import dsqlsim.report.ReportTable.CellKind;
+import dsqlsim.report.ReportTable.TableColumn;
 import dsqlsim.report.RunEstimate;
 import dsqlsim.report.internal.CommandLabel;
 import dsqlsim.report.internal.RunAccount;
@@ -24,6 +25,7 @@ import dsqlsim.report.internal.summary.SharedLines;
 import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -145,24 +147,25 @@ public final class RunRows {
         };
         Predicate<List<Consumer<TableOf<T>>>> fits =
                 parts -> IntervalTable.fits(build.apply(parts).showing(Set.of(Importance.FIRST)));
-        List<Consumer<TableOf<T>>> parts = new ArrayList<>(List.of(own));
-        parts.addAll(expectations);
         Consumer<TableOf<T>> effects = table -> effects(table, account);
-        if (build.apply(List.of(effects)).columns().size()
-                > build.apply(List.of()).columns().size()) {
-            parts.add(effects);
-            if (!fits.test(parts)) {
-                Collections.rotate(parts.subList(1, parts.size()), 1); // The expectations then stay together.
-            }
-        }
+        List<Consumer<TableOf<T>>> all = new ArrayList<>(List.of(own));
+        all.addAll(expectations);
+        all.add(effects);
         List<ReportBlock> blocks = new ArrayList<>();
-        for (int from = 0, to = 1; to <= parts.size(); to++) {
-            if (to == parts.size() || !fits.test(parts.subList(from, to + 1))) {
-                String title = from == 0
-                        ? name
-                        : parts.get(from).equals(effects) ? "Requests and longest phase" : "Expectations";
-                blocks.add(build.apply(parts.subList(from, to)).titled(title));
-                from = to;
+        if (fits.test(all)) {
+            blocks.add(build.apply(all));
+        } else {
+            if (isEmpty() || fits.test(List.of(own, effects))) {
+                blocks.add(build.apply(List.of(own, effects)));
+            } else {
+                blocks.add(build.apply(List.of(own)));
+                blocks.add(build.apply(List.of(effects)).titled("Requests and longest phase"));
+            }
+            for (int from = 0, to = 1; to <= expectations.size(); to++) {
+                if (to == expectations.size() || !fitsWithWrappedHeads(build.apply(expectations.subList(from, to + 1)))) {
+                    blocks.add(build.apply(expectations.subList(from, to)).titled("Expectations"));
+                    from = to;
+                }
             }
         }
         List<String> timers = timers(rows.size());
@@ -172,6 +175,17 @@ public final class RunRows {
                     .only(i < shown ? Importance.FIRST : Importance.DETAIL));
         }
         return blocks;
+    }
+
+    /** The terminal wraps the heads of a wide table between their words. */
+    private static boolean fitsWithWrappedHeads(ReportTable table) {
+        List<TableColumn> heads = table.columns().stream()
+                .map(each -> new TableColumn(
+                        Collections.max(List.of(each.title().split(" ", -1)), Comparator.comparing(String::length)),
+                        each.kind(),
+                        each.importance()))
+                .toList();
+        return IntervalTable.fits(new ReportTable(Importance.FIRST, "", heads, table.rows(), table.most(), false));
     }
 
     /** Returns a column for each expectation of any row. {@code judges} is false for a row whose status ignores its expectations. */
