@@ -125,7 +125,8 @@ class ChoiceScreenTest {
 
         assertThat(text.lines()).hasSizeLessThanOrEqualTo(50).allMatch(each -> each.length() <= 100);
         assertThat(text)
-                .containsOnlyOnce("Architecture")
+                .containsPattern("Architecture +Result +RTO +Data loss +Commit +Monthly")
+                .containsPattern("Architecture +rpo .* violations")
                 .contains("100 h 1 min", "a warning", "more in the result file");
     }
 
