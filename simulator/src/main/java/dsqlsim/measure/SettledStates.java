@@ -323,15 +323,19 @@ final class SettledStates {
         List<TimeSlice> observed = served.isEmpty() ? series : served;
         List<TimeSlice> latest = lastHalf(observed);
         int start = 0;
+        boolean rises = false;
         for (int w : workloads) {
             if (sum(latest, w).committed > 0 && (backlogTrend(observed, w) > 0 || backlogTrend(latest, w) > 0)) {
-                return new Selection(SettledStatus.QUEUE_GROWS, latest);
+                if (hasQueue(latest, w)) {
+                    return new Selection(SettledStatus.QUEUE_GROWS, latest);
+                }
+                rises = true;
             }
             start = Math.max(start, firstAtFinalLevel(served, w));
         }
         // The first slice at the final level can still hold retries of the backlog.
         List<TimeSlice> rest = served.subList(Math.min(start + 1, served.size()), served.size());
-        boolean steady = rest.size() >= MIN_SLICES;
+        boolean steady = !rises && rest.size() >= MIN_SLICES;
         long attempts = 0;
         for (int w : workloads) {
             steady = steady && backlogTrend(rest, w) == 0 && !latencyShifts(rest, w) && !queueDrifts(rest, w);
@@ -340,6 +344,16 @@ final class SettledStates {
         return steady && attempts >= MIN_ATTEMPTS
                 ? new Selection(SettledStatus.SETTLED, rest)
                 : new Selection(otherwise, latest);
+    }
+
+    /**
+     * True if requests wait for connections, or the open ones equal a second of arrivals. A rising latency alone also raises the number
+     * of open requests.
+     */
+    private static boolean hasQueue(List<TimeSlice> series, int workload) {
+        StateCounts counts = sum(series, workload);
+        long nanos = period(series).nanos();
+        return counts.waitedNanos > nanos || counts.meanBacklog() > counts.arrivals * 1e9 / nanos;
     }
 
     /** Returns the index of the first of two successive slices whose latencies are usual for the last half of a series. */

@@ -1,7 +1,6 @@
 package dsqlsim.measure;
 
 import dsqlsim.measure.internal.counts.FaultWindows.Injection;
-import dsqlsim.measure.internal.counts.Latency;
 import dsqlsim.measure.internal.counts.RequestSlices.RequestCounts;
 import dsqlsim.measure.internal.counts.RequestSlices.RequestSlice;
 import dsqlsim.measure.internal.downtime.DowntimePeriods;
@@ -21,53 +20,31 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Divides a finished run into the intervals of one workload. It cuts at outages, faults, changes of the system and the start of each
- * settled state. It then joins neighbours that are alike, and the most alike while there are too many.
+ * Divides a finished run into the intervals of one workload. It cuts at faults, repairs, outages and changes of the system, and where the
+ * backlog of an outage or a repair has cleared. It never compares the figures of two rows.
  */
 final class WorkloadIntervals {
-    /** The most rows beside those of outages: with up to two workloads, and with more. */
-    private static final int ROWS_MAX = 6;
-
-    private static final int ROWS_OF_MANY_MAX = 4;
-
     /** With more outages and degradations, those that are close together share a row. */
     private static final int OUTAGES_MAX = 4;
 
-    /** A row with fewer requests shows no difference. */
-    private static final int FEW_REQUESTS = 30;
+    /** Of more changes between two faults or outages, such as a series of splits, only the first and the last begin a row. */
+    private static final int CHANGES_MAX = 4;
 
-    /** A row is short if its neighbour has this many times its requests. */
-    private static final int SHORT_RATIO = 10;
-
-    // The differences that a reader would notice, as ratios and as shares.
-    private static final double MEAN_RATIO = 0.1;
-    private static final double P99_RATIO = 0.25;
-    private static final double ABORT_RATIO = 0.15;
-    private static final double ABORT_SHARE = 0.005;
-    private static final double UNSERVED_SHARE = 0.01;
+    /** A change begins no row within this time of another bound. */
+    private static final long SHORTEST_ROW_NANOS = 1_000_000_000L;
 
     /** A sum of seconds can exceed a bound by this much. */
     private static final double ROUNDING_SECONDS = 1e-9;
 
-    /** The reason why a row may begin at a slice, the strongest last. */
+    /** The reason why a row begins at a slice. */
     private enum RowStart {
         NONE,
         CHANGE,
         SETTLED,
+        /** The start of the run, a fault or an outage. */
         FAULT,
-        /** The first fault or a change of the service. No join removes it. */
-        FIRM
-    }
-
-    private static final class SliceRow {
-        final int first;
-        final RequestCounts counts = new RequestCounts();
-        /** The {@link #distance} from the row before. */
-        double distance;
-
-        SliceRow(int first) {
-            this.first = first;
-        }
+        /** A repair or the end of an outage, which can leave a backlog. */
+        RECOVERY
     }
 
     private final Recorder recorder;
@@ -92,8 +69,13 @@ final class WorkloadIntervals {
         }
         WorkloadIntervals intervals = new WorkloadIntervals(recorder, workload);
         intervals.markOutages();
-        intervals.markBounds(periods);
-        return intervals.of(intervals.joined(intervals.rows()));
+        intervals.markFaults();
+        intervals.markChanges(true);
+        intervals.markChanges(false);
+        periods.stream()
+                .filter(each -> each.fault() != null && each.status() == SettledStatus.SETTLED)
+                .forEach(each -> intervals.markSettled(Math.round(each.from() * 1e9)));
+        return intervals.rows();
     }
 
     private void markOutages() {
@@ -156,135 +138,104 @@ final class WorkloadIntervals {
         }
     }
 
-    private void markBounds(List<WorkloadPeriod> periods) {
-        Arrays.setAll(bounds, i -> slices.get(i).followsChange ? RowStart.CHANGE : RowStart.NONE);
-        periods.stream()
-                .filter(each -> each.fault() != null && each.status() == SettledStatus.SETTLED)
-                .forEach(each -> bound(Math.round(each.from() * 1e9), RowStart.SETTLED));
-        // The label of a row names a removed part, so such a change bounds it as a fault does.
-        slices.stream().filter(each -> each.changesMembers).forEach(each -> bound(each.from, RowStart.FAULT));
-        List<Injection> injections = recorder.windows.injections();
+    /** An outage is one row, whatever happens during it. */
+    private void markFaults() {
+        Arrays.fill(bounds, RowStart.NONE);
         for (int fault = 0; fault < recorder.plan.faults().size(); fault++) {
             List<Injection> own = recorder.recoveries.outages().injectionsOf(fault);
             if (!own.isEmpty()) { // A repeating fault is one span.
-                bound(own.get(0).at(), RowStart.FAULT);
-                bound(own.get(own.size() - 1).healed(), RowStart.FAULT);
+                bound(sliceFrom(own.get(0).at()), RowStart.FAULT);
+                bound(sliceFrom(own.get(own.size() - 1).healed()), RowStart.RECOVERY);
             }
         }
-        if (!injections.isEmpty()) {
-            bound(injections.get(0).at(), RowStart.FIRM);
-        }
-        for (int i = 1; i < bounds.length; i++) {
+        bound(sliceFrom(recorder.windows.next(0)), RowStart.FAULT);
+        bounds[0] = RowStart.FAULT;
+        for (int i = 1; i < bounds.length && start(i) < recorder.endNanos(); i++) {
             if (services[i] != services[i - 1]) {
-                bounds[i] = RowStart.FIRM;
-            } else if (services[i] != IntervalService.SERVED || start(i) >= recorder.endNanos()) {
-                bounds[i] = RowStart.NONE;
+                bounds[i] = services[i] == IntervalService.SERVED ? RowStart.RECOVERY : RowStart.FAULT;
             }
         }
     }
 
-    /** Sets the bound of the first slice that begins at or after a time. */
-    private void bound(long nanos, RowStart reason) {
-        for (int i = 0; i < bounds.length; i++) {
-            if (start(i) >= nanos) {
-                bounds[i] = reason;
-                return;
+    /** Marks either the changes of the members, which the label of a row names, or all others. */
+    private void markChanges(boolean ofMembers) {
+        for (int first = 0, end; first < bounds.length; first = end) {
+            end = nextBound(first);
+            List<Integer> changes = new ArrayList<>();
+            for (int i = first + 1; i < end; i++) {
+                if (slices.get(i).followsChange && slices.get(i).changesMembers == ofMembers) {
+                    changes.add(i);
+                }
+            }
+            if (changes.size() > CHANGES_MAX) {
+                changes.subList(1, changes.size() - 1).clear();
+            }
+            for (int slice : changes) {
+                if (Math.min(start(slice) - start(previousBound(slice)), start(end) - start(slice))
+                        >= SHORTEST_ROW_NANOS) {
+                    bound(slice, RowStart.CHANGE);
+                }
             }
         }
+    }
+
+    private void markSettled(long nanos) {
+        int slice = sliceFrom(nanos);
+        if (slice > 0
+                && slice < bounds.length
+                && bounds[previousBound(slice)] == RowStart.RECOVERY
+                && start(nextBound(slice)) - start(slice) >= SHORTEST_ROW_NANOS) {
+            bound(slice, RowStart.SETTLED);
+        }
+    }
+
+    /** Begins a row at a served slice of the run, unless one begins there. */
+    private void bound(int slice, RowStart reason) {
+        if (start(slice) < recorder.endNanos()
+                && services[slice] == IntervalService.SERVED
+                && bounds[slice] == RowStart.NONE) {
+            bounds[slice] = reason;
+        }
+    }
+
+    /** Returns the first slice that begins at or after a time, or else the number of slices. */
+    private int sliceFrom(long nanos) {
+        int slice = 0;
+        while (slice < bounds.length && start(slice) < nanos) {
+            slice++;
+        }
+        return slice;
+    }
+
+    private int previousBound(int slice) {
+        int previous = slice - 1;
+        while (bounds[previous] == RowStart.NONE) {
+            previous--;
+        }
+        return previous;
+    }
+
+    private int nextBound(int slice) {
+        int next = slice + 1;
+        while (next < bounds.length && bounds[next] == RowStart.NONE) {
+            next++;
+        }
+        return next;
     }
 
     private long start(int slice) {
         return slice < slices.size() ? slices.get(slice).from : recorder.endNanos();
     }
 
-    private List<SliceRow> rows() {
-        List<SliceRow> rows = new ArrayList<>();
-        for (int i = 0; i < slices.size(); i++) {
-            if (i == 0 || (bounds[i] != RowStart.NONE && start(i) < recorder.endNanos())) {
-                rows.add(new SliceRow(i));
-            }
-            rows.get(rows.size() - 1).counts.add(slices.get(i).of(workload));
-        }
-        return rows;
-    }
-
-    private List<SliceRow> joined(List<SliceRow> rows) {
-        long most = (recorder.plan.workloads().size() > 2 ? ROWS_OF_MANY_MAX : ROWS_MAX)
-                + rows.stream()
-                        .filter(each -> services[each.first] != IntervalService.SERVED)
-                        .count();
-        measure(rows, 1, rows.size());
-        while (rows.size() > 1) {
-            int closest = 1;
-            for (int i = 2; i < rows.size(); i++) {
-                closest = rows.get(i).distance < rows.get(closest).distance ? i : closest;
-            }
-            double distance = rows.get(closest).distance;
-            if (Double.isInfinite(distance) || (distance >= 1 && rows.size() <= most)) {
-                break;
-            }
-            rows.get(closest - 1).counts.add(rows.remove(closest).counts);
-            measure(rows, closest - 1, closest + 1);
-        }
-        return rows;
-    }
-
-    private void measure(List<SliceRow> rows, int from, int to) {
-        for (int i = Math.max(1, from); i < Math.min(to, rows.size()); i++) {
-            rows.get(i).distance = distance(rows.get(i - 1).counts, rows.get(i).counts, bounds[rows.get(i).first]);
-        }
-    }
-
-    /** Returns at least 1 if a reader would notice the difference. The bound of a fault goes only if there are too many rows. */
-    private static double distance(RequestCounts earlier, RequestCounts later, RowStart bound) {
-        if (bound == RowStart.FIRM) {
-            return Double.POSITIVE_INFINITY;
-        }
-        RequestCounts larger = earlier.requests > later.requests ? earlier : later;
-        RequestCounts other = earlier.requests > later.requests ? later : earlier;
-        double distance = 0;
-        if (other.requests >= FEW_REQUESTS) {
-            // A short row stays only if it would distort its neighbour.
-            boolean isShort = SHORT_RATIO * other.requests < larger.requests || bound == RowStart.SETTLED;
-            distance = difference(
-                    larger, isShort ? new RequestCounts().add(earlier).add(later) : other);
-        }
-        return bound == RowStart.FAULT ? distance + 1 : distance;
-    }
-
-    private static double difference(RequestCounts one, RequestCounts two) {
-        double unserved =
-                (double) (one.failed + one.late) / one.requests - (double) (two.failed + two.late) / two.requests;
-        double most = Math.max(difference(one.reads, two.reads), difference(one.writes, two.writes));
-        Double aborts = one.aborts.rate();
-        Double otherAborts = two.aborts.rate();
-        if (aborts != null && otherAborts != null) {
-            most = Math.max(most, Math.abs(aborts - otherAborts) / Math.max(ABORT_SHARE, ABORT_RATIO * aborts));
-        }
-        return Math.max(most, Math.abs(unserved) / UNSERVED_SHARE);
-    }
-
-    private static double difference(Latency one, Latency two) {
-        return one.count() == 0 || two.count() == 0
-                ? 0
-                : Math.max(
-                        excess(one.statistic("mean"), two.statistic("mean")) / MEAN_RATIO,
-                        excess(one.quantile(99), two.quantile(99)) / P99_RATIO);
-    }
-
-    /** Returns the share by which the longer of two times exceeds the shorter. */
-    private static double excess(double one, double two) {
-        return Math.abs(one - two) / Math.max(1e-9, Math.min(one, two));
-    }
-
-    private List<WorkloadInterval> of(List<SliceRow> rows) {
+    private List<WorkloadInterval> rows() {
         List<WorkloadInterval> intervals = new ArrayList<>();
         SettledStates states = new SettledStates(recorder);
-        for (int i = 0; i < rows.size(); i++) {
-            int first = rows.get(i).first;
-            long to = start(i + 1 < rows.size() ? rows.get(i + 1).first : slices.size());
-            RequestCounts counts = rows.get(i).counts;
-            boolean settles = i + 1 < rows.size() && bounds[rows.get(i + 1).first] == RowStart.SETTLED;
+        for (int first = 0, end; first < bounds.length; first = end) {
+            end = nextBound(first);
+            long to = start(end);
+            RequestCounts counts = new RequestCounts();
+            slices.subList(first, end).forEach(each -> counts.add(each.of(workload)));
+            boolean settles = end < bounds.length && bounds[end] == RowStart.SETTLED;
             Map<String, LatencyStats> latency = new LinkedHashMap<>();
             latency.put(WorkloadInterval.COMMIT, counts.commits.stats());
             latency.put(WorkloadInterval.READ, counts.reads.stats());

@@ -8,6 +8,7 @@ import dsqlsim.report.Gist;
 import dsqlsim.report.Headline;
 import dsqlsim.report.RunReport;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.TerminalReport;
 import dsqlsim.report.WorkloadInterval;
 import dsqlsim.report.WorkloadInterval.IntervalService;
@@ -47,10 +48,10 @@ class WorkloadIntervalsTest {
         RunResult result = run("topology.shards=4", "faults=[{at: 5s, for: 15s, region-outage: us-east-2}]");
 
         assertThat(screen(result))
-                .containsPattern("0 s to 5 s +before the fault +\\d+ +0 +0 ")
+                .containsPattern("0 s to 5 s +before the fault +\\d+ +0 ")
                 .containsPattern("5 s to [\\d.]+ s +outage ")
                 .containsPattern("to 20 s +us-east-2 down ")
-                .containsPattern("20 s to 30 s +us-east-2 still evicted ")
+                .containsPattern("20 s to [\\d.]+ s +settling .*\n.* to 30 s +us-east-2 still evicted ")
                 .containsPattern("Commit mean +Commit p99 +Write mean +Write p99\n")
                 .contains("Connections needed: ", "_ down")
                 .doesNotContain("Read mean");
@@ -117,14 +118,57 @@ class WorkloadIntervalsTest {
     }
 
     @Test
-    void aSteadyRunHasOneRowAndAGrowingQueueHasThree() throws InvalidScenario {
-        assertThat(run().workloads().get(0).intervals()).hasSize(1);
-        assertThat(run("workload.0.arrivals=50/s", "workload.0.connections.pool=1")
-                        .workloads()
-                        .get(0)
-                        .intervals())
-                .extracting(each -> Math.round(each.from()))
-                .containsExactly(0L, 10L, 20L);
+    void aRunWithoutChangesHasOneRowWhichNamesAGrowingQueue() throws InvalidScenario {
+        RunResult hot = run("workload.0.keys.space=1", "workload.0.retry={attempts: 5, base: 50ms, cap: 1s}");
+        RunResult overloaded = run("workload.0.arrivals=50/s", "workload.0.connections.pool=1");
+
+        assertThat(List.of(hot, overloaded))
+                .allMatch(each -> each.workloads().get(0).intervals().size() == 1);
+        assertThat(screen(hot))
+                .containsPattern("Requests .*Abort rate .*Commit mean .*Write p99\n")
+                .doesNotContain("queue grows");
+        assertThat(screen(overloaded)).containsPattern("api +queue grows ");
+    }
+
+    @Test
+    void aRisingLatencyIsNoQueue() throws InvalidScenario {
+        RunResult result = run(
+                "topology={architecture: dsql-single-region, regions: [us-east-1]}",
+                "duration=20s",
+                "workload.0.arrivals=50/s",
+                "clocks=[{region: us-east-1, bound: {base: 40us, growth: 15000ppm, every: 1s}}]",
+                "adjudicator.lease=2s",
+                "faults=[{at: 2s, clock: {region: us-east-1, lose-sync: true}}]");
+
+        assertThat(result.faults().get(0).findings().settled().status()).isEqualTo(SettledStatus.TOO_SHORT);
+        assertThat(screen(result)).doesNotContain("queue grows");
+    }
+
+    @Test
+    void noServedRowSpansARepair() throws InvalidScenario {
+        RunResult result = run(
+                "topology={architecture: dsql-single-region, regions: [us-east-1]}",
+                "duration=60s",
+                "workload.0.arrivals=10/s",
+                "faults=[{at: 5s, for: 5s, zone-outage: us-east-1a}, {at: 20s, for: 5s, zone-outage: us-east-1b},"
+                        + " {at: 35s, for: 5s, zone-outage: us-east-1c}, {at: 50s, for: 5s, zone-outage: us-east-1a}]");
+
+        assertThat(result.workloads().get(0).intervals())
+                .extracting(WorkloadInterval::to)
+                .contains(5.0, 10.0, 20.0, 25.0, 35.0, 40.0, 50.0, 55.0);
+        assertThat(screen(result)).doesNotContain("at times");
+    }
+
+    @Test
+    void aSplitTableKeepsItsStates() throws InvalidScenario {
+        String screen = screen(run(
+                "workload.0.transactions=[{name: get, reads: 1}, {name: put, writes: 1}]",
+                "faults=[{at: 5s, for: 15s, region-outage: us-east-2}]"));
+
+        assertThat(screen).contains("Commit p99", "Read p99", "Write p99");
+        assertThat(screen.lines().filter(each -> each.startsWith("Period ")))
+                .hasSizeGreaterThan(1)
+                .allMatch(each -> each.contains(" State ") && each.length() <= 100);
     }
 
     @Test
@@ -174,7 +218,7 @@ class WorkloadIntervalsTest {
 
         assertThat(screen(result)).containsPattern("12 s to 17 s +with leader \\+ journal");
         assertThat(Headline.of(result).toString())
-                .containsPattern("crash(ed)?, from (4|17) s")
+                .containsPattern("crashed, (4|1[78])[.\\d]* s to ")
                 .doesNotContain(" at 17 s");
     }
 

@@ -104,9 +104,14 @@ public final class PeriodTitle {
         String ids = "With "
                 + String.join(" + ", active.stream().map(FaultResult::id).toList());
         state = state.endsWith(" faults") && ids.length() <= ONLY_LENGTH_MAX ? ids : state;
-        boolean acronym = Character.isUpperCase(state.charAt(1));
-        return (acronym ? state : Character.toLowerCase(state.charAt(0)) + state.substring(1))
-                + (throughout ? "" : " at times");
+        return lowerCase(state) + (throughout ? "" : " at times");
+    }
+
+    /** Returns a title for use within a sentence. An acronym keeps its capitals. */
+    public static String lowerCase(String title) {
+        return Character.isUpperCase(title.charAt(1))
+                ? title
+                : Character.toLowerCase(title.charAt(0)) + title.substring(1);
     }
 
     private static double end(FaultResult.FaultWindow window) {

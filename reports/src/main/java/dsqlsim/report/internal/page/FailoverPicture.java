@@ -12,7 +12,6 @@ import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.internal.ClientRoute;
 import dsqlsim.report.internal.ObservedOutages;
 import dsqlsim.report.internal.ReplicaHistory;
-import dsqlsim.report.internal.Summary.WorkloadStates;
 import dsqlsim.report.internal.drawing.Svg;
 import dsqlsim.report.internal.facts.FigureOverRuns;
 import dsqlsim.report.internal.facts.PeriodTitle;
@@ -23,10 +22,10 @@ import dsqlsim.report.internal.facts.TopologyMoment;
 import dsqlsim.report.internal.facts.WorstOutage;
 import dsqlsim.report.internal.page.TopologyPicture.ClientArrow;
 import dsqlsim.report.internal.page.TopologyPicture.Marking;
-import dsqlsim.report.internal.summary.StateCards;
+import dsqlsim.report.internal.summary.QuotedState;
 import dsqlsim.report.internal.summary.StateReport;
 import dsqlsim.report.internal.summary.StateTable;
-import java.util.ArrayList;
+import dsqlsim.report.internal.words.Words;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,39 +51,38 @@ public final class FailoverPicture {
 
     private record Scene(String title, List<String> notes, TopologyMoment moment) {}
 
-    /** One cell of the table of workloads by period. */
-    private record PeriodCell(WorkloadStates states, WorkloadPeriod period) {}
-
     private final RunResult result;
     private final FaultResult fault;
     private final TopologyPicture topology;
+    private final List<List<QuotedState>> states;
     private final List<Scene> scenes;
 
     public FailoverPicture(RunResult result, FaultResult fault) {
         this.result = result;
         this.fault = fault;
         this.topology = new TopologyPicture(result.timeline().topology());
+        this.states = QuotedState.of(result);
         boolean first = result.faults().stream().allMatch(each -> each.at() >= fault.at());
         Scene before = new Scene(
                 "Before" + FigureOverRuns.firstRun(result),
                 first ? notes(cells(PeriodKind.BEFORE)) : List.of("after earlier faults"),
                 TopologyMoment.at(fault.at() - INSTANT_SECONDS, result));
-        List<PeriodCell> with = cells(PeriodKind.WITH_FAULT);
-        List<PeriodCell> repaired = cells(PeriodKind.AFTER_REPAIR);
+        List<QuotedState> with = cells(PeriodKind.WITH_FAULT);
+        List<QuotedState> repaired = cells(PeriodKind.AFTER_REPAIR);
         Scene last = scene(repaired.isEmpty() ? with : repaired);
         boolean both = !repaired.isEmpty()
-                && with.stream().anyMatch(each -> each.period.status().isSteady());
+                && with.stream().anyMatch(QuotedState::isSteady);
         this.scenes = List.of(before, both ? scene(with) : during(last.moment.at()), last);
     }
 
-    private List<PeriodCell> cells(PeriodKind kind) {
-        List<PeriodCell> cells = new ArrayList<>();
-        StateTable.states(result)
-                .forEach(states -> states.periods().stream()
-                        .filter(each -> each.kind() == kind && states.periods().size() > 1)
-                        .filter(each -> kind == PeriodKind.BEFORE || fault.id().equals(each.fault()))
-                        .forEach(each -> cells.add(new PeriodCell(states, each))));
-        return cells;
+    /** Returns the state of each workload that has one of this kind. */
+    private List<QuotedState> cells(PeriodKind kind) {
+        return states.stream()
+                .filter(each -> each.size() > 1)
+                .flatMap(List::stream)
+                .filter(each -> each.period().kind() == kind)
+                .filter(each -> kind == PeriodKind.BEFORE || fault.id().equals(each.period().fault()))
+                .toList();
     }
 
     /** Returns "Failover" if work moved to other components. */
@@ -114,37 +112,40 @@ public final class FailoverPicture {
     }
 
     /** Returns the end of a period, because clients can settle before storage is replaced or a region is readmitted. */
-    private Scene scene(List<PeriodCell> cells) {
-        double end = cells.stream().mapToDouble(each -> each.period.to()).max().orElse(0);
-        boolean steady = cells.stream().anyMatch(each -> each.period.status().isSteady());
+    private Scene scene(List<QuotedState> cells) {
+        double end = cells.stream().mapToDouble(each -> each.period().to()).max().orElse(0);
+        boolean steady = cells.stream().anyMatch(QuotedState::isSteady);
         if ((!steady && end < Math.floor(result.run().simulated())) || cells.isEmpty()) {
             return new Scene(
                     "At the end of the run",
                     List.of(),
                     TopologyMoment.at(result.run().simulated(), result));
         }
-        return new Scene(
-                PeriodTitle.of(result, cells.get(0).period),
-                notes(cells),
-                TopologyMoment.at(end - INSTANT_SECONDS, result));
+        String title = cells.stream()
+                .filter(QuotedState::isSteady)
+                .findFirst()
+                .map(each -> each.name().matches("(with|after) .*") ? Words.capitalized(each.name()) : each.name())
+                .orElseGet(() -> PeriodTitle.of(result, cells.get(0).period()));
+        return new Scene(title, notes(cells), TopologyMoment.at(end - INSTANT_SECONDS, result));
     }
 
     /** Returns a line for each of a few workloads, first for those without a steady state. */
-    private List<String> notes(List<PeriodCell> cells) {
+    private List<String> notes(List<QuotedState> cells) {
         return cells.stream()
                 .sorted(Comparator.comparing(each ->
-                        cells.size() > WORKLOADS_SHOWN && each.period.status().isSteady()))
+                        cells.size() > WORKLOADS_SHOWN && each.isSteady()))
                 .limit(WORKLOADS_SHOWN)
-                .map(each -> (cells.size() > 1 ? each.states.workload() + ": " : "") + note(each.period))
+                .map(each -> (cells.size() > 1 ? each.workload() + ": " : "") + note(each))
                 .toList();
     }
 
-    private String note(WorkloadPeriod period) {
-        if (!period.status().isSteady() || period.figures().abortRate() == null) {
+    private static String note(QuotedState state) {
+        WorkloadPeriod period = state.period();
+        if (!state.isSteady() || state.aborts().abortRate() == null) {
             return StateTable.status(period);
         }
-        return (StateCards.isPooled(result, period) ? "pooled aborts " : "aborts ")
-                + StateReport.abortRate(period.figures())
+        return (state.pooled() != null ? "pooled aborts " : "aborts ")
+                + StateReport.abortRate(state.aborts())
                 + (period.commitMean() == null ? "" : ", commit " + Figures.duration(period.commitMean()));
     }
 
@@ -237,17 +238,21 @@ public final class FailoverPicture {
 
     /** Explains slower commits if an eviction has left only one region and the witness; empty otherwise. */
     private String consequence() {
-        for (PeriodCell cell : cells(PeriodKind.WITH_FAULT)) {
-            StateFigures before = cell.states.periods().get(0).figures();
-            StateFigures with = cell.period.figures();
-            TopologyMoment moment = TopologyMoment.at(cell.period.to() - INSTANT_SECONDS, result);
+        for (QuotedState cell : cells(PeriodKind.WITH_FAULT)) {
+            StateFigures before = cells(PeriodKind.BEFORE).stream()
+                    .filter(each -> each.workload().equals(cell.workload()))
+                    .findFirst()
+                    .orElseThrow()
+                    .aborts();
+            StateFigures with = cell.aborts();
+            TopologyMoment moment = TopologyMoment.at(cell.period().to() - INSTANT_SECONDS, result);
             List<PlacedRegion> left = result.timeline().topology().regions().stream()
                     .filter(each -> !moment.evicted().contains(each.name()))
                     .toList();
             if (left.size() == 2
                     && left.stream().anyMatch(PlacedRegion::witness)
                     && scenes.get(0).moment.evicted().isEmpty()
-                    && cell.period.status().isSteady()
+                    && cell.isSteady()
                     && rises(before.commitP50(), with.commitP50())) {
                 return "<p>While the region is evicted, each commit waits for the witness and is slower."
                         + (with.compareAborts(before) > 0

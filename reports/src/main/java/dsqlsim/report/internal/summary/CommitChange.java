@@ -6,7 +6,6 @@ import dsqlsim.report.Figures;
 import dsqlsim.report.Headline;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.WorkloadInterval;
-import dsqlsim.report.WorkloadInterval.IntervalService;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import dsqlsim.report.internal.facts.FigureOverRuns;
@@ -64,15 +63,14 @@ public record CommitChange(String workload, double beforeSeconds, double afterSe
         List<CommitChange> changes = new ArrayList<>();
         for (WorkloadResult workload : result.workloads()) {
             String name = result.workloads().size() > 1 ? workload.name() + ": " : "";
-            List<WorkloadInterval> rows = workload.intervals().stream()
-                    .filter(each -> each.service() == IntervalService.SERVED)
-                    .filter(each -> commits(each).count() >= COMMITS_MIN)
+            List<StateRow> rows = StateRow.of(result, workload).stream()
+                    .filter(each -> each.isServed() && commits(each).count() >= COMMITS_MIN)
                     .toList();
-            List<WorkloadInterval> later =
-                    rows.stream().filter(each -> each.to() > first).toList();
+            List<StateRow> later =
+                    rows.stream().filter(each -> each.interval().to() > first).toList();
             rows.stream()
-                    .filter(each -> each.to() <= first && commits(each).mean() > 0)
-                    .max(Comparator.comparingDouble(CommitChange::seconds))
+                    .filter(each -> each.interval().to() <= first && commits(each).mean() > 0)
+                    .max(Comparator.comparingDouble(StateRow::seconds))
                     .ifPresent(before ->
                             changes.addAll(changes(result, name, commits(before).mean(), later)));
         }
@@ -80,30 +78,24 @@ public record CommitChange(String workload, double beforeSeconds, double afterSe
     }
 
     private static List<CommitChange> changes(
-            RunResult result, String workload, double beforeSeconds, List<WorkloadInterval> rows) {
-        Map<String, List<WorkloadInterval>> states = new LinkedHashMap<>();
-        for (WorkloadInterval row : rows) {
-            states.computeIfAbsent(PeriodTitle.between(result, row.from(), row.to()), state -> new ArrayList<>())
-                    .add(row);
+            RunResult result, String workload, double beforeSeconds, List<StateRow> rows) {
+        Map<String, List<StateRow>> states = new LinkedHashMap<>();
+        for (StateRow row : rows) {
+            String state = PeriodTitle.between(
+                    result, row.interval().from(), row.interval().to());
+            states.computeIfAbsent(state, none -> new ArrayList<>()).add(row);
         }
         List<CommitChange> changes = new ArrayList<>();
-        states.forEach((state, own) -> {
-            own.sort(Comparator.comparingDouble(CommitChange::seconds).reversed());
-            own.subList(1, own.size()).removeIf(each -> seconds(each) < TRANSITION_SECONDS);
-            for (WorkloadInterval row : own) {
-                String span = own.size() == 1 ? "" : ", " + IntervalTable.span(row.from(), row.to());
-                changes.add(
-                        new CommitChange(workload, beforeSeconds, commits(row).mean(), state + span));
-            }
-        });
+        for (List<StateRow> own : states.values()) {
+            own.sort(Comparator.comparingDouble(StateRow::seconds).reversed());
+            own.subList(1, own.size()).removeIf(each -> each.seconds() < TRANSITION_SECONDS);
+            own.forEach(row -> changes.add(
+                    new CommitChange(workload, beforeSeconds, commits(row).mean(), row.name())));
+        }
         return changes;
     }
 
-    private static double seconds(WorkloadInterval row) {
-        return row.to() - row.from();
-    }
-
-    private static LatencyStats commits(WorkloadInterval row) {
-        return row.latency().getOrDefault(WorkloadInterval.COMMIT, LatencyStats.NONE);
+    private static LatencyStats commits(StateRow row) {
+        return row.latency(WorkloadInterval.COMMIT);
     }
 }

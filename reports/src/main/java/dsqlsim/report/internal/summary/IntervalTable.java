@@ -12,22 +12,23 @@ import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.TerminalReport;
 import dsqlsim.report.WorkloadInterval;
 import dsqlsim.report.WorkloadInterval.IntervalService;
-import dsqlsim.report.WorkloadPeriod;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import dsqlsim.report.internal.RunAccount.SteadyState;
 import dsqlsim.report.internal.Summary.WorkloadStates;
 import dsqlsim.report.internal.TableOf;
 import dsqlsim.report.internal.facts.FigureOverRuns;
-import dsqlsim.report.internal.facts.MistakeStory;
 import dsqlsim.report.internal.facts.PeriodTitle;
 import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** The table that covers a run: the requests of each workload by their start. If it is too wide, its latencies are a second table. */
+/** The table that covers a run: the requests of each workload by their start. If it is too wide, it is split by columns. */
 public final class IntervalTable {
     private static final int COLUMNS = 100;
     private static final int INDENT = 2;
@@ -37,6 +38,9 @@ public final class IntervalTable {
 
     /** Results before 0.9.0 have one latency for reads and writes. */
     private static final String TRANSACTION = "transaction";
+
+    /** The key of the columns that are no latencies. */
+    private static final String COUNTS = "counts";
 
     /** A row without an interval names the workload of the rows below it. */
     private record IntervalRow(String title, String state, WorkloadInterval interval) {}
@@ -59,23 +63,15 @@ public final class IntervalTable {
                 .toList();
         whole = result.workloads().stream().allMatch(each -> each.intervals().size() <= 1);
         for (WorkloadResult workload : result.workloads()) {
-            List<WorkloadInterval> intervals = workload.intervals();
-            if (whole) {
-                rows.add(new IntervalRow(
-                        workload.name(), "", intervals.isEmpty() ? wholeRun(workload) : intervals.get(0)));
-                continue;
-            }
-            if (result.workloads().size() > 1) {
+            List<StateRow> own = StateRow.of(result, workload);
+            if (own.isEmpty() && whole) {
+                rows.add(new IntervalRow(workload.name(), "", wholeRun(workload)));
+            } else if (!whole && result.workloads().size() > 1) {
                 rows.add(new IntervalRow(workload.name(), "", null));
             }
-            for (int i = 0; i < intervals.size(); i++) {
-                WorkloadInterval each = intervals.get(i);
-                boolean settles = i + 1 < intervals.size()
-                        && state(intervals.get(i + 1)).equals(state(each))
-                        && workload.periods().stream()
-                                .anyMatch(period -> period.from() == each.to()
-                                        && period.status().isSteady());
-                rows.add(new IntervalRow(span(each.from(), each.to()), settles ? "settling" : state(each), each));
+            for (StateRow each : own) {
+                String span = StateRow.span(each.interval().from(), each.interval().to());
+                rows.add(new IntervalRow(whole ? workload.name() : span, each.state(), each.interval()));
             }
         }
     }
@@ -102,21 +98,15 @@ public final class IntervalTable {
         IntervalTable table = new IntervalTable(result, true);
         List<SteadyState> states = new ArrayList<>();
         for (WorkloadResult workload : result.workloads()) {
-            List<String> seen = new ArrayList<>();
-            for (WorkloadInterval each : workload.intervals()) {
-                if (each.service() == IntervalService.SERVED && table.isSteady(workload, each)) {
-                    Function<String, LatencyStats> latency =
-                            key -> each.latency().getOrDefault(key, LatencyStats.NONE);
-                    String state = result.faults().isEmpty() ? span(each.from(), each.to()) : table.state(each);
-                    String since = seen.contains(state) ? ", from " + time(each.from(), 1) : "";
-                    seen.add(state);
+            for (StateRow each : StateRow.of(result, workload)) {
+                if (each.isServed() && table.isSteady(workload, each.interval())) {
                     states.add(new SteadyState(
                             workload.name(),
-                            state + since,
-                            table.abortRate(each),
-                            latency.apply(WorkloadInterval.COMMIT).mean(),
-                            latency.apply(WorkloadInterval.READ).p99(),
-                            latency.apply(WorkloadInterval.WRITE).p99()));
+                            each.name(),
+                            table.abortRate(each.interval()),
+                            each.latency(WorkloadInterval.COMMIT).mean(),
+                            each.latency(WorkloadInterval.READ).p99(),
+                            each.latency(WorkloadInterval.WRITE).p99()));
                 }
             }
         }
@@ -134,31 +124,31 @@ public final class IntervalTable {
     private List<ReportBlock> blocks() {
         String title = (whole
                         ? "Requests from "
-                                + span(result.run().warmup(), result.run().simulated())
+                                + StateRow.span(result.run().warmup(), result.run().simulated())
                         : "Requests"
                                 + (result.workloads().size() == 1
                                         ? " of " + result.workloads().get(0).name()
                                         : "") + " by their start")
                 + FigureOverRuns.firstRun(result)
-                + (rows.stream()
-                                .anyMatch(each ->
-                                        each.interval != null && each.interval.service() != IntervalService.SERVED)
+                + (intervals().anyMatch(each -> each.service() != IntervalService.SERVED)
                         ? "; the period of an outage is rounded up"
                         : "");
-        String latency = "Latency of commits, and of whole transactions that succeeded"
-                + (whole ? "" : ", each by its own start");
-        List<ReportBlock> blocks = new ArrayList<>(List.of(new ReportText(Tone.SOFT, title)));
-        ReportTable single = latencies(counts(names(true))).table(title);
-        if (fits(single)) {
-            blocks.add(single);
-        } else {
-            ReportTable second = latencies(names(true)).table(latency);
-            blocks.add(counts(names(true)).table(title));
-            blocks.addAll(List.of(GAP, new ReportText(Tone.SOFT, latency)));
-            blocks.add(fits(second) ? second : latencies(names(false)).table(latency));
+        List<ReportBlock> blocks = new ArrayList<>();
+        for (List<String> part : parts()) {
+            if (!blocks.isEmpty()) {
+                blocks.add(GAP);
+            }
+            String heading = blocks.isEmpty() ? title : latencyTitle(part);
+            blocks.add(new ReportText(Tone.SOFT, heading));
+            blocks.add(table(part).table(heading));
         }
         List<ReportBlock> notes = new ArrayList<>();
-        StateTable.states(result).forEach(each -> notes.addAll(notes(each)));
+        List<WorkloadStates> states = StateTable.states(result);
+        List<List<QuotedState>> quoted = QuotedState.of(result);
+        for (int i = 0; i < states.size(); i++) {
+            connections(states.get(i)).ifPresent(notes::add);
+            pooledAborts(states.get(i).workload(), quoted.get(i)).ifPresent(notes::add);
+        }
         if (!notes.isEmpty()) {
             blocks.add(GAP);
             blocks.addAll(notes);
@@ -166,13 +156,69 @@ public final class IntervalTable {
         return blocks;
     }
 
-    private TableOf<IntervalRow> names(boolean withState) {
+    /** Returns the groups of columns in each table, for the first layout that fits. */
+    private List<List<String>> parts() {
+        List<String> all = new ArrayList<>(List.of(COUNTS));
+        Stream.of(WorkloadInterval.COMMIT, WorkloadInterval.READ, WorkloadInterval.WRITE, TRANSACTION)
+                .filter(key -> intervals().anyMatch(each -> stats(each, key).mean() != null))
+                .forEach(all::add);
+        for (int split : List.of(all.size(), 1, Math.min(2, all.size()))) {
+            List<List<String>> parts = Stream.of(all.subList(0, split), all.subList(split, all.size()))
+                    .filter(each -> !each.isEmpty())
+                    .toList();
+            if (parts.stream().allMatch(each -> fits(table(each).table("")))) {
+                return parts;
+            }
+        }
+        List<List<String>> parts = new ArrayList<>(List.of(List.of(COUNTS)));
+        for (int from = 1, to; from < all.size(); from = to) {
+            to = all.size();
+            while (to > from + 1 && !fits(table(all.subList(from, to)).table(""))) {
+                to--;
+            }
+            parts.add(all.subList(from, to));
+        }
+        return parts;
+    }
+
+    private String latencyTitle(List<String> part) {
+        String transactions = "of whole transactions that succeeded";
+        return !part.contains(WorkloadInterval.COMMIT)
+                ? "Latency " + transactions
+                : part.size() == 1
+                        ? "Latency of commits"
+                        : "Latency of commits, and " + transactions + (whole ? "" : ", each by its own start");
+    }
+
+    private TableOf<IntervalRow> table(List<String> part) {
+        TableOf<IntervalRow> table = names();
+        for (String key : part) {
+            if (key.equals(COUNTS)) {
+                addCounts(table);
+            } else {
+                String name = Words.capitalized(key.replace("-" + TRANSACTION, ""));
+                column(table, name + " mean", each -> Figures.duration(stats(each, key).mean()));
+                column(table, name + " p99", each -> Figures.duration(stats(each, key).p99()));
+            }
+        }
+        return table;
+    }
+
+    private static LatencyStats stats(WorkloadInterval interval, String key) {
+        return interval.latency().getOrDefault(key, LatencyStats.NONE);
+    }
+
+    private Stream<WorkloadInterval> intervals() {
+        return rows.stream().map(IntervalRow::interval).filter(Objects::nonNull);
+    }
+
+    private TableOf<IntervalRow> names() {
         TableOf<IntervalRow> table = new TableOf<>(rows)
                 .name(
                         whole ? "Workload" : "Period",
                         IntervalRow::title,
                         each -> each.interval == null ? Tone.STRONG : Tone.PLAIN);
-        return withState && rows.stream().anyMatch(each -> !each.state.isEmpty())
+        return rows.stream().anyMatch(each -> !each.state.isEmpty())
                 ? table.name(
                         "State",
                         IntervalRow::state,
@@ -182,37 +228,21 @@ public final class IntervalTable {
                 : table;
     }
 
-    private TableOf<IntervalRow> counts(TableOf<IntervalRow> table) {
+    /** The first block has the totals of failed and late requests, so a column of zeros is left out. */
+    private void addCounts(TableOf<IntervalRow> table) {
         column(table, "Requests", each -> Figures.count(each.requests()));
-        column(table, "Failed", each -> Figures.count(each.failed()));
-        column(table, "Late", each -> each.late() == null ? Figures.NONE : Figures.count(each.late()));
-        column(table, "Abort rate (95 % CI)", this::abortRate);
-        return table;
-    }
-
-    private TableOf<IntervalRow> latencies(TableOf<IntervalRow> table) {
-        for (String key :
-                List.of(WorkloadInterval.COMMIT, WorkloadInterval.READ, WorkloadInterval.WRITE, TRANSACTION)) {
-            String name = Words.capitalized(key.replace("-" + TRANSACTION, ""));
-            Function<WorkloadInterval, LatencyStats> stats =
-                    each -> each.latency().getOrDefault(key, LatencyStats.NONE);
-            column(
-                    table,
-                    name + " mean",
-                    each -> Figures.duration(stats.apply(each).mean()));
-            column(
-                    table,
-                    name + " p99",
-                    each -> Figures.duration(stats.apply(each).p99()));
+        if (intervals().anyMatch(each -> each.failed() > 0)) {
+            column(table, "Failed", each -> Figures.count(each.failed()));
         }
-        return table;
+        if (intervals().anyMatch(each -> each.late() != null && each.late() > 0)) {
+            column(table, "Late", each -> Figures.count(each.late()));
+        }
+        column(table, "Abort rate (95 % CI)", this::abortRate);
     }
 
     /** Adds a column, unless no row has a figure for it. */
     private void column(TableOf<IntervalRow> table, String title, Function<WorkloadInterval, String> cell) {
-        if (rows.stream()
-                .anyMatch(each ->
-                        each.interval != null && !cell.apply(each.interval).equals(Figures.NONE))) {
+        if (intervals().anyMatch(each -> !cell.apply(each).equals(Figures.NONE))) {
             table.figure(title, each -> each.interval == null ? "" : cell.apply(each.interval));
         }
     }
@@ -227,30 +257,6 @@ public final class IntervalTable {
             width += widest + 2;
         }
         return width <= COLUMNS - INDENT;
-    }
-
-    static String span(double from, double to) {
-        return time(from, to - from) + " to " + time(to, to - from);
-    }
-
-    /** Rounds a bound to tenths, or to seconds from ten minutes on. The two bounds of a short interval still differ. */
-    private static String time(double seconds, double length) {
-        double scale = length < 0.1 ? 1000 : seconds < 600 || length < 1 ? 10 : 1;
-        return Figures.instant(Math.round(seconds * scale) / scale);
-    }
-
-    private String state(WorkloadInterval interval) {
-        return switch (interval.service()) {
-            case OUTAGE -> servesWrongData(interval) ? "wrong data" : "outage";
-            case DEGRADED -> "degraded";
-            case INTERMITTENT -> "repeated outages";
-            case SERVED -> result.faults().isEmpty() ? "" : PeriodTitle.between(result, interval.from(), interval.to());
-        };
-    }
-
-    private boolean servesWrongData(WorkloadInterval interval) {
-        return result.faults().stream()
-                .anyMatch(each -> MistakeStory.servesWrongData(each) && each.at() == interval.from());
     }
 
     private String abortRate(WorkloadInterval interval) {
@@ -282,40 +288,36 @@ public final class IntervalTable {
                 workload.latency());
     }
 
-    /** These figures are those of the settled states, without any outage or backlog. */
-    private List<ReportBlock> notes(WorkloadStates states) {
-        List<ReportBlock> notes = new ArrayList<>();
-        String name = result.workloads().size() > 1 ? " by " + states.workload() : "";
+    private Optional<ReportText> connections(WorkloadStates states) {
         List<ConnectionNeed> needs = needs(states);
         ConnectionNeed before = needs.get(0);
         ConnectionNeed most = needs.stream()
                 .max(Comparator.comparingLong(ConnectionNeed::count))
                 .orElseThrow();
-        List<String> pooled = new ArrayList<>();
-        for (WorkloadPeriod each : states.periods()) {
-
-            if (StateCards.isPooled(result, each) && each.figures().abortRate() != null) {
-                pooled.add(label(each) + " " + StateTable.abortRate(each));
-            }
+        String text = "Connections needed" + (result.workloads().size() > 1 ? " by " + states.workload() : "") + ": "
+                + Figures.count(most.count)
+                + (states.pool() == null ? "" : " of " + Figures.count(states.pool())) + " in a steady state";
+        if (most.count > before.count && before.count > 0) {
+            text += " (" + most.state + "); " + Figures.count(before.count) + " " + before.state;
         }
-        if (most.count > 0) {
-            String text = "Connections needed" + name + ": " + Figures.count(most.count)
-                    + (states.pool() == null ? "" : " of " + Figures.count(states.pool())) + " in a steady state";
-            if (most.count > before.count && before.count > 0) {
-                text += " (" + most.state + "); " + Figures.count(before.count) + " " + before.state;
-            }
-            notes.add(new ReportText(
-                    states.pool() != null && most.count > states.pool() ? Tone.BAD : Tone.PLAIN, text + "."));
-        }
-        if (!pooled.isEmpty() && readers.stream().noneMatch(each -> each.name().equals(states.workload()))) {
-            notes.add(new ReportText("Abort rate" + name.replace(" by ", " of ") + ", runs pooled (95 % CI): "
-                    + String.join("; ", pooled) + "."));
-        }
-        return notes;
+        Tone tone = states.pool() != null && most.count > states.pool() ? Tone.BAD : Tone.PLAIN;
+        return most.count > 0 ? Optional.of(new ReportText(tone, text + ".")) : Optional.empty();
     }
 
-    private String label(WorkloadPeriod period) {
-        return PeriodTitle.between(result, period.from(), period.to());
+    /** The runs pool only one state after each fault, so the line also names the others. */
+    private Optional<ReportText> pooledAborts(String workload, List<QuotedState> states) {
+        if (states.stream().allMatch(each -> each.pooled() == null)
+                || readers.stream().anyMatch(each -> each.name().equals(workload))) {
+            return Optional.empty();
+        }
+        List<String> rates = states.stream()
+                .filter(each -> each.aborts().abortRate() != null)
+                .map(each -> each.name() + " " + StateReport.withInterval(each.aborts())
+                        + (each.pooled() == null ? " in run 1 only" : ""))
+                .distinct()
+                .toList();
+        return Optional.of(new ReportText("Abort rate" + (result.workloads().size() > 1 ? " of " + workload : "")
+                + ", runs pooled (95 % CI): " + String.join("; ", rates) + "."));
     }
 
     /** Returns the need of each steady row. Results up to 0.9.0 have it only for their periods. */
@@ -337,6 +339,6 @@ public final class IntervalTable {
         String state = PeriodTitle.between(result, from, to);
         return new ConnectionNeed(
                 (long) Math.ceil(StateReport.orZero(connections)),
-                state.endsWith(" at times") ? "within " + span(from, to) : state);
+                state.endsWith(" at times") ? "within " + StateRow.span(from, to) : state);
     }
 }

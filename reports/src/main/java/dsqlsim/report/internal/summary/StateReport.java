@@ -28,6 +28,8 @@ import java.util.Optional;
 public final class StateReport {
     public static final String NO_CHANGE = "no measurable change";
 
+    static final String QUEUE_GROWS = "queue grows";
+
     /** A narrower interval is usable, however few aborts it rests on. */
     private static final double USABLE_WIDTH = 0.001;
 
@@ -168,7 +170,7 @@ public final class StateReport {
             case SETTLED -> "settled";
             case REPAIRED -> "after the repair";
             case NOT_RECOVERED -> partlyServed ? "still degraded" : "not recovered";
-            case QUEUE_GROWS -> "queue grows";
+            case QUEUE_GROWS -> QUEUE_GROWS;
             case TOO_SHORT -> "not yet settled";
         };
     }

@@ -6,7 +6,8 @@
  *       {@code SafetyWords}, {@code VerdictReasons}, {@code SharedLines}, {@code MergedLine}.
  *   <li>Timeline: {@code EventTimeline}, {@code MeasuredEvents}, {@code ReplicaEvents}, {@code TimelineEntry}.
  *   <li>Sections: {@code FaultReport}, {@code WorkloadReport}, {@code ContentionReport}, {@code ScalingReport}, {@code IntervalTable},
- *       {@code StateReport}, {@code StateTable}, {@code StateCards}, {@code RunFigures}, {@code ClockFigure}.
+ *       {@code StateRow}, {@code StateReport}, {@code StateTable}, {@code QuotedState}, {@code StateCards},
+ *       {@code RunFigures}, {@code ClockFigure}.
  * </ul>
  */
 package dsqlsim.report.internal.summary;

@@ -8,7 +8,7 @@ import java.util.Set;
 
 /**
  * Counts every request after the warm-up in slices of time, which {@code WorkloadIntervals} joins into rows. The slices have the bounds of
- * the {@link StateSlices}. Further bounds are the changes of the system, and the thirds of a run without faults.
+ * the {@link StateSlices}. Further bounds are the changes of the system.
  */
 public final class RequestSlices {
     /** The slices that each fault may add. Beyond them, the number of slices is logarithmic in the length of the run. */
@@ -17,13 +17,12 @@ public final class RequestSlices {
     /** A slice beyond that allowance lasts at least the age of the run divided by this. */
     private static final int AGE_PER_SLICE = 64;
 
-    /** The events after which latency or capacity can differ. */
+    /** The drains, the changes of membership or route, and the steps of scaling. */
     private static final Set<String> CHANGES = Set.of(
             EventTypes.EVICTION_DECIDED,
             EventTypes.READMITTED,
             EventTypes.PART_DRAINED,
             EventTypes.PART_RETURNED,
-            EventTypes.REPLICA_REPLACED,
             EventTypes.REPLICA_ADDED,
             EventTypes.SPLIT_DONE,
             EventTypes.WRITER_PROMOTED,
@@ -69,10 +68,10 @@ public final class RequestSlices {
     /** The requests that start between {@link #from} and the next slice. */
     public static final class RequestSlice {
         public final long from;
-        /** True if it begins with a change of the system, or with a third of the run. */
+        /** True if it begins with a change of the system. */
         public boolean followsChange;
 
-        /** True if that change is an eviction, a readmission or the end of a drain. */
+        /** True if that change is an eviction, a readmission, or the start or end of a drain. */
         public boolean changesMembers;
 
         private final RequestCounts[] counts;
@@ -95,8 +94,6 @@ public final class RequestSlices {
     private final MeasurePlan plan;
     private final FaultWindows windows;
     private final RequestSlice warmup;
-    private final long thirdNanos;
-    private long nextThirdNanos;
     private int allowance = SLICES_PER_FAULT;
     private long faultsSeen;
     /** True while the load is reduced. One sample then stands for a longer time, which no bound may divide. */
@@ -107,23 +104,22 @@ public final class RequestSlices {
         this.windows = windows;
         warmup = new RequestSlice(0, plan.workloads().size());
         all.add(new RequestSlice(plan.warmupNanos(), plan.workloads().size()));
-        thirdNanos = (plan.durationNanos() - plan.warmupNanos()) / 3 + 1;
-        nextThirdNanos = plan.faults().isEmpty() && plan.timed() ? plan.warmupNanos() + thirdNanos : FaultWindows.NEVER;
     }
 
     public void happened(String type, long now) {
-        if (CHANGES.contains(type)) {
-            passThirds(now);
-            changed(now);
-            last().changesMembers |= last().from == now
-                    && (type.equals(EventTypes.EVICTION_DECIDED)
-                            || type.equals(EventTypes.READMITTED)
-                            || type.equals(EventTypes.PART_RETURNED));
+        if (CHANGES.contains(type) && !reduced) {
+            cut(now);
+            if (last().from == now) {
+                last().followsChange = true;
+                last().changesMembers |= type.equals(EventTypes.EVICTION_DECIDED)
+                        || type.equals(EventTypes.READMITTED)
+                        || type.equals(EventTypes.PART_DRAINED)
+                        || type.equals(EventTypes.PART_RETURNED);
+            }
         }
     }
 
-    void loadChanged(boolean isReduced, long now) {
-        passThirds(now);
+    void loadChanged(boolean isReduced) {
         reduced = isReduced;
     }
 
@@ -144,9 +140,8 @@ public final class RequestSlices {
         }
     }
 
-    /** Returns a workload's counts at an earlier time, for something that ends now. */
+    /** Returns a workload's counts at a time that has passed. */
     public RequestCounts at(long time, int workload, long now) {
-        passThirds(now);
         if (time < plan.warmupNanos()) {
             return warmup.of(workload);
         }
@@ -155,19 +150,6 @@ public final class RequestSlices {
             index--;
         }
         return all.get(index).of(workload);
-    }
-
-    private void passThirds(long now) {
-        for (; nextThirdNanos <= now; nextThirdNanos += thirdNanos) {
-            changed(nextThirdNanos);
-        }
-    }
-
-    private void changed(long time) {
-        if (!reduced) {
-            cut(time);
-            last().followsChange |= last().from == time;
-        }
     }
 
     private RequestSlice last() {

@@ -83,7 +83,7 @@ public final class StateSlices {
 
     public void loadChanged(boolean isReduced, long now) {
         reduced = isReduced;
-        requests.loadChanged(isReduced, now);
+        requests.loadChanged(isReduced);
         begin(now, now);
     }
 
