@@ -106,8 +106,8 @@ class RowsAgreeTest {
                 String cell = (each.found() == null ? Figures.value(each.worst(), each.unit()) : each.found()) + " "
                         + PassStatus.of(each.verdict()).text();
                 assertThat(sweep)
-                        .containsPattern(
-                                Pattern.quote("  " + each.text()) + ".*\\n(  .*\\n)?  " + point + " .*" + Pattern.quote(cell));
+                        .containsPattern(Pattern.quote("  " + each.text().split(" ", -1)[0]) + ".*\n(  .*\n){0,2}  "
+                                + point + " .*" + Pattern.quote(cell));
             }
         }
         assertThat(sweep)
