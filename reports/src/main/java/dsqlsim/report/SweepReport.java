@@ -571,9 +571,9 @@ public final class SweepReport {
         return point.failed() > 0 ? "ERROR (" + point.failed() + " of " + point.runs() + ")" : status(point);
     }
 
-    /** One run has few aborts, so files also show the rates of all runs together. A folder of an earlier release has only these. */
+    /** Returns the figures that the steady periods of an earlier release's folder lack: all of them, or the pooled abort rates. */
     private Section pooledStates() {
-        boolean shown = sweep.repeat() > 1 ? hasFaults : rows.isEmpty();
+        boolean shown = sweep.repeat() > 1 ? hasFaults && !rows.arePooled() : rows.isEmpty();
         return ofGrid(PeriodTable.of(
                 titles(), shown ? summaries() : Map.of(), rows.isEmpty() ? Importance.FIRST : Importance.DETAIL));
     }

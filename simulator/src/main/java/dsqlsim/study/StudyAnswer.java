@@ -13,6 +13,8 @@ import dsqlsim.report.SweepResult;
 import dsqlsim.report.SweepResult.PairedDifference;
 import dsqlsim.report.SweepResult.PathEffect;
 import dsqlsim.report.SweepResult.StudyDesign;
+import dsqlsim.report.SettledState;
+import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.StudySummary;
 import dsqlsim.report.internal.significance.Significance;
 import dsqlsim.run.Experiment;
@@ -138,6 +140,17 @@ public final class StudyAnswer {
                 reproduce());
     }
 
+    private static StudySummary withPooledRows(StudySummary summary, Map<String, List<SettledState>> settled) {
+        RunAccount row = summary.worst();
+        if (row == null) {
+            return summary;
+        }
+        for (Map.Entry<String, List<SettledState>> each : settled.entrySet()) {
+            row = row.pooling(each.getKey(), each.getValue().get(0).withAbortsOf(each.getValue()));
+        }
+        return summary.withWorst(row);
+    }
+
     private SweepResult.Point point(int point, boolean all, boolean any) throws IOException {
         Map<String, String> values = study.values(point);
         VerdictColumn verdicts = runs.verdicts(point, StudyRun.VERDICT);
@@ -159,9 +172,9 @@ public final class StudyAnswer {
             warnings.add(StudyRun.OPEN_LOSS + " at " + values + ": a run ended before its data loss was final");
         }
         StudySummary merged = runs.summary(point);
-        StudySummary summary = merged.pooling(
-                runs.settled(point).values(),
-                expectations(point, merged.details().expectations()));
+        Map<String, List<SettledState>> settled = runs.settled(point);
+        StudySummary summary = withPooledRows(merged, settled)
+                .pooling(settled.values(), expectations(point, merged.details().expectations()));
         List<Scalar> scalars = new ArrayList<>();
         List<PairedDifference> differences = new ArrayList<>();
         if (any || isSobol()) {

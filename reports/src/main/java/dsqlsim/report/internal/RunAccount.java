@@ -5,6 +5,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Figures;
 import dsqlsim.report.RunStatus;
+import dsqlsim.report.SettledState;
+import dsqlsim.report.SettledState.SettledStatus;
+import dsqlsim.report.WorkloadPeriod.PeriodKind;
 import dsqlsim.report.internal.Summary.SummaryLine;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -65,6 +68,8 @@ public record RunAccount(
      * A period of one workload without an outage or a backlog. Latencies are in seconds, and null without a sample.
      *
      * @param abortRate as text, with its 95 % interval
+     * @param period the {@link #periodKey} of the settled state that this row has; null without one, and up to 0.10.0
+     * @param pooledAbortRate that state's abort rate in all runs, as text; null for a single run
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record SteadyState(
@@ -74,11 +79,41 @@ public record RunAccount(
             @JsonProperty("commit-mean") Double commitMean,
             @JsonProperty("read-p99") Double readP99,
             @JsonProperty("write-p99") Double writeP99,
-            @JsonProperty("write-mean") Double writeMean) {
-        public SteadyState(
-                String workload, String state, String abortRate, Double commitMean, Double readP99, Double writeP99) {
-            this(workload, state, abortRate, commitMean, readP99, writeP99, null);
+            @JsonProperty("write-mean") Double writeMean,
+            String period,
+            @JsonProperty("pooled-abort-rate") String pooledAbortRate) {
+
+        private SteadyState pooling(String fault, SettledState state) {
+            PeriodKind kind =
+                    state.status() == SettledStatus.REPAIRED ? PeriodKind.AFTER_REPAIR : PeriodKind.WITH_FAULT;
+            boolean before = periodKey(PeriodKind.BEFORE, null).equals(period);
+            boolean after = state.status().isSteady() && periodKey(kind, fault).equals(period);
+            return state.of(workload)
+                    .map(each -> before ? each.before() : after ? each.after() : null)
+                    .filter(each -> each.abortRate() != null && !abortRate.equals(Figures.NONE))
+                    .map(each -> Figures.share(each.abortRate(), each.attempts()) + " ("
+                            + AbortSample.text(each.interval()) + ") in " + Figures.count(state.runs()) + " runs")
+                    .map(text ->
+                            new SteadyState(workload, this.state, abortRate, commitMean, readP99, writeP99, writeMean, period, text))
+                    .orElse(this);
         }
+    }
+
+    /** Returns the name by which runs match a period, although its times differ. */
+    public static String periodKey(PeriodKind kind, String fault) {
+        return switch (kind) {
+            case BEFORE -> "before";
+            case WITH_FAULT -> "with " + fault;
+            case AFTER_REPAIR -> "after " + fault;
+        };
+    }
+
+    /** Returns this account with the pooled abort rates before and after a fault. A state of one run changes nothing. */
+    public RunAccount pooling(String fault, SettledState state) {
+        List<SteadyState> pooled = states.stream()
+                .map(each -> state.runs() == null ? each : each.pooling(fault, state))
+                .toList();
+        return new RunAccount(seed, database, command, inputs, assumed, effect, workloads, pooled, notes);
     }
 
     public RunRank rank() {

@@ -328,7 +328,16 @@ public final class RunRows {
     }
 
     private static boolean hasAborts(SteadyState state) {
-        return !state.abortRate().equals(Figures.NONE) && !state.abortRate().matches("0 %( \\(0-.*)?");
+        return !abortRate(state).equals(Figures.NONE) && !abortRate(state).matches("0 %( \\(0-.*)?");
+    }
+
+    private static String abortRate(SteadyState state) {
+        return Objects.toString(state.pooledAbortRate(), state.abortRate());
+    }
+
+    /** True if the steady periods have the abort rates of all runs. Those of files up to 0.10.0 do not. */
+    public boolean arePooled() {
+        return parts(RunAccount::states).stream().anyMatch(each -> each.part.pooledAbortRate() != null);
     }
 
     /** Returns the range of a latency over the workloads of a row, in the first period of each. */
@@ -356,7 +365,7 @@ public final class RunRows {
         TableOf<LabelledPart<SteadyState>> table = labelled(parts)
                 .name(hasSeveralWorkloads() ? "State of " + workload : "State", each -> each.part.state());
         if (parts.stream().anyMatch(each -> hasAborts(each.part))) {
-            table.figure("Abort rate (95 % CI)", each -> each.part.abortRate());
+            table.figure("Abort rate (95 % CI)", each -> abortRate(each.part));
         }
         optional(table, parts, "Commit mean", each -> Figures.duration(each.commitMean()));
         optional(table, parts, "Write mean", each -> Figures.duration(each.writeMean()));

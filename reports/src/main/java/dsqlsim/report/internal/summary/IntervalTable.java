@@ -14,6 +14,7 @@ import dsqlsim.report.WorkloadInterval;
 import dsqlsim.report.WorkloadInterval.IntervalService;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
+import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.RunAccount.SteadyState;
 import dsqlsim.report.internal.Summary.WorkloadStates;
 import dsqlsim.report.internal.TableOf;
@@ -98,7 +99,8 @@ public final class IntervalTable {
         IntervalTable table = new IntervalTable(result, true);
         List<SteadyState> states = new ArrayList<>();
         for (WorkloadResult workload : result.workloads()) {
-            for (StateRow each : StateRow.of(result, workload)) {
+            List<StateRow> own = StateRow.of(result, workload);
+            for (StateRow each : own) {
                 if (each.isServed() && table.isSteady(workload, each.interval())) {
                     states.add(new SteadyState(
                             workload.name(),
@@ -106,7 +108,16 @@ public final class IntervalTable {
                             table.abortRate(each.interval()),
                             each.latency(WorkloadInterval.COMMIT).mean(),
                             each.latency(WorkloadInterval.READ).p99(),
-                            each.latency(WorkloadInterval.WRITE).p99()));
+                            each.latency(WorkloadInterval.WRITE).p99(),
+                            each.latency(WorkloadInterval.WRITE).mean(),
+                            workload.periods().stream()
+                                    .filter(period -> period.status().isSteady()
+                                            && QuotedState.rowOf(period, own).equals(Optional.of(each))
+                                            && each.hasStateOf(result, period))
+                                    .map(period -> RunAccount.periodKey(period.kind(), period.fault()))
+                                    .findFirst()
+                                    .orElse(null),
+                            null));
                 }
             }
         }

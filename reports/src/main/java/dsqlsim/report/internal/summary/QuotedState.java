@@ -51,7 +51,8 @@ public record QuotedState(String workload, String name, WorkloadPeriod period, S
 
     private static QuotedState of(
             RunResult result, WorkloadStates states, WorkloadPeriod period, Optional<StateRow> row) {
-        StateFigures pooled = isPooled(result, period) ? period.figures() : null;
+        boolean same = row.map(each -> each.hasStateOf(result, period)).orElse(true);
+        StateFigures pooled = same && isPooled(result, period) ? period.figures() : null;
         String name = states.periods().size() == 1
                 ? "whole run"
                 : row.map(each -> name(result, period, each))

@@ -6,6 +6,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.Timeline;
 import dsqlsim.report.WorkloadInterval;
 import dsqlsim.report.WorkloadInterval.IntervalService;
+import dsqlsim.report.WorkloadPeriod;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import dsqlsim.report.internal.facts.MistakeStory;
@@ -151,6 +152,12 @@ record StateRow(WorkloadInterval interval, String state, String name) {
     /** True if the row has no outage, and no backlog of an outage or a repair. */
     boolean isServed() {
         return interval.service() == IntervalService.SERVED && !state.equals(SETTLING);
+    }
+
+    /** False if the row has several occurrences of a repeating fault, whose period is only the first. */
+    boolean hasStateOf(RunResult result, WorkloadPeriod period) {
+        return PeriodTitle.between(result, interval.from(), interval.to())
+                .equals(PeriodTitle.between(result, period.from(), period.to()));
     }
 
     double seconds() {

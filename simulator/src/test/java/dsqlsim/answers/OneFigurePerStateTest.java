@@ -1,0 +1,218 @@
+package dsqlsim.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.cli.CommandAnswer;
+import dsqlsim.kit.Dsqlsim;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.Figures;
+import dsqlsim.report.HtmlReport;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.WorkloadInterval;
+import dsqlsim.report.WorkloadInterval.IntervalService;
+import dsqlsim.report.WorkloadResult;
+import dsqlsim.report.internal.RunAccount.SteadyState;
+import dsqlsim.report.internal.summary.Summarizer;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.ScenarioReader;
+import dsqlsim.testing.Campaign;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The cards, the pictures and the steady periods of a study quote the printed row that they name. Chance begins no row. */
+@Tag("slow")
+class OneFigurePerStateTest implements AnswerProperty {
+    private static final String ABORTS = "Abort rate (95 % CI)";
+    private static final String COMMIT = "Commit mean";
+
+    private static final String ZONE_LOSS = """
+            dsqlsim: 1
+            duration: 30s
+            topology: {architecture: dsql-single-region, regions: [us-east-1]}
+            workload: [{name: api, arrivals: 40/s, transactions: {reads: 1, writes: 1}, keys: {space: 5}}]
+            faults: [{at: 5s, for: 15s, zone-outage: us-east-1a}]
+            """;
+
+    /** A row as it is printed, with its cells by their column. */
+    private record PrintedRow(String workload, WorkloadInterval interval, Map<String, String> cells) {
+        boolean isNamed(String name) {
+            String state = cells.getOrDefault("State", "");
+            String lower = Character.toLowerCase(name.charAt(0)) + name.substring(1);
+            // The name of a row that is not served begins with its fault.
+            boolean served = interval.service() == IntervalService.SERVED && !state.equals("settling");
+            return List.of(state, state + ", " + cells.get("Period")).stream()
+                    .anyMatch(each -> served ? each.equals(name) || each.equals(lower) : name.endsWith(", " + each));
+        }
+
+        String aborts() {
+            return cells.getOrDefault(ABORTS, Figures.NONE).replaceFirst(" \\(.*", "");
+        }
+    }
+
+    @Test
+    @Tag("campaign")
+    void holds() throws Exception {
+        checkAll(UserSystem.sequence(Campaign.size(3, 200, 5000)));
+    }
+
+    @Test
+    void holdsWithoutAnOutage() {
+        RunResult result = Dsqlsim.yaml(ZONE_LOSS).run().result();
+        List<PrintedRow> rows = printedRows(result);
+
+        assertThat(requireCards(result, rows)).isEqualTo(2);
+        assertThat(requirePictures(result, rows)).isGreaterThanOrEqualTo(2);
+    }
+
+    @Test
+    void aSweepShowsThePooledAbortRatesOfARepeatedRun() throws Exception {
+        String text = ZONE_LOSS.replace("for: 15s, ", "").replace("duration: 30s", "duration: 24s");
+        String run = CommandAnswer.of(text, "run", "--repeat=2").text().replaceAll("\\s+", " ");
+        List<MatchResult> pooled = all(
+                "(before the fault|us-east-1a down, drained) +([\\d.]+ % \\(\\S+ %\\)) in 2 runs",
+                CommandAnswer.of(text, "sweep", "--vary=objectives.zone.rto=5s", "--repeat=2")
+                        .text());
+
+        assertThat(pooled).hasSize(2).allMatch(each -> run.contains(each.group(1) + " " + each.group(2)), run);
+    }
+
+    @Override
+    public void check(UserSystem system) throws Exception {
+        Scenario scenario = ScenarioReader.read("generated.yaml", system.withFault(), List.of());
+        RunResult result = Experiment.run(
+                scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD.withoutChecks());
+        List<PrintedRow> rows = printedRows(result);
+        result.workloads().forEach(each -> requireEvents(result, each));
+        if (rows.size() > result.workloads().size()
+                && result.workloads().get(0).periods().size() > 1) {
+            requireCards(result, rows);
+            requirePictures(result, rows);
+            for (SteadyState state : Summarizer.accountOf(result).states()) {
+                PrintedRow row = named(rows, state.workload(), state.state());
+                assertThat(state.abortRate()).isEqualTo(row.cells.getOrDefault(ABORTS, Figures.NONE));
+                assertThat(Figures.duration(state.commitMean()))
+                        .isEqualTo(row.cells.getOrDefault(COMMIT, Figures.NONE));
+            }
+        }
+    }
+
+    /** Two rows with the same service are divided by an event or by a settled state. A served row ends at a single fault's repair. */
+    private static void requireEvents(RunResult result, WorkloadResult workload) {
+        List<Double> times = new ArrayList<>();
+        result.events().forEach(each -> times.add(each.at()));
+        workload.periods().stream().filter(each -> each.status().isSteady()).forEach(each -> times.add(each.from()));
+        List<WorkloadInterval> rows = workload.intervals();
+        for (int i = 0; i < rows.size(); i++) {
+            WorkloadInterval row = rows.get(i);
+            if (i > 0 && row.service() == rows.get(i - 1).service()) {
+                assertThat(times).as("the reason for the row %s", row).contains(row.from());
+            }
+            for (FaultResult fault : result.faults()) {
+                if (row.service() == IntervalService.SERVED && fault.windows().isEmpty() && fault.healed() != null) {
+                    assertThat(row.from() < fault.healed() && fault.healed() < row.to())
+                            .as("the repair of %s within %s", fault.id(), row)
+                            .isFalse();
+                }
+            }
+        }
+    }
+
+    /** Returns the number of checked cards. */
+    private static int requireCards(RunResult result, List<PrintedRow> rows) {
+        List<MatchResult> cards = all(
+                "(?m)^(Abort rate|Commit mean) +(?:(\\S+(?: \\S+)?) -> )?(\\S+ \\S+)  +(?:(\\S+): )?(?:before -> )?([^(;\n]+)",
+                Summarizer.summaryOf(result).measures().stream()
+                        .map(each -> each.label() + " " + each.value() + "  " + each.note() + "\n")
+                        .reduce("", String::concat));
+        for (MatchResult card : cards) {
+            boolean aborts = card.group(1).equals("Abort rate");
+            PrintedRow row = named(rows, card.group(4), card.group(5).strip());
+            assertThat(card.group(3)).as(card.group()).isEqualTo(aborts ? row.aborts() : row.cells.get(COMMIT));
+            if (card.group(2) != null) {
+                assertThat(before(result, rows, card.group(4)))
+                        .as(card.group())
+                        .extracting(each -> aborts ? each.aborts().replace(" %", "") : each.cells.get(COMMIT))
+                        .contains(card.group(2));
+            }
+        }
+        return cards.size();
+    }
+
+    /** Returns the number of checked captions. The title of a picture names the row of its first workload with figures. */
+    private static int requirePictures(RunResult result, List<PrintedRow> rows) {
+        int checked = 0;
+        for (MatchResult caption : all("<figcaption>([^<]*)(<span>.*?)</figcaption>", HtmlReport.render(result))) {
+            List<MatchResult> notes =
+                    all("<span>(?:(\\S+): )?aborts (\\S+ %)(?:, commit ([^<]+))?</span>", caption.group(2));
+            for (MatchResult note : notes) {
+                List<PrintedRow> candidates = caption.group(1).equals("Before")
+                        ? before(result, rows, note.group(1))
+                        : note.equals(notes.get(0))
+                                ? List.of(named(rows, note.group(1), caption.group(1)))
+                                : of(rows, note.group(1));
+                assertThat(candidates)
+                        .as(caption.group())
+                        // The table of a workload that only reads has no abort rate.
+                        .anyMatch(each -> each.aborts().replace(Figures.NONE, "0 %").equals(note.group(2))
+                                && (note.group(3) == null || note.group(3).equals(each.cells.get(COMMIT))));
+                checked++;
+            }
+        }
+        return checked;
+    }
+
+    private static List<PrintedRow> of(List<PrintedRow> rows, String workload) {
+        return rows.stream()
+                .filter(each -> workload == null || each.workload.equals(workload))
+                .toList();
+    }
+
+    private static List<PrintedRow> before(RunResult result, List<PrintedRow> rows, String workload) {
+        return of(rows, workload).stream()
+                .filter(row -> result.faults().stream().allMatch(each -> row.interval.to() <= each.at()))
+                .toList();
+    }
+
+    private static PrintedRow named(List<PrintedRow> rows, String workload, String name) {
+        List<PrintedRow> found =
+                of(rows, workload).stream().filter(each -> each.isNamed(name)).toList();
+        assertThat(found).as("the row '%s' of %s in %s", name, workload, rows).hasSize(1);
+        return found.get(0);
+    }
+
+    /** Reads the parts of the printed table. Each has the same rows in the same order. */
+    private static List<PrintedRow> printedRows(RunResult result) {
+        List<PrintedRow> rows = new ArrayList<>();
+        for (WorkloadResult workload : result.workloads()) {
+            workload.intervals().forEach(each -> rows.add(new PrintedRow(workload.name(), each, new LinkedHashMap<>())));
+        }
+        List<String> columns = List.of();
+        int next = 0;
+        for (String line : Summarizer.summaryOf(result).table().lines().toList()) {
+            List<String> cells = Arrays.asList(line.strip().split("  +", -1));
+            if (cells.get(0).equals("Period")) {
+                columns = cells;
+                next = 0;
+            } else if (cells.size() > 1 && cells.size() == columns.size()) {
+                for (int i = 0; i < cells.size(); i++) {
+                    rows.get(next).cells.put(columns.get(i), cells.get(i));
+                }
+                next++;
+            }
+        }
+        return rows;
+    }
+
+    private static List<MatchResult> all(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().toList();
+    }
+}
