@@ -152,27 +152,26 @@ public final class RunRows {
         all.addAll(expectations);
         all.add(effects);
         List<ReportBlock> blocks = new ArrayList<>();
-        if (fits.test(all)) {
-            blocks.add(build.apply(all));
+        boolean whole = fits.test(all);
+        if (whole || isEmpty() || fits.test(List.of(own, effects))) {
+            blocks.add(build.apply(whole ? all : List.of(own, effects)));
         } else {
-            if (isEmpty() || fits.test(List.of(own, effects))) {
-                blocks.add(build.apply(List.of(own, effects)));
-            } else {
-                blocks.add(build.apply(List.of(own)));
-                blocks.add(build.apply(List.of(effects)).titled("Requests and longest phase"));
-            }
-            for (int from = 0, to = 1; to <= expectations.size(); to++) {
-                if (to == expectations.size() || !fitsWithWrappedHeads(build.apply(expectations.subList(from, to + 1)))) {
-                    blocks.add(build.apply(expectations.subList(from, to)).titled("Expectations"));
-                    from = to;
-                }
-            }
+            blocks.add(build.apply(List.of(own)));
+            blocks.add(build.apply(List.of(effects)).titled("Requests and longest phase"));
         }
         List<String> timers = timers(rows.size());
         int shown = timers(most).size();
         for (int i = 0; i < timers.size(); i++) {
             blocks.add(new ReportText(Tone.SOFT, "[" + (i + 1) + "] " + timers.get(i))
                     .only(i < shown ? Importance.FIRST : Importance.DETAIL));
+        }
+        if (!whole) {
+            for (int from = 0, to = 1; to <= expectations.size(); to++) {
+                if (to == expectations.size() || !fitsWithWrappedHeads(build.apply(expectations.subList(from, to + 1)))) {
+                    blocks.add(build.apply(expectations.subList(from, to)).titled("Expectations"));
+                    from = to;
+                }
+            }
         }
         return blocks;
     }
