@@ -125,7 +125,7 @@ public final class Story {
 
     private static String when(FaultResult fault) {
         String first = Figures.instant(fault.at());
-        if (FaultWords.OPERATIONS.contains(fault.kind()) || fault.kind().equals("reboot")) {
+        if (FaultWords.isOperation(fault) || FaultWords.isDrilled(fault) || fault.kind().equals("reboot")) {
             return "at " + first;
         }
         if (isMaintenance(fault)
@@ -154,8 +154,7 @@ public final class Story {
     /** False for a fault that has no end in the run, but whose effect passes: a schema change, or a mistake that is being restored. */
     private static boolean isPermanent(FaultResult fault) {
         boolean restoring = fault.mistake() != null && fault.mistake().state().equals(MistakeResult.RESTORING);
-        return !restoring
-                && !List.of("schema-change", "injection", "outage", "data-loss").contains(fault.kind());
+        return !restoring && !fault.kind().equals("schema-change");
     }
 
     /** How long users of each region were without service, in one sentence per region. */

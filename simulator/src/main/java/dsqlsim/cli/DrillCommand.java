@@ -220,7 +220,7 @@ final class DrillCommand implements Callable<Integer> {
     private int report(Scenario scenario, RunResult result) throws UnwritableOutputException {
         List<Requirement> requirements = baseline.judge(result).stream().toList();
         Output out = new Output(spec);
-        out.report(RunReport.of(result, requirements));
+        out.report(RunReport.brief(result, requirements));
         files.write(scenario, false, baseline.recordedIn(result), List.of(), requirements, null)
                 .forEach(out::wrote);
         return Judge.of(result, requirements).exitStatus();

@@ -79,7 +79,8 @@ public final class Outages {
                 .min(Comparator.comparingDouble(OutageSpan::from));
     }
 
-    private static List<OutageSpan> spans(RecoveryTime time) {
+    /** Returns the outages of a recovery time; empty up to 0.9.0. */
+    public static List<OutageSpan> spans(RecoveryTime time) {
         return time.downtime() == null ? List.of() : time.downtime().outages();
     }
 

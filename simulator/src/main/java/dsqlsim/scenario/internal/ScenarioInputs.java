@@ -29,6 +29,11 @@ public final class ScenarioInputs {
 
     /** {@code assumptions} are those warnings of the run that ask for no correction. */
     public static RunInputs of(Scenario scenario, List<String> assumptions) {
+        return of(scenario, assumptions, 1);
+    }
+
+    /** Describes a run that offered only a share of the scenario's load. */
+    public static RunInputs of(Scenario scenario, List<String> assumptions, double share) {
         Geography places = scenario.topology().places();
         boolean spread =
                 places.fullRegions() > 1 && scenario.topology().design().span().several();
@@ -42,7 +47,7 @@ public final class ScenarioInputs {
         boolean scaled = scenario.settings().scale().workloads().stream()
                 .anyMatch(load -> load.types().stream().anyMatch(type -> type.weight() > 1));
         List<WorkloadInputs> workloads = scenario.workloads().stream()
-                .map(each -> workload(each, load(each) + (scaled ? ", as a scale model of the real load" : "")))
+                .map(each -> workload(each, load(each, share) + (scaled ? ", as a scale model of the real load" : "")))
                 .toList();
         List<StatedObjective> replaced = scenario.objectives().stream()
                 .filter(each -> each.replaced() != null)
@@ -59,12 +64,12 @@ public final class ScenarioInputs {
         return nanos < 0 ? null : (Double) (nanos / 1e9);
     }
 
-    private static String load(WorkloadSpec load) {
+    private static String load(WorkloadSpec load, double share) {
         String arrivals = "a schedule";
         if (load.arrivals() instanceof ArrivalsSpec.OpenLoop open) {
-            arrivals = Figures.rate(open.ratePerSecond());
+            arrivals = Figures.rate(open.ratePerSecond() * share);
         } else if (load.arrivals() instanceof ArrivalsSpec.Closed closed) {
-            arrivals = Figures.counted(closed.count(), "client")
+            arrivals = Figures.counted(Math.round(closed.count() * share), "client")
                     + (closed.think().isZero()
                             ? ""
                             : " (think time " + Figures.duration(closed.think().mean() / 1e9) + ")");

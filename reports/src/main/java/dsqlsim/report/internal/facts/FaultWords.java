@@ -49,6 +49,11 @@ public final class FaultWords {
         return OPERATIONS.contains(fault.kind());
     }
 
+    /** True for a fault of a drill. A drill sees its start and its outages, but not its end. */
+    public static boolean isDrilled(FaultResult fault) {
+        return List.of("injection", "outage", "data-loss").contains(fault.kind());
+    }
+
     /** True for an operation that responds to an earlier fault. That fault is charged with the downtime and the data loss. */
     public static boolean isResponse(FaultResult fault) {
         return OPERATIONS.contains(fault.kind()) && fault.rto().isEmpty() && fault.rtoUnknown() == null;

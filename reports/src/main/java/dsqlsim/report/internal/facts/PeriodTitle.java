@@ -51,6 +51,10 @@ public final class PeriodTitle {
         if (period.kind() == PeriodKind.BEFORE) {
             return "Before";
         }
+        Optional<String> drilled = ofDrill(result, period.from(), period.to());
+        if (drilled.isPresent()) {
+            return Words.capitalized(drilled.get());
+        }
         for (FaultResult each : result.faults()) {
             if (each.id().equals(period.fault()) && (FaultWords.isOperation(each) || Story.isMaintenance(each))) {
                 return (Story.isMaintenance(each) && period.kind() == PeriodKind.WITH_FAULT ? "During " : "After ")
@@ -70,6 +74,21 @@ public final class PeriodTitle {
 
     /** Names the state of the system between two times, as a lower-case label. */
     public static String between(RunResult result, double from, double to) {
+        return ofDrill(result, from, to).orElseGet(() -> ofFaults(result, from, to));
+    }
+
+    /** Names a period after a drill's first fault by what its clients saw, because a drill cannot know that a fault lasts. */
+    private static Optional<String> ofDrill(RunResult result, double from, double to) {
+        return result.faults().stream()
+                .filter(each -> FaultWords.isDrilled(each) && each.at() < to)
+                .reduce((earlier, later) -> later)
+                .map(each -> StateLane.Windows.of(each).get(0))
+                .map(each -> each.at() < end(each) && end(each) < (from + to) / 2
+                        ? "after the recovery"
+                        : "after the fault began");
+    }
+
+    private static String ofFaults(RunResult result, double from, double to) {
         List<FaultResult> active = new ArrayList<>();
         boolean throughout = true;
         boolean single = result.faults().stream()

@@ -3,9 +3,12 @@ package dsqlsim.report.internal.facts;
 import dsqlsim.event.EventTypes;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.FaultWindow;
+import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RegionResult;
 import dsqlsim.report.RunResult.SystemEvent;
+import dsqlsim.report.internal.OutageSpan;
+import dsqlsim.report.internal.Outages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -106,9 +109,27 @@ public record StateLane(String name, List<Stretch> stretches) {
     public static final class Windows {
         private Windows() {}
 
-        /** Every injection; of a fault that does not repeat, the one. */
+        /** Returns every injection. That of a drill ends with its last outage. */
         public static List<FaultWindow> of(FaultResult fault) {
+            if (FaultWords.isDrilled(fault)) {
+                return List.of(new FaultWindow(fault.at(), recovery(fault)));
+            }
             return fault.windows().isEmpty() ? List.of(new FaultWindow(fault.at(), fault.healed())) : fault.windows();
+        }
+
+        /** Returns the end of a fault's last outage, or its start if it had none; null if an outage was open. */
+        private static Double recovery(FaultResult fault) {
+            double end = fault.at();
+            for (RecoveryTime time : fault.rto()) {
+                if (time.seconds() == null) {
+                    return null;
+                }
+                end = Math.max(end, FaultWords.begun(fault, time) + time.seconds());
+                for (OutageSpan each : Outages.spans(time)) {
+                    end = Math.max(end, each.to());
+                }
+            }
+            return end;
         }
 
         /** The periods that charts shade. An operation without an end and a fault without effect are only marked at their start. */

@@ -15,6 +15,7 @@ import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import dsqlsim.report.internal.TableOf;
 import dsqlsim.report.internal.facts.FigureOverRuns;
+import dsqlsim.report.internal.facts.WorstOutage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,8 @@ public final class WorkloadReport {
                         new ReportText("Pool of " + each.name() + " by zone: " + byZone(each.poolByZone()))));
         blocks.add(totals());
         blocks.add(attempts());
-        result.workloads().forEach(each -> blocks.add(latencies("Client latency: " + each.name(), of(each))));
+        String scope = result.faults().stream().anyMatch(WorstOutage::isOpen) ? ", without unfinished requests" : "";
+        result.workloads().forEach(each -> blocks.add(latencies("Client latency: " + each.name() + scope, of(each))));
         blocks.add(latencies("Wait times inside the database", all(result.waits())));
         return new Section("workloads", "Attempts and latency" + FigureOverRuns.firstRun(result), blocks);
     }

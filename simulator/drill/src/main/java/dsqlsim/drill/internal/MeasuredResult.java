@@ -11,12 +11,15 @@ import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryPoint;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Judge;
+import dsqlsim.report.RunInputs;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.RunResult.ScenarioSource;
 import dsqlsim.report.StatedObjective;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.DrillReading;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.Scenario.Expectation;
+import dsqlsim.scenario.internal.ScenarioInputs;
 import dsqlsim.scenario.internal.UnusedSettings;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
@@ -63,7 +66,11 @@ final class MeasuredResult {
         if (measurement.audit() == null) {
             metrics.replaceAll((name, value) -> LOSS_METRIC.matcher(name).matches() ? null : value);
         }
+        ScenarioSource source = replayed.scenario();
+        RunInputs offered =
+                ScenarioInputs.of(request.scenario(), source.inputs().assumptions(), request.scale());
         return replayed.toBuilder()
+                .scenario(new ScenarioSource(source.name(), source.question(), source.sha256(), source.path(), offered))
                 .run(replayed.run().measuredBy(measurement, command(request)))
                 .faults(judged)
                 .expectations(expectations)
