@@ -80,7 +80,7 @@ record PoolFindings(Experiment run, ResultBuilder measured) {
             if (waited > 0 && !oneForEach) {
                 found.add(load.name() + ": at the end of the run, transactions wait " + Figures.duration(waited)
                         + " for one of the " + pool.size() + " connections, which are all in use"
-                        + PoolNotes.shortage(pool) + advice);
+                        + PoolNotes.shortage(pool, clients > 0) + advice);
             } else if (clients > size && measured.poolWaitShare(i) > NOTABLE_WAIT_SHARE) {
                 found.add(load.name() + ": " + Figures.count(Math.round((double) clients * pool.size() / size))
                         + " clients queue for "

@@ -3,8 +3,10 @@ package dsqlsim.answers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.internal.matrix.CellMeasurement;
+import dsqlsim.cli.CommandAnswer;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.Outages;
+import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -294,6 +296,35 @@ class FoundSystemsTest {
                                 .withFault())
                         .result.faults())
                 .hasSize(1);
+    }
+
+    @Test
+    void aRangeIncludesTheRunWithAllTimersFast() throws Exception {
+        new RangeEndsTest().checkStored("all-timers-fast");
+    }
+
+    @Test
+    void aClosedLoopHasOneFigureForTheConnectionsNeeded() throws Exception {
+        String scenario = Files.readString(StoredSystem.FOLDER.resolve("unresolved/baseline-of-one-second.yaml"));
+        assertThat(CommandAnswer.of(scenario, "run", "--no-checks").text().replaceAll("\\s+", " "))
+                .contains("Connections needed: 2 of 1", "The pool serves 30 clients")
+                .doesNotContain("needs 30");
+    }
+
+    @Test
+    void anAssessmentNamesTheDistributionOfARandomTimer() throws Exception {
+        String scenario = """
+                dsqlsim: 1
+                duration: 60s
+                topology: {architecture: aurora-multi-az, regions: [us-west-2]}
+                settings: {rds.deployment: instance}
+                workload: [{name: tills, arrivals: 10/s, transactions: {reads: 1, writes: 2}, client: hikaricp}]
+                objectives: {zone: {rto: 2m, rpo: 0s}}
+                """;
+        assertThat(CommandAnswer.of(scenario, "assess", "--only", "zone", "--until", "advice")
+                        .text()
+                        .replaceAll("\\s+", " "))
+                .contains("Assumed: time for failover (lognormal(p50 16s, p99 ");
     }
 
     private static CellMeasurement row(String name) {

@@ -40,7 +40,7 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
         String shortage = result.workloads().stream()
                 .filter(each ->
                         each.pool() != null && wait.setting().equals("workload." + each.name() + ".connections.pool"))
-                .map(each -> PoolNotes.shortage(each.pool()))
+                .map(each -> PoolNotes.shortage(each.pool(), time.downtime().clients() > 0))
                 .findFirst()
                 .orElse("");
         return new OutageCause(

@@ -11,9 +11,13 @@ public final class PoolNotes {
     private PoolNotes() {}
 
     /** Returns sentences on a pool that is too small. Each begins with the full stop of the sentence before it. */
-    public static String shortage(PoolSize pool) {
-        return (pool.needed() == null
-                        ? ""
+    public static String shortage(PoolSize pool, boolean closedLoop) {
+        if (pool.needed() == null) {
+            return source(pool);
+        }
+        // A closed loop stores its clients as the need.
+        return (closedLoop
+                        ? ". The pool serves " + Figures.counted(pool.needed(), "client")
                         : ". The load needs " + Figures.counted(pool.needed(), "connection")
                                 + ", and more to clear a backlog")
                 + source(pool);

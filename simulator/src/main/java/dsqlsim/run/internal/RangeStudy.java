@@ -19,9 +19,9 @@ import org.apache.commons.math3.util.FastMath;
  * Computes the range of an RTO over the seeds and the unpublished parameters. The median RTO stays inside it while any one parameter moves
  * within its plausible range.
  *
- * <p>Two runs for each parameter would be too expensive, and all parameters at their ends together give a uselessly wide range. So each end
- * takes two steps. One run sets all parameters to that end, and shows which phase moves most. If other phases moved much too, a second run
- * sets only the parameters of that phase. The first run also finds parameters that the outage did not show, such as a lease that was too
+ * <p>Two runs for each parameter would be too expensive, so one run sets all parameters to an end. No run of the study is below the fast
+ * end. All parameters at their slow ends give a uselessly wide range, so if several phases moved much, a second run sets only the
+ * parameters of the phase that moved most. The first run also finds parameters that the outage did not show, such as a lease that was too
  * short to notice.
  *
  * <p>Phases only suggest a cause. A parameter is named only if two runs that differ in nothing else have different outages.
@@ -141,7 +141,7 @@ public final class RangeStudy {
         double stated = statedSeconds();
         double byParameters = high;
         coverSeeds(stated);
-        low = Math.max(low, stated);
+        low = runs.values().stream().map(MeasuredOutage::seconds).reduce(Math.max(low, stated), Math::min);
         double margin = marginSeconds();
         boolean orLess = low < margin && margin < high && Collections.min(seeds) > 0;
         return new RecoveryRange(
@@ -310,7 +310,7 @@ public final class RangeStudy {
         return differ(Collections.min(seeds), Collections.max(seeds));
     }
 
-    /** Returns the outage with the parameters of the phase that moves it most at their slow or fast end. */
+    /** Returns the outage with all parameters at their fast end, or with those of the phase that moves it most at their slow end. */
     private double end(boolean slow, int replication) {
         MeasuredOutage joint = run(List.copyOf(varied), slow, replication);
         if (differ(joint.seconds(), seeds.get(replication))
@@ -318,24 +318,15 @@ public final class RangeStudy {
             varied.forEach(id -> suspects.add(new SuspectParameter(id, slow, replication, weight(id, joint))));
         }
         RecoveryPhase main = Collections.max(
-                List.of(RecoveryPhase.values()), Comparator.comparingDouble(each -> movement(each, joint, slow)));
-        double byMain = movement(main, joint, slow);
-        double byOthers = (slow ? joint.seconds() - typical.seconds() : typical.seconds() - joint.seconds()) - byMain;
-        // Drills of Aurora's planned failover have had a fast promotion and no DNS phase at once.
-        boolean fastTogether = !slow
-                && RecoveryPhase.ELECT.isIn(typical.parts())
-                && typical.timers().contains(PLANNED_DNS);
-        if (fastTogether || parameters(main).isEmpty() || byOthers <= MINOR_SHARE * joint.seconds()) {
+                List.of(RecoveryPhase.values()), Comparator.comparingDouble(each -> movement(each, joint)));
+        double byMain = movement(main, joint);
+        double byOthers = joint.seconds() - typical.seconds() - byMain;
+        if (!slow || parameters(main).isEmpty() || byOthers <= MINOR_SHARE * joint.seconds()) {
             return joint.seconds();
         }
         double alone = run(parameters(main), slow, replication).seconds();
         // If the phase hardly moves alone, it appeared only because of another parameter.
-        boolean explains = (slow ? alone - typical.seconds() : typical.seconds() - alone) >= byMain / 2;
-        if (!explains) {
-            return joint.seconds();
-        }
-        // The fastest seed may owe its place to this phase alone, while its other phases are slow.
-        return slow ? alone : Math.max(joint.seconds(), Double.isFinite(alone) ? alone - fastAllowance(alone) : alone);
+        return alone - typical.seconds() >= byMain / 2 ? alone : joint.seconds();
     }
 
     /** Returns the seconds by which another seed can shorten a run with fast parameters. */
@@ -357,9 +348,9 @@ public final class RangeStudy {
         return runs.computeIfAbsent(new RangeRun(variation, replication), key -> rerun.run(variation, replication));
     }
 
-    /** Returns the seconds by which a phase is longer at the slow end, or shorter at the fast end. */
-    private double movement(RecoveryPhase phase, MeasuredOutage end, boolean slow) {
-        return (slow ? 1 : -1) * (phase.secondsIn(end.parts()) - phase.secondsIn(typical.parts()));
+    /** Returns the seconds by which a phase is longer at an end. */
+    private double movement(RecoveryPhase phase, MeasuredOutage end) {
+        return phase.secondsIn(end.parts()) - phase.secondsIn(typical.parts());
     }
 
     private List<String> parameters(RecoveryPhase phase) {
@@ -375,7 +366,7 @@ public final class RangeStudy {
                     .toList();
             if (phase.parameters().contains(id)) {
                 double share = fired.isEmpty() || fired.contains(id) ? 1 : MINOR_SHARE;
-                weight = Math.max(weight, share * Math.abs(movement(phase, end, true)));
+                weight = Math.max(weight, share * Math.abs(movement(phase, end)));
             }
         }
         return weight;

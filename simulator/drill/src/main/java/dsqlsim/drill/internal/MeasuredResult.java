@@ -1,6 +1,7 @@
 package dsqlsim.drill.internal;
 
 import dsqlsim.cli.internal.Driller.DrillRequest;
+import dsqlsim.event.EventTypes;
 import dsqlsim.kernel.Durations;
 import dsqlsim.report.DrillFacts;
 import dsqlsim.report.ExpectationResult;
@@ -16,6 +17,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.ScenarioSource;
 import dsqlsim.report.StatedObjective;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.internal.DrillReading;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.Scenario.Expectation;
@@ -38,6 +40,7 @@ final class MeasuredResult {
 
     private static final Pattern CLIENT_PARAMETER = Pattern.compile("(routing|connections|measure|route53)\\..*");
     private static final List<String> PHASES = List.of(Expectation.WHOLE, "before");
+    private static final double GAP_SECONDS = 2e-9;
 
     private MeasuredResult() {}
 
@@ -72,7 +75,15 @@ final class MeasuredResult {
         return replayed.toBuilder()
                 .scenario(new ScenarioSource(source.name(), source.question(), source.sha256(), source.path(), offered))
                 .run(replayed.run().measuredBy(measurement, command(request)))
-                .faults(judged)
+                .faults(judged.stream()
+                        .map(each -> each.toBuilder().healed(null).build())
+                        .toList())
+                .events(replayed.events().stream()
+                        .filter(each -> !each.type().equals(EventTypes.FAULT_HEALED))
+                        .toList())
+                .workloads(replayed.workloads().stream()
+                        .map(MeasuredResult::withoutGaps)
+                        .toList())
                 .expectations(expectations)
                 .verdict(Judge.run(List.of(), expectations, judged, replayed.workloads()))
                 .metrics(metrics)
@@ -84,6 +95,13 @@ final class MeasuredResult {
                         .toList())
                 .warnings(warnings(replayed, request, measurement, faults, notes))
                 .build();
+    }
+
+    /** Removes the empty row between two faults. The replay ends a fault just before the next one, but the drill saw no such end. */
+    private static WorkloadResult withoutGaps(WorkloadResult workload) {
+        return workload.withIntervals(workload.intervals().stream()
+                .filter(each -> each.to() - each.from() > GAP_SECONDS)
+                .toList());
     }
 
     private static FaultResult withDoubt(FaultResult fault, String doubt) {

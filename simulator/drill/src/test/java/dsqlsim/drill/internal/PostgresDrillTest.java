@@ -342,6 +342,8 @@ class PostgresDrillTest {
         assertThat(drill.waitFor()).as(Files.readString(log)).isEqualTo(1);
         assertThat(Files.readString(log))
                 .contains("20/s", "(measured)", "ended early", "has an error of up to")
+                .containsPattern("Load +[^:]+: 20/s from")
+                .doesNotContain("whole run  offered")
                 .doesNotContain("token-1");
         try (var files = Files.list(out)) {
             for (Path each : files.toList()) {

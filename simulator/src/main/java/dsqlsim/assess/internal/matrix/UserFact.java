@@ -165,7 +165,10 @@ public record UserFact(
             if (phase.secondsIn(outage.parts()) >= MINOR_SHARE * outage.seconds()) {
                 MarginInput input = TimerMargins.input(trial, timer);
                 boolean stated = Variation.isStated(timer.id(), scenario);
-                String value = Figures.duration(input.assumed()) + ", " + timer.id();
+                // A run can take far longer than the median of a distribution.
+                String written = scenario.settings().text(timer.id());
+                String value =
+                        (written.contains("(") ? written : Figures.duration(input.assumed())) + ", " + timer.id();
                 boolean creation = CREATION_TIMERS.contains(timer.id());
                 facts.add(new UserFact(
                         creation ? "time to create an instance" : "time for " + phase.label(),

@@ -1,4 +1,3 @@
-# This system violates RangeEndsTest. The range starts at 48.2 s, but one run of its study takes 45.8 s. An end varies only one phase.
 # seed: 613000066
 # features: {"application":"standby","architecture":"aurora-global","driver":"proxy","fault":"connection-failure","forwarding":"session","length":"brief","loop":"open","mix":"reads","pool":"default","reads":"writer","retry":"custom","routing":"client","timeout":"deadline","users":"remote","workloads":"one"}
 # draws: ["39","operator"]
