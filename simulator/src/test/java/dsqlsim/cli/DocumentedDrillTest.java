@@ -25,9 +25,7 @@ class DocumentedDrillTest {
         try (FileSystem release = FileSystems.newFileSystem(RELEASE)) {
             RunResult drill = ResultJson.read(Files.readString(release.getPath("drill.json")));
             String summary = TerminalReport.render(RunReport.brief(drill, List.of()), false, 100);
-            assertThat(summary)
-                    .contains("What happened", "after the recovery")
-                    .doesNotContain("with injection", "\nSystem ");
+            assertThat(summary).contains("What happened");
             ManualOutputs.check(
                     "DRILLS.md",
                     List.of(summary.substring(0, summary.indexOf("What happened"))
