@@ -41,12 +41,15 @@ import dsqlsim.report.internal.page.ReplicationStrip;
 import dsqlsim.report.internal.summary.ClockFigure;
 import dsqlsim.report.internal.summary.ContentionReport;
 import dsqlsim.report.internal.summary.EventTimeline;
+import dsqlsim.report.internal.summary.ExpectationTable;
 import dsqlsim.report.internal.summary.FaultReport;
 import dsqlsim.report.internal.summary.RunFigures;
+import dsqlsim.report.internal.summary.SafetyWords;
 import dsqlsim.report.internal.summary.ScalingReport;
 import dsqlsim.report.internal.summary.StateReport;
 import dsqlsim.report.internal.summary.Summarizer;
 import dsqlsim.report.internal.summary.SummaryScreen;
+import dsqlsim.report.internal.summary.VerdictReasons;
 import dsqlsim.report.internal.summary.WorkloadFigures;
 import dsqlsim.report.internal.summary.WorkloadReport;
 import dsqlsim.report.internal.words.Words;
@@ -67,7 +70,6 @@ public final class RunReport {
     static final int FAULTS_SHOWN = 4;
 
     private static final int EVIDENCE_SHOWN = 2;
-    private static final int EXPECTATIONS_SHOWN = 12;
     private static final int REPLICATED_SHOWN = 8;
     private static final int EVENTS_MAX = 300;
     private static final String BY_TIME = "availability-time";
@@ -330,7 +332,8 @@ public final class RunReport {
                         .map(each -> ", " + Figures.count(each.getValue()) + " " + each.getKey())
                         .collect(Collectors.joining());
                 blocks.add(new ReportText(
-                        VerdictWords.tone(check), check.check() + ": " + VerdictWords.of(check) + found));
+                        VerdictWords.tone(check),
+                        check.check() + ": " + VerdictWords.of(check) + found + SafetyWords.first(check)));
                 blocks.add(evidence(check.evidence()));
             }
         }
@@ -357,18 +360,8 @@ public final class RunReport {
     }
 
     private Section expectations() {
-        List<ExpectationResult> missedFirst = result.expectations().stream()
-                .sorted(Comparator.comparing(each -> each.verdict() == Verdict.MET))
-                .toList();
-        ReportTable table = new TableOf<>(missedFirst)
-                .name("result", each -> PassStatus.of(each.verdict()).text(), each -> VerdictWords.tone(each.verdict()))
-                .code("expectation", ExpectationResult::text)
-                .name("measured", each -> Story.found(result, each))
-                .figure("line", each -> each.line() == 0 ? "" : Integer.toString(each.line()))
-                .only(DETAIL)
-                .table("Expectations")
-                .atMost(EXPECTATIONS_SHOWN);
-        String met = Story.expectations(result, Verdict.MET) + " of " + missedFirst.size() + " passed";
+        ReportTable table = ExpectationTable.of(result);
+        String met = Story.expectations(result, Verdict.MET) + " of " + table.rows().size() + " passed";
         return new Section("expectations", "Expectations", table.isEmpty() ? "" : met, List.of(table));
     }
 
@@ -417,7 +410,11 @@ public final class RunReport {
                 + " In the distributions, a dot is one run, the line is the mean and the bar is its 95 % confidence interval. "
                 + (all.scalars().size() - rows.size())
                 + " other metrics, most of them identical in all runs, are in the result file.";
-        return new Section("replications", "Replications", List.of(new ReportText(Tone.SOFT, hint).only(FULL), table));
+        return new Section(
+                "replications",
+                "Replications",
+                VerdictReasons.counts(result).orElse(""),
+                List.of(new ReportText(Tone.SOFT, hint).only(FULL), table));
     }
 
     private boolean isAsked(Scalar metric) {

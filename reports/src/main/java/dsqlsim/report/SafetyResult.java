@@ -3,6 +3,7 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dsqlsim.report.internal.FirstViolation;
 import dsqlsim.report.internal.Frozen;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +19,9 @@ import java.util.stream.Stream;
  * @param expected whether the scenario expected this violation, so that it is no failure
  * @param anomalies how often each kind of anomaly was found; empty when none was
  * @param evidence the smallest evidence, a sentence each; empty when there is none
+ * @param first the time of the first violation; null (and left out) without one, and up to 0.10.0
  */
-@JsonPropertyOrder({"check", "verdict", "meaning", "effect", "examined", "expected", "anomalies", "evidence"})
+@JsonPropertyOrder({"check", "verdict", "meaning", "effect", "examined", "expected", "anomalies", "evidence", "first"})
 public record SafetyResult(
         @JsonProperty(required = true) String check,
         @JsonProperty(required = true) SafetyVerdict verdict,
@@ -28,7 +30,8 @@ public record SafetyResult(
         @JsonProperty(required = true) long examined,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean expected,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> anomalies,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> evidence) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> evidence,
+        @JsonInclude(JsonInclude.Include.NON_NULL) FirstViolation first) {
 
     public SafetyResult {
         meaning = meaning == null ? "" : meaning;
@@ -36,16 +39,30 @@ public record SafetyResult(
         evidence = Frozen.list(evidence);
     }
 
+    /** Creates findings without the time of a violation. */
+    public SafetyResult(
+            String check,
+            SafetyVerdict verdict,
+            String meaning,
+            String effect,
+            long examined,
+            boolean expected,
+            Map<String, Long> anomalies,
+            List<String> evidence) {
+        this(check, verdict, meaning, effect, examined, expected, anomalies, evidence, null);
+    }
+
     /** The same, but that the scenario expected the violation. */
     public SafetyResult asExpected() {
-        return new SafetyResult(check, verdict, meaning, effect, examined, true, anomalies, evidence);
+        return new SafetyResult(check, verdict, meaning, effect, examined, true, anomalies, evidence, first);
     }
 
     /** The same with a sentence before its evidence, on where that was found. */
     public SafetyResult found(String where) {
         List<String> sentences =
                 Stream.concat(Stream.of(where), evidence.stream()).toList();
-        return new SafetyResult(check, verdict, meaning, effect, examined, expected, anomalies, sentences);
+        FirstViolation placed = first == null ? null : new FirstViolation(first.at(), where);
+        return new SafetyResult(check, verdict, meaning, effect, examined, expected, anomalies, sentences, placed);
     }
 
     /** True if there was nothing to look at: that it is ok says nothing then. */

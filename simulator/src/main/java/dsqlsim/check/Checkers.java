@@ -8,9 +8,11 @@ import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
 import dsqlsim.txn.Survivors;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** All safety checks of a run, and who of them hears what. */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public final class Checkers implements Observer {
     private final List<Checker> all;
     private final DecidedEntries entries = new DecidedEntries();
@@ -67,6 +69,15 @@ public final class Checkers implements Observer {
         DurabilityAudit none = null; // Asked for only at the end of a run.
         return new Checkers(none, Limits.NONE, false)
                 .all.stream().map(checker -> checker.findings().check()).toList();
+    }
+
+    /**
+     * Lets each check take the time of its first violation from a clock in nanoseconds.
+     *
+     * @hidden
+     */
+    public void timeBy(LongSupplier nanos) {
+        all.forEach(checker -> checker.findings().timeBy(nanos));
     }
 
     /** Compares what every copy of the rows shows with what was decided. */

@@ -2,11 +2,13 @@ package dsqlsim.check;
 
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
+import dsqlsim.report.internal.FirstViolation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /** The findings of one checker, and how much it has looked at; the first findings are told in a sentence each. */
 final class Findings {
@@ -22,6 +24,10 @@ final class Findings {
 
     private long examined;
     private long undecided;
+    /** Null if the findings are not timed. */
+    private LongSupplier clock;
+
+    private FirstViolation first;
 
     /** Of a check whose violation users may not notice. */
     Findings(String check, String meaning) {
@@ -46,6 +52,11 @@ final class Findings {
         return check;
     }
 
+    /** Takes the time of the first violation from a clock in nanoseconds. */
+    void timeBy(LongSupplier nanos) {
+        clock = nanos;
+    }
+
     void examined() {
         examined++;
     }
@@ -57,6 +68,9 @@ final class Findings {
     /** Something is wrong. The sentence is formatted only while few have been told. */
     void found(String anomaly, String sentence, Object... arguments) {
         anomalies.merge(anomaly, 1L, Long::sum);
+        if (first == null && clock != null) {
+            first = new FirstViolation(clock.getAsLong() / 1e9, null);
+        }
         if (evidence.size() < TOLD) {
             evidence.add(String.format(Locale.ROOT, sentence, arguments));
         }
@@ -96,8 +110,9 @@ final class Findings {
             told.add(undecided + " of " + examined
                     + " could not be checked because the history that they need had been discarded");
         }
+        boolean broken = verdict == SafetyVerdict.VIOLATED;
         return new SafetyResult(
-                check, verdict, meaning, verdict == SafetyVerdict.VIOLATED ? effect : null, examined, false, all, told);
+                check, verdict, meaning, broken ? effect : null, examined, false, all, told, broken ? first : null);
     }
 
     /** A timestamp in evidence: seconds, exact to the nanosecond. Written only when it is told. */

@@ -471,7 +471,8 @@ public final class RunCommand implements Callable<Integer> {
             return;
         }
         Output out = new Output(spec);
-        out.line((requirement.isMet() ? "met     " : "missed  ") + Terminal.safe(requirement.name()));
+        String text = (requirement.isMet() ? "met     " : "missed  ") + Terminal.safe(requirement.name());
+        out.wrapped(text, "missed  ".length(), quiet ? Integer.MAX_VALUE : Terminal.width());
         requirement.unmet().forEach(each -> out.line("  " + each));
     }
 

@@ -43,7 +43,14 @@ class BaselineTest {
     @Tag("slow")
     void theSameRunIsNoWorse() {
         assertThat(run("run", scenario, "--baseline", stored)).isZero();
-        assertThat(out.toString()).contains("no regression of more than 10 %", "the runs are identical");
+        assertThat(words()).contains("no regression of more than 10 %", "the runs are identical");
+        assertThat(out.toString().lines())
+                .filteredOn(each -> each.contains("regression") || each.contains("identical"))
+                .allMatch(each -> each.length() <= 100);
+    }
+
+    private String words() {
+        return out.toString().replaceAll("\\s+", " ");
     }
 
     @Test
@@ -65,12 +72,12 @@ class BaselineTest {
             assertThat(out.toString()).contains("latency.commit.p50: ");
             assertThat(Path.of(each[0])).content().containsPattern("\"change\" ?: \"worse\"");
             assertThat(run(slower)).isZero();
-            assertThat(out.toString()).contains("the runs are identical");
+            assertThat(words()).contains("the runs are identical");
         }
         for (String faster : new String[] {"journal.persist=30ms", "journal.persist=0.2ms"}) {
             assertThat(run("run", scenario, "--baseline", stored, "--set", faster))
                     .isZero();
-            assertThat(out.toString()).contains("This run is better in ");
+            assertThat(words()).contains("This run is better in ");
         }
     }
 

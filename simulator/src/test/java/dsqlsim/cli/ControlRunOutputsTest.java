@@ -62,7 +62,8 @@ class ControlRunOutputsTest {
     void theBaselineIsComparedWithTheControlRun() throws IOException {
         run("run healthy.yaml --json baseline.json");
         String control = "run faulty.yaml --without zone --baseline baseline.json";
-        assertThat(run(control + " --verbose").printed()).contains("the runs are identical", "Events:");
+        assertThat(run(control + " --verbose").printed().replaceAll("\\s+", " "))
+                .contains("the runs are identical", "Events:");
         Outcome slower = run(control + " --set journal.persist=40ms");
         assertThat(slower.status()).isOne();
         assertThat(slower.printed()).containsPattern("latency.commit.p50: .* before");

@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  * The values of {@link Summary} that studies store and merge. Each measure is that of the worst run.
  *
  * @param alike the number of runs that have this status
+ * @param unknown the UNKNOWN runs if only some runs fail; else null, as it is up to 0.10.0
  * @param seed that of the run which {@code reason} describes
  * @param reason a clause; null for a pass
  * @param downtime null if no fault was tested, as is {@code dataAtRisk}
@@ -52,6 +53,7 @@ public record StudySummary(
         RunStatus status,
         int runs,
         int alike,
+        Integer unknown,
         long seed,
         String reason,
         Extent downtime,
@@ -93,7 +95,7 @@ public record StudySummary(
 
     /** Returns the summary of a run of which only the status is stored. */
     public static StudySummary of(RunStatus status, long seed) {
-        return new StudySummary(status, 1, 1, seed, null, null, null, null, null, null, 0, null, false, null);
+        return new StudySummary(status, 1, 1, null, seed, null, null, null, null, null, null, 0, null, false, null);
     }
 
     /** Summarizes one run without assembling its result, which can take a control run. */
@@ -136,6 +138,7 @@ public record StudySummary(
                 status,
                 1,
                 1,
+                null,
                 seed,
                 why,
                 down,
@@ -173,6 +176,7 @@ public record StudySummary(
                 status,
                 runs,
                 runs,
+                null,
                 seed,
                 one.reason,
                 down,
@@ -252,6 +256,8 @@ public record StudySummary(
         StudySummary severest = later.severity() > severity() ? later : this;
         int all = runs + later.runs;
         int same = later.severity() == severity() ? alike + later.alike : severest.alike;
+        boolean mixed =
+                severest.status == RunStatus.FAIL && same < all && unknownRuns() != null && later.unknownRuns() != null;
         Extent down = worse(downtime, later.downtime);
         Extent loss = worse(dataAtRisk, later.dataAtRisk);
         Double most = cost == null || (later.cost != null && later.cost > cost) ? later.cost : cost;
@@ -264,6 +270,7 @@ public record StudySummary(
                 severest.status,
                 all,
                 same,
+                mixed ? (Integer) (unknownRuns() + later.unknownRuns()) : null,
                 severest.seed,
                 severest.reason,
                 down,
@@ -275,6 +282,14 @@ public record StudySummary(
                 first,
                 close || later.close,
                 shown);
+    }
+
+    /** Returns the number of UNKNOWN runs; null if an older file does not have it. */
+    public Integer unknownRuns() {
+        if (status == RunStatus.FAIL && alike < runs) {
+            return unknown;
+        }
+        return status == RunStatus.UNKNOWN ? alike : 0;
     }
 
     /** Returns 2 for FAIL, 1 for UNKNOWN, and otherwise 0. */
@@ -311,12 +326,12 @@ public record StudySummary(
 
     public StudySummary with(FirstRun all) {
         return new StudySummary(
-                status, runs, alike, seed, reason, downtime, dataAtRisk, rto, rpo, cost, attempts, all, close, worst);
+                status, runs, alike, unknown, seed, reason, downtime, dataAtRisk, rto, rpo, cost, attempts, all, close, worst);
     }
 
     public StudySummary withWorst(RunAccount run) {
         return new StudySummary(
-                status, runs, alike, seed, reason, downtime, dataAtRisk, rto, rpo, cost, attempts, first, close, run);
+                status, runs, alike, unknown, seed, reason, downtime, dataAtRisk, rto, rpo, cost, attempts, first, close, run);
     }
 
     /**

@@ -52,6 +52,7 @@ public final class EventTimeline {
         EventTimeline timeline = new EventTimeline(result);
         List<TimelineEntry> entries = timeline.recorded();
         entries.addAll(new MeasuredEvents(result).all(entries));
+        entries.addAll(SafetyWords.entries(result));
         entries.sort(Comparator.comparingDouble(TimelineEntry::at));
         return timeline.lines(entries);
     }

@@ -348,7 +348,11 @@ public final class RunFigures {
                 FigureOverRuns.sum(result, each -> each.transactions().gaveUp())));
         String note = (FigureOverRuns.isRepeated(result) ? "of about " : "of ")
                 + Figures.count(offered)
-                + ", after retries" + unfinished(result);
+                + ", after retries"
+                + FigureOverRuns.find(result, "gave-up")
+                        .map(each -> "; median " + Figures.value(each.p50(), "count"))
+                        .orElse("")
+                + unfinished(result);
         return Optional.of(new Headline(label, "transaction", Figures.count(failed), note, Tone.PLAIN));
     }
 

@@ -1,9 +1,11 @@
 package dsqlsim.report.internal.summary;
 
+import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.Figures;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
+import dsqlsim.report.internal.FirstViolation;
 import dsqlsim.report.internal.facts.DataLoss;
 import dsqlsim.report.internal.facts.FigureOverRuns;
 import dsqlsim.report.internal.words.Words;
@@ -31,6 +33,27 @@ public final class SafetyWords {
         List<String> found = new ArrayList<>();
         counts.forEach((noun, count) -> found.add(Figures.counted(count, noun)));
         return found.isEmpty() ? "" : " The safety checks found " + Words.listed(found) + ".";
+    }
+
+    /** Returns a clause with the time of a check's first violation, after a comma; empty if the result has none. */
+    public static String first(SafetyResult check) {
+        FirstViolation first = check.first();
+        return first == null
+                ? ""
+                : ", first found at " + EventTimeline.clock(first.at())
+                        + (first.where() == null ? "" : " " + first.where());
+    }
+
+    /** Returns the first violation of each check in the run that the timeline shows. */
+    static List<TimelineEntry> entries(RunResult result) {
+        return result.safety().stream()
+                .filter(each -> each.first() != null && each.first().where() == null)
+                .map(each -> TimelineEntry.measured(
+                        each.first().at(),
+                        "violation " + each.check(),
+                        "the safety check " + each.check() + " finds its first violation",
+                        Tone.UNSURE))
+                .toList();
     }
 
     /** Returns a sentence on the main guarantees that were checked and held; empty without one. */

@@ -20,6 +20,7 @@ import dsqlsim.report.RunEstimate;
 import dsqlsim.report.RunInputs;
 import dsqlsim.report.RunInputs.WorkloadInputs;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.RunStatus;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.Story;
@@ -89,7 +90,9 @@ public final class Summarizer {
                 ruling.status(),
                 ruling.reasons(),
                 subject(),
-                Gist.of(result) + (ruling.status() == PassStatus.NO_OBJECTIVES ? missingObjective() : ""),
+                Gist.of(result)
+                        + (ruling.status() == PassStatus.NO_OBJECTIVES ? missingObjective() : "")
+                        + (ruling.status() == PassStatus.UNKNOWN ? RunCaveats.remedy(result) : ""),
                 inputs(),
                 runs != null ? runs.downtime() : tested ? downtime() : null,
                 runs != null ? runs.dataAtRisk() : tested ? dataAtRisk() : null,
@@ -101,7 +104,9 @@ public final class Summarizer {
                 WorstOutage.explained(result).map(this::cause).orElse(List.of()),
                 findings(),
                 assumed(timeline),
-                result.warnings().stream().filter(each -> !isAssumption(each)).toList(),
+                result.warnings().stream()
+                        .filter(each -> !isAssumption(each) && !VerdictReasons.replaces(result, each))
+                        .toList(),
                 RunCaveats.unjudged(result));
     }
 
@@ -336,6 +341,11 @@ public final class Summarizer {
             Verdict verdict = Verdict.worst(result.expectations().stream().map(ExpectationResult::verdict));
             measures.add(judged("Expectations", "", met, "", verdict));
         }
+        // The reasons have the counts unless all runs pass.
+        VerdictReasons.counts(result)
+                .filter(each -> result.replications().summary().status() == RunStatus.PASS)
+                .map(each -> Figures.count(result.replications().count()))
+                .ifPresent(all -> measures.add(judged("Runs", "", all + " of " + all, "", Verdict.MET)));
         requirements.forEach(each ->
                 measures.add(judged("Requirement", "", "", each.name(), each.isMet() ? Verdict.MET : Verdict.MISSED)));
         return measures;

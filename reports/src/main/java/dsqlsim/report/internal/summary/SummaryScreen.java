@@ -62,6 +62,7 @@ public final class SummaryScreen {
                         reasons),
                 List.of(
                         part(List.of(new KeyFigures(measures(), FigureOverRuns.statistic(result)).table())),
+                        part(List.of(ExpectationTable.of(result))),
                         part(List.of(WorkloadFigures.table(result))),
                         part(replications.blocks().stream()
                                 .map(each -> each instanceof ReportTable table ? table.atMost(REPLICATED_SHOWN) : each)

@@ -2,9 +2,12 @@ package dsqlsim.report.internal.summary;
 
 import dsqlsim.report.Comparison;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.Figures;
 import dsqlsim.report.OutageWithoutFault;
+import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
+import dsqlsim.report.RunStatus;
 import dsqlsim.report.Story;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorstCase;
@@ -15,6 +18,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /** The sentences that explain why {@link Judge} did not pass a run or a comparison. */
@@ -24,13 +28,18 @@ public final class VerdictReasons {
     /** Returns a line for each safety check, objective and expectation that failed or could not be judged. */
     public static List<String> of(RunResult result) {
         List<String> reasons = new ArrayList<>();
-        Story.violations(result).forEach(check -> reasons.add("Safety check violated: " + check.check() + "."));
+        Story.violations(result)
+                .forEach(check ->
+                        reasons.add("Safety check violated: " + check.check() + SafetyWords.first(check) + "."));
         reasons.addAll(new RunFigures(result).failedObjectives());
         reasons.addAll(uncovered(result));
         reasons.addAll(expectations(result));
         StudySummary runs = result.replications().summary();
-        if (runs != null && runs.reason() != null && runs.seed() != result.run().seed()) {
-            reasons.add(runs.verdict() + ", as with --seed " + runs.seed() + ": " + runs.reason() + ".");
+        if (runs != null && runs.reason() != null) {
+            String counts = counts(result).orElseGet(runs::verdict);
+            reasons.add(
+                    0,
+                    "Runs: " + counts + ". With --seed " + runs.seed() + " --set repeat=1, " + runs.reason() + ".");
         }
         // A full screen keeps only the first reasons, and they must explain a FAIL.
         reasons.sort(Comparator.comparing(each -> each.startsWith(word(Verdict.UNKNOWN), each.indexOf(' ') + 1)));
@@ -42,6 +51,34 @@ public final class VerdictReasons {
             (ofRuns.isEmpty() ? result.warnings() : ofRuns).forEach(each -> reasons.add(Words.capitalized(each) + "."));
         }
         return reasons;
+    }
+
+    /** Counts the replications by status: {@code 11 FAIL and 9 PASS}. Empty for one run, and if an older file lacks a count. */
+    public static Optional<String> counts(RunResult result) {
+        StudySummary runs = result.replications().summary();
+        if (runs == null || runs.runs() != result.replications().count() || runs.unknownRuns() == null) {
+            return Optional.empty();
+        }
+        boolean judged = runs.status() == RunStatus.PASS
+                || !result.expectations().isEmpty()
+                || result.faults().stream().anyMatch(each -> each.objective() != null);
+        int failed = runs.status() == RunStatus.FAIL ? runs.alike() : 0;
+        List<String> parts = new ArrayList<>();
+        addCount(parts, failed, PassStatus.FAIL);
+        addCount(parts, runs.unknownRuns(), PassStatus.UNKNOWN);
+        addCount(parts, runs.runs() - failed - runs.unknownRuns(), judged ? PassStatus.PASS : PassStatus.NO_OBJECTIVES);
+        return Optional.of(Words.listed(parts));
+    }
+
+    private static void addCount(List<String> parts, int runs, PassStatus status) {
+        if (runs > 0) {
+            parts.add(Figures.count(runs) + " " + status.text());
+        }
+    }
+
+    /** Returns true for the stored warning on other replications, if the reasons count all of them. */
+    static boolean replaces(RunResult result, String warning) {
+        return counts(result).isPresent() && warning.matches("\\d+ of the other \\d+ replications did not meet .*");
     }
 
     /** Returns a line for each outage or data loss that no objective covers. */
