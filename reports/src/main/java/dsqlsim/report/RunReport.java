@@ -23,6 +23,7 @@ import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.Timeline.Series;
+import dsqlsim.report.internal.CommandLabel;
 import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.SampledRuns;
 import dsqlsim.report.internal.StudySummary;
@@ -470,14 +471,16 @@ public final class RunReport {
                 + result.scenario().sha256() + ".";
         String identity = "seed " + run.seed() + ", fingerprint " + run.fingerprint() + ", "
                 + Words.program(run.version(), run.model());
-        return new Section(
-                "again",
-                "Reproduce",
-                List.of(
-                        new ReportText(same).only(FULL),
-                        new ReportText(Tone.SOFT, identity),
-                        new CommandToRepeat(run.reproduce()),
-                        new ReportText(Tone.SOFT, size).only(FULL)));
+        List<ReportBlock> blocks = new ArrayList<>();
+        if (run.estimate() != null && !run.estimate().isWhole()) {
+            blocks.addAll(new CommandLabel(CommandLabel.EXACT, true)
+                    .blocks(run.estimate().exact()));
+        }
+        blocks.add(new ReportText(same).only(FULL));
+        blocks.add(new ReportText(Tone.SOFT, identity));
+        blocks.add(new CommandToRepeat(run.reproduce()));
+        blocks.add(new ReportText(Tone.SOFT, size).only(FULL));
+        return new Section("again", "Reproduce", blocks);
     }
 
     /** A few events that tell what went on inside: the faults, and after each the first of every kind that is not frequent. */
