@@ -160,6 +160,16 @@ class WorkloadIntervalsTest {
     }
 
     @Test
+    void anUnfinishedRollingRestartHasNoRepair() throws InvalidScenario {
+        RunResult result =
+                run("duration=10s", "faults=[{at: 1s, rolling-restart: {role: adjudicator, down: 2s, gap: 3s}}]");
+
+        assertThat(screen(result))
+                .containsPattern("8 s to 10 s +between restarts ")
+                .doesNotContain("after the repair");
+    }
+
+    @Test
     void aSplitTableKeepsItsStates() throws InvalidScenario {
         String screen = screen(run(
                 "workload.0.transactions=[{name: get, reads: 1}, {name: put, writes: 1}]",

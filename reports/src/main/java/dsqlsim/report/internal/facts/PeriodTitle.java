@@ -68,7 +68,7 @@ public final class PeriodTitle {
                                         && (each.healed() == null || each.healed() > period.from())))
                 .toList();
         return active.isEmpty()
-                ? stillRemoved(result, period.to()).orElse("After the repair")
+                ? stillRemoved(result, period.to()).orElse(Words.capitalized(repaired(result)))
                 : state(active, result.faults().size() == 1 ? ONLY_LENGTH_MAX : LENGTH_MAX);
     }
 
@@ -106,7 +106,7 @@ public final class PeriodTitle {
             } else if (FaultWords.isOperation(fault) || begun.stream().noneMatch(each -> end(each) > from)) {
                 label = planned && (!FaultWords.isResponse(fault) || fault.at() <= from)
                         ? "after the " + noun(fault)
-                        : label.startsWith("after") ? label : "after the repair";
+                        : label.startsWith("after") ? label : repaired(result);
             } else {
                 active.add(fault);
                 throughout &= begun.stream().anyMatch(each -> each.at() <= from && end(each) >= to);
@@ -131,6 +131,13 @@ public final class PeriodTitle {
         return Character.isUpperCase(title.charAt(1))
                 ? title
                 : Character.toLowerCase(title.charAt(0)) + title.substring(1);
+    }
+
+    /** A rolling restart that the run cut short has no repair. Only its warning records that. */
+    private static String repaired(RunResult result) {
+        return result.warnings().stream().anyMatch(each -> each.matches("fault .*: the run ended after .* restarts, .*"))
+                ? "between restarts"
+                : "after the repair";
     }
 
     private static double end(FaultResult.FaultWindow window) {

@@ -334,9 +334,9 @@ public final class RunRows {
         return Objects.toString(state.pooledAbortRate(), state.abortRate());
     }
 
-    /** True if the steady periods have the abort rates of all runs. Those of files up to 0.10.0 do not. */
+    /** True if the steady periods have the pooled abort rates, where there are any. Those of files up to 0.10.0 do not. */
     public boolean arePooled() {
-        return parts(RunAccount::states).stream().anyMatch(each -> each.part.pooledAbortRate() != null);
+        return parts(RunAccount::states).stream().anyMatch(each -> each.part.period() != null);
     }
 
     /** Returns the range of a latency over the workloads of a row, in the first period of each. */

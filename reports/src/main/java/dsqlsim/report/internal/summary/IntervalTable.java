@@ -43,6 +43,10 @@ public final class IntervalTable {
     /** The key of the columns that are no latencies. */
     private static final String COUNTS = "counts";
 
+    /** The ways to split the groups of columns, the best first. Each number is the end of a table. */
+    private static final List<List<Integer>> LAYOUTS =
+            List.of(List.of(5), List.of(1, 5), List.of(2, 5), List.of(1, 2, 5));
+
     /** A row without an interval names the workload of the rows below it. */
     private record IntervalRow(String title, String state, WorkloadInterval interval) {}
 
@@ -173,23 +177,20 @@ public final class IntervalTable {
         Stream.of(WorkloadInterval.COMMIT, WorkloadInterval.READ, WorkloadInterval.WRITE, TRANSACTION)
                 .filter(key -> intervals().anyMatch(each -> stats(each, key).mean() != null))
                 .forEach(all::add);
-        for (int split : List.of(all.size(), 1, Math.min(2, all.size()))) {
-            List<List<String>> parts = Stream.of(all.subList(0, split), all.subList(split, all.size()))
-                    .filter(each -> !each.isEmpty())
-                    .toList();
+        for (List<Integer> ends : LAYOUTS) {
+            List<List<String>> parts = new ArrayList<>();
+            int from = 0;
+            for (int end : ends) {
+                if (from < all.size()) {
+                    parts.add(all.subList(from, Math.min(end, all.size())));
+                }
+                from = end;
+            }
             if (parts.stream().allMatch(each -> fits(table(each).table("")))) {
                 return parts;
             }
         }
-        List<List<String>> parts = new ArrayList<>(List.of(List.of(COUNTS)));
-        for (int from = 1, to; from < all.size(); from = to) {
-            to = all.size();
-            while (to > from + 1 && !fits(table(all.subList(from, to)).table(""))) {
-                to--;
-            }
-            parts.add(all.subList(from, to));
-        }
-        return parts;
+        return all.stream().map(List::of).toList();
     }
 
     private String latencyTitle(List<String> part) {
