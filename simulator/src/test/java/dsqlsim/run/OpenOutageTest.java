@@ -113,6 +113,14 @@ class OpenOutageTest {
                 .doesNotContain("no confirmed recovery");
     }
 
+    @Test
+    void theOpenOutageOfAnotherFaultMakesTheRtoALowerBound() throws Exception {
+        assertThat(summary(run("""
+                        faults: [{at: 15s, for: 30s, region-outage: us-east-1}, {at: 85s, region-outage: us-east-1}]
+                        objectives: {rto: 20s}
+                        """))).contains("RTO (downtime) at least 30.");
+    }
+
     private static String summary(RunResult result) {
         return TerminalReport.render(RunReport.brief(result, List.of()), false, 100)
                 .replaceAll("\\s+", " ");

@@ -218,10 +218,10 @@ public final class RunFigures {
         }
         boolean unknownElsewhere =
                 !open && Judge.worst(faults, Judge::rtoVerdict) == Verdict.UNKNOWN && FigureOverRuns.isRepeated(result);
-        String bound = (open || (unknownElsewhere && result.run().estimate() == null))
-                        && objective(faults) != null
+        boolean undecided = (open || (unknownElsewhere && result.run().estimate() == null)) && objective(faults) != null;
+        String bound = (undecided || faults.stream().anyMatch(WorstOutage::isOpen))
                         && !Double.isInfinite(worst.get().seconds())
-                        && !worst.get().value().startsWith("at least")
+                        && Character.isDigit(worst.get().value().charAt(0))
                 ? "at least "
                 : "";
         return new Headline(

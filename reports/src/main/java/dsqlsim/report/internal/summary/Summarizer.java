@@ -258,7 +258,9 @@ public final class Summarizer {
         } else {
             String database = DatabaseName.of(result);
             String rds = database.equals(result.run().architecture()) ? "" : database + " in ";
-            add(lines, "System", rds + inputs.system() + components() + (cost.isEmpty() ? "" : "; " + cost));
+            if (result.run().measured() == null) { // A drill does not see the topology.
+                add(lines, "System", rds + inputs.system() + components() + (cost.isEmpty() ? "" : "; " + cost));
+            }
             inputs.workloads().forEach(each -> add(lines, "Load", each.name() + ": " + each.load()));
             boolean alike = inputs.workloads().stream()
                             .map(Summarizer::clients)
@@ -285,8 +287,7 @@ public final class Summarizer {
         StringBuilder text = new StringBuilder(ScalingReport.shards(result.scaling()));
         result.assumptions().stream()
                 .filter(each ->
-                        (COMPONENTS.contains(each.id()) || (each.id().equals("aurora.driver") && each.overridden()))
-                                && result.run().measured() == null)
+                        COMPONENTS.contains(each.id()) || (each.id().equals("aurora.driver") && each.overridden()))
                 .forEach(each ->
                         text.append(", " + each.id() + " = " + each.value() + (each.overridden() ? "" : " (default)")));
         return text.toString();
