@@ -118,7 +118,7 @@ class OpenOutageTest {
         assertThat(summary(run("""
                         faults: [{at: 15s, for: 30s, region-outage: us-east-1}, {at: 85s, region-outage: us-east-1}]
                         objectives: {rto: 20s}
-                        """))).contains("RTO (downtime) at least 30.");
+                        """))).contains("RTO (downtime) at least 30");
     }
 
     private static String summary(RunResult result) {
