@@ -136,11 +136,12 @@ final class RecoveryMetrics {
         Predicate<SeriesId> asked = each -> each.ofClients() == ofClients
                 && isAsked(part, part.recorder.plan.regions().get(each.place()), each.operation());
         boolean open = false;
-        double least = seconds == null || seconds.isInfinite() ? 0 : seconds;
+        boolean endless = seconds != null && seconds.isInfinite();
+        double least = seconds == null || endless ? 0 : seconds;
         for (int fault : part.faults()) {
             RecoveryTimes times = recovery(part, fault).times();
             if (times.unconfirmed.stream().anyMatch(asked)) {
-                if (part.recorder.audit.loss(fault).damage() == Damage.LASTING) {
+                if (endless && part.recorder.audit.loss(fault).damage() == Damage.LASTING) {
                     return MeasuredRange.exactly(Double.POSITIVE_INFINITY);
                 }
                 open = true;
