@@ -24,21 +24,36 @@ final class ExternalPools {
     private final RegionalPools region;
     private List<Integer> lostZones = List.of();
 
+    /** The state of the zones behind each region's endpoint. It is empty while all are healthy. */
+    private List<ZoneHealth> byEndpoint = List.of();
+
+    /** A bit for each endpoint that the pool uses. It stays while the pool has no connection. */
+    private long endpoints;
+
     /** True if the pool is still divided after a repair. The zone stays degraded until TCP retransmits. */
     private boolean repaired;
 
     private long repairedAtNanos;
 
-    ExternalPools(ClientSide at, RegionalPools region) {
+    ExternalPools(ClientSide at, RegionalPools region, int home) {
         this.at = at;
         this.region = region;
+        endpoints = 1L << home;
     }
 
-    /** Returns the pool for an attempt. Each connection of the whole pool gives its zone one client. */
+    /** Returns the pool for an attempt. */
     Pool of(Transaction request) {
+        if (!byEndpoint.isEmpty() && updateEndpoints()) {
+            adapt();
+        }
         if (repaired && !hasDelayedAttempt()) {
             regroup(1);
         }
+        return choose(request);
+    }
+
+    /** Each connection of the whole pool gives its zone one client. */
+    private Pool choose(Transaction request) {
         List<Pool> pools = region.pools;
         if (pools.size() == 1) {
             return pools.get(0);
@@ -72,7 +87,41 @@ final class ExternalPools {
     }
 
     /** Must be called whenever a fault has begun or ended. */
-    void adaptTo(ZoneHealth health) {
+    void adaptTo(List<ZoneHealth> health) {
+        byEndpoint = health.stream().allMatch(ZoneHealth.HEALTHY::equals) ? List.of() : health;
+        updateEndpoints();
+        adapt();
+    }
+
+    /** Returns true if the pool uses other endpoints than before. */
+    private boolean updateEndpoints() {
+        long used = 0;
+        for (int i = 0; i < region.slots.count(); i++) {
+            Slot slot = region.slots.get(i);
+            if (slot.connection != null && slot.pool.uses(slot)) {
+                used |= 1L << slot.connection.endpoint;
+            }
+        }
+        if (used == 0 || used == endpoints) {
+            return false;
+        }
+        endpoints = used;
+        return true;
+    }
+
+    /** Returns the worst state among the endpoints in use. */
+    private ZoneHealth health() {
+        ZoneHealth worst = ZoneHealth.HEALTHY;
+        for (int endpoint = 0; endpoint < byEndpoint.size() && !worst.uneven(); endpoint++) {
+            if ((endpoints >> endpoint & 1) != 0 && !byEndpoint.get(endpoint).equals(ZoneHealth.HEALTHY)) {
+                worst = byEndpoint.get(endpoint);
+            }
+        }
+        return worst;
+    }
+
+    private void adapt() {
+        ZoneHealth health = health();
         lostZones = health.lost();
         if (health.uneven()) {
             regroup(Math.min(at.zones(), at.spec().connections().pool()));
@@ -119,7 +168,7 @@ final class ExternalPools {
         former.forEach(each -> waiting.addAll(each.retire()));
         waiting.sort(Comparator.comparingLong(Transaction::waitsSinceNanos).reversed());
         for (Transaction each : waiting) {
-            each.pool = of(each);
+            each.pool = choose(each);
             each.pool.requeue(each);
         }
         pools.forEach(Pool::serve);

@@ -213,6 +213,16 @@ public final class Clock {
     }
 
     /**
+     * Returns a value that is equal for two clocks if the same faults act on them, even if their effect has yet to grow.
+     *
+     * @hidden
+     */
+    public List<?> faults() {
+        long step = stepAt > lastSync(simulation.now()) ? stepOffset : 0;
+        return List.of(isWidenedBy(heldBound) ? heldBound : 0, lostHolds > 0, disruptHolds > 0, lie, extraDriftPpm, step);
+    }
+
+    /**
      * Widens the bound to a value until it is released. Drift and steps add to it as usual.
      *
      * @hidden

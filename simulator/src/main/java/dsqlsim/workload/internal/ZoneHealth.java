@@ -8,4 +8,6 @@ import java.util.List;
  * @param uneven true if some running zones serve their clients worse than others
  * @param lost the indexes of the zones whose servers are down, paused or isolated
  */
-public record ZoneHealth(boolean uneven, List<Integer> lost) {}
+public record ZoneHealth(boolean uneven, List<Integer> lost) {
+    public static final ZoneHealth HEALTHY = new ZoneHealth(false, List.of());
+}
