@@ -88,7 +88,7 @@ record SeriesOutages(
         List<ServiceOutage> merged = new ArrayList<>();
         for (ServiceOutage each : ordered) {
             ServiceOutage last = merged.isEmpty() ? null : merged.get(merged.size() - 1);
-            if (last != null && windows.isPause(last.to(), each.from())) {
+            if (last != null && windows.isPause(last.to(), each.from()) && !beginsWithFault(last, each, windows)) {
                 long to = Math.max(last.to(), each.to());
                 long evidence = Math.max(last.lastEvidence(), each.lastEvidence());
                 Sample sample = grid.sample(grid.index(last.from()), grid.index(to));
@@ -101,6 +101,12 @@ record SeriesOutages(
             }
         }
         return merged;
+    }
+
+    /** Requests are counted by their start, so the outage of a new fault can begin just before its injection. */
+    private static boolean beginsWithFault(ServiceOutage earlier, ServiceOutage outage, FaultWindows windows) {
+        return outage.from() - earlier.to() > RULES.windowNanos()
+                && windows.separates(outage.from(), Math.min(outage.to(), outage.from() + RULES.windowNanos()));
     }
 
     private static List<ServiceOutage> sorted(List<ServiceOutage> periods) {

@@ -16,6 +16,9 @@ import java.util.function.IntPredicate;
  * @param noisy true if single cells exceed the limit in normal operation too
  */
 record ShareSearch(ServiceGrid grid, FaultWindows windows, double limit, IntPredicate excluded, boolean noisy) {
+    /** By chance, a gap is hardly ever this many times as long as all others near it. */
+    private static final int GAP_RATIO = 3;
+
     ShareSearch(ServiceGrid grid, FaultWindows windows, double limit, IntPredicate excluded) {
         this(grid, windows, limit, excluded, false);
     }
@@ -48,10 +51,7 @@ record ShareSearch(ServiceGrid grid, FaultWindows windows, double limit, IntPred
                 cell <= lastCell && !excluded.test(cell) && sum > 0 && best - sum < RULES.fewestUnserved();
                 cell++) {
             if (grid.lastUnserved(cell) >= 0) {
-                long next = grid.firstUnserved(cell);
-                // A request can start just before the injection that holds it up.
-                if (next - lastUnserved > RULES.lastingNanos()
-                        && windows.separates(lastUnserved, next + RULES.windowNanos())) {
+                if (beginsAnew(first, lastUnserved, cell)) {
                     break;
                 }
                 lastUnserved = grid.lastUnserved(cell);
@@ -65,8 +65,39 @@ record ShareSearch(ServiceGrid grid, FaultWindows windows, double limit, IntPred
         return peak;
     }
 
+    /** Returns true if a cell belongs to a later fault than the period that began at {@code first}. */
+    private boolean beginsAnew(int first, long lastUnserved, int cell) {
+        long next = grid.firstUnserved(cell);
+        // A request can start just before the injection that holds it up.
+        return next - lastUnserved > RULES.windowNanos()
+                && windows.separates(lastUnserved, next + RULES.windowNanos())
+                && isRecovery(next - lastUnserved, first, cell);
+    }
+
+    /**
+     * Returns true if service was restored in the gap before a cell. A partial outage has gaps of its own, and a harmless fault in one of
+     * them must not divide it. So a short gap must be much longer than the others of the period and than those that follow.
+     */
+    private boolean isRecovery(long gapNanos, int first, int cell) {
+        long longestNanos = 0;
+        long previous = grid.lastUnserved(first);
+        long until = grid.firstUnserved(cell) + RULES.lastingNanos();
+        for (int other = first + 1; other < grid.size() && previous < until; other++) {
+            if (grid.lastUnserved(other) >= 0) {
+                long nanos = grid.firstUnserved(other) - previous;
+                if (other != cell && nanos <= RULES.lastingNanos()) {
+                    longestNanos = Math.max(longestNanos, nanos);
+                }
+                previous = grid.lastUnserved(other);
+            }
+        }
+        return gapNanos > Math.min(RULES.lastingNanos(), GAP_RATIO * Math.max(longestNanos, RULES.windowNanos()));
+    }
+
     private boolean continues(Cells before, Cells after) {
-        boolean close = windows.isPause(grid.lastUnserved(before.last()), grid.firstUnserved(after.first()));
+        long lastUnserved = grid.lastUnserved(before.last());
+        boolean close = windows.isPause(lastUnserved, grid.firstUnserved(after.first()))
+                && !beginsAnew(before.first(), lastUnserved, after.first());
         for (int cell = before.last() + 1; close && cell < after.first(); cell++) {
             close = !excluded.test(cell);
         }
