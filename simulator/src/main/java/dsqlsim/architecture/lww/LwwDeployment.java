@@ -27,6 +27,9 @@ import java.util.function.LongConsumer;
 
 /** The design at work: what the audit and faults ask of it. */
 final class LwwDeployment implements Deployment, WaitSource, Survivors {
+    /** The number of an origin's fully replicated commits that the audit keeps. It bounds the memory of a long run. */
+    private static final int AUDITED_COMMITS = 1 << 14;
+
     private final World world;
     private final Placement layout;
     private final Gateway gateway;
@@ -104,10 +107,10 @@ final class LwwDeployment implements Deployment, WaitSource, Survivors {
         return Optional.of(layout.origins.stream().anyMatch(each -> each.up() && !each.isRebuilding()));
     }
 
-    /** False once every replica has it on disk: it is not looked for again. */
+    /** A commit on every disk is lost only with all of them. The recent ones stay in the audit for that case. */
     @Override
     public boolean retains(int journal, long sequence) {
-        return sequence > layout.everywhere(journal);
+        return sequence > layout.everywhere(journal) - AUDITED_COMMITS;
     }
 
     /** Only a row's newest write in a region is reported. Whether older ones count as lost depends on their order of arrival. */
