@@ -38,6 +38,95 @@ class DegradedZoneTest {
         assertThat(rto(run(load, cut, "topology.shards=1"))).isGreaterThan(8).isBetween(hosted - 1, hosted + 1);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            dsql-single-region | routing: {home: us-east-1} |
+            dsql-multi-region | routing: {home: us-east-1} |
+            dsql-multi-region | routing: {failover: [us-east-1]} | {at: 2s, region-outage: us-east-2},
+            """)
+    void clientsOfAnotherRegionMeetACutLink(String architecture, String routing, String earlier)
+            throws InvalidScenario {
+        LoggedRun run = run(
+                OPEN + ", timeout: 3s, region: us-east-2, " + routing,
+                (earlier == null ? "" : earlier) + CUT.replace("5s", "15s"),
+                "topology={architecture: " + architecture + ", regions: [us-east-1, us-east-2], shards: 1}");
+
+        assertThat(unservedShare(run, 16, 24)).isBetween(0.2, 0.7);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bound: 150ms", "lose-sync: true"})
+    void aWideClockBoundDelaysTheRequestsOfItsZone(String trouble) throws InvalidScenario {
+        LoggedRun run = run(
+                "arrivals: 60/s, connections: {pool: 12}",
+                "{at: 1s, clock: {role: query-processor, zone: us-east-1b, " + trouble + "}}",
+                "duration=10s",
+                "settings={adjudicator.lease: 3s, clock.drift-bound: 10000ppm}",
+                "workload.app.transactions={reads: 1}");
+
+        assertThat(run.requests().stream()
+                        .filter(each -> each.start() > 6)
+                        .mapToInt(each -> each.end() - each.start() > 0.04 ? 1 : 0)
+                        .average()
+                        .orElseThrow())
+                .isBetween(0.25, 0.42);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stall: true", "slow: x5000"})
+    void aBadDiskOfAReplicaDelaysTheRequestsOfItsZone(String trouble) throws InvalidScenario {
+        LoggedRun run = run(
+                OPEN + ", connections: {pool: 12}",
+                "{at: 5s, for: 15s, disk: {role: replica, zone: us-east-1b, " + trouble + "}}",
+                "topology={architecture: active-active-lww}");
+
+        assertThat(unservedShare(run, 6, 18)).isBetween(0.25, 0.42);
+    }
+
+    @Test
+    void aCutLinkIsNotJoinedToAnEarlierOutageAcrossFullService() throws InvalidScenario {
+        LoggedRun run = run(
+                "arrivals: 24/s, timeout: 3s",
+                "{at: 3s, region-outage: us-east-2}, " + CUT.replace("5s", "15s"),
+                "topology={architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}");
+
+        assertThat(run.result.metrics().get("rto")).isBetween(9.0, 15.0);
+    }
+
+    @Test
+    void twoPartialOutagesWithFullServiceBetweenThemStayApart() throws InvalidScenario {
+        String refusal = "{at: %ds, for: 11s, connection-failure: {target: us-east-1, share: 30%%}}";
+        LoggedRun run = run(
+                "arrivals: 30/s, connections: {max-age: 0s}, retry: {attempts: 1}",
+                refusal.formatted(3) + ", " + refusal.formatted(19),
+                "duration=35s");
+
+        assertThat(run.result.metrics().get("rto")).isBetween(10.0, 12.0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 11, 14, 17})
+    void aHarmlessFaultDividesNoPartialOutage(int atSeconds) throws InvalidScenario {
+        String load = "arrivals: 30/s, connections: {max-age: 0s}, retry: {attempts: 1}";
+        String thin = "{at: 5s, for: 16s, connection-failure: {target: us-east-1, share: 8%}}";
+        String harmless = ", {at: " + atSeconds + "s, crash: {role: journal, zone: us-east-1c}}";
+        double alone = run(load, thin).result.metrics().get("rto");
+
+        assertThat(run(load, thin + harmless).result.metrics().get("rto"))
+                .isGreaterThan(10)
+                .isBetween(alone - 1, alone + 1);
+    }
+
+    @Test
+    void theLossOfAllDisksLosesTheReplicatedCommitsToo() throws InvalidScenario {
+        LoggedRun run = run(
+                OPEN, "{at: 20s, disk: {role: replica, lose: true}}", "topology={architecture: active-active-lww}");
+
+        assertThat(run.result.metrics().get("lost")).isEqualTo((double) run.attempts.stream()
+                .filter(each -> each.outcome == Outcome.COMMITTED)
+                .count());
+    }
+
     @Test
     void aDrainLetsSlowCommitsFinish() throws InvalidScenario {
         LoggedRun run = run(OPEN, "{at: 5s, impair: {between: [us-east-1a, us-east-1b], delay: 900ms}}");
@@ -116,6 +205,14 @@ class DegradedZoneTest {
                 """.formatted(load, faults), overrides);
         assertThat(run.violated).isEmpty();
         return run;
+    }
+
+    private static double unservedShare(LoggedRun run, int fromSeconds, int toSeconds) {
+        return run.requests().stream()
+                .filter(each -> each.start() >= fromSeconds && each.start() < toSeconds)
+                .mapToInt(each -> each.isPrompt() ? 0 : 1)
+                .average()
+                .orElseThrow();
     }
 
     private static double rto(LoggedRun run) {

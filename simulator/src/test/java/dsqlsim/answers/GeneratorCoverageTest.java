@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.ScenarioReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +34,27 @@ class GeneratorCoverageTest {
         UserSystem.sequence(UserSystem.PAIRWISE)
                 .forEach(each -> each.choices.pairs().forEach(missing::remove));
         assertThat(missing).isEmpty();
+    }
+
+    @Test
+    @Tag("slow")
+    void ordinarySystemsAreValidAndDegradeAZoneInEachWay() throws InvalidScenario {
+        List<String> texts = IntStream.range(0, 600)
+                .mapToObj(seed -> OrdinarySystems.generate(seed).text())
+                .toList();
+        for (String text : texts.subList(0, 150)) {
+            assertThat(ScenarioReader.read("generated.yaml", text, List.of()).faults())
+                    .isNotEmpty();
+        }
+        for (List<String> parts : List.of(
+                List.of("{home: us-east-1}", "partition: {between"),
+                List.of("{failover: [us-east-1]}", "region-outage: us-east-2", "partition: {between"),
+                List.of("clock:", "bound:"),
+                List.of("disk: {role: replica"))) {
+            assertThat(texts.stream().anyMatch(text -> parts.stream().allMatch(text::contains)))
+                    .as("%s", parts)
+                    .isTrue();
+        }
     }
 
     @Test

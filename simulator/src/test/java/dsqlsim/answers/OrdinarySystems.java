@@ -50,6 +50,18 @@ final class OrdinarySystems {
             atSeconds += choices.between(1, 15);
             faults.add(fault(atSeconds));
         }
+        if (database.hasTwoRegions() && !database.architecture().startsWith("aurora") && oneIn(3)) {
+            // Clients of the other region meet the faults: from the start, or after they have failed over.
+            Load moved = workloads.get(0).with("region", OTHER);
+            if (oneIn(2)) {
+                workloads.set(0, moved.with("routing", "{home: " + HOME + "}"));
+            } else {
+                workloads.set(0, moved.with("routing", "{failover: [" + HOME + "]}").with("timeout", "3s"));
+                Fault loss = new Fault(Scope.REGION, faults.get(0).atSeconds(), 0, "region-outage: " + OTHER);
+                atSeconds = loss.atSeconds() + choices.between(10, 15);
+                faults = List.of(loss, fault(atSeconds));
+            }
+        }
         return database.withWorkloads(workloads)
                 .withFaults(faults)
                 .withDuration(atSeconds + (database.isDsql() ? 30 : 90));
@@ -114,16 +126,28 @@ final class OrdinarySystems {
         if (database.isDsql()) {
             String target = "role: " + choices.any("query-processor", "query-processor", "storage", "crossbar")
                     + ", zone: " + zone;
+            // With several regions, a journal replica belongs to no zone.
+            String journal = database.hasTwoRegions() ? "region: " + HOME : "zone: " + zone;
             return choices.any(
                     choices.any("crash", "pause") + ": {role: adjudicator-leader, shard: 0}",
                     "crash: {" + target + "}",
-                    "slow: {" + target + ", factor: " + choices.any("x10", "x1000", "x10000") + "}");
+                    "slow: {" + target + ", factor: " + choices.any("x10", "x1000", "x10000") + "}",
+                    "clock: {role: query-processor, zone: " + zone + ", "
+                            + choices.any("bound: 10ms", "lose-sync: true", "disrupt: true", "lie: 50ms") + "}",
+                    "disk: {role: journal, " + journal + ", " + diskTrouble() + "}");
         }
         return switch (database.architecture()) {
             case "self-managed" -> "crash: {role: database}";
-            case "active-active-lww" -> "crash: {role: replica, zone: " + zone + "}";
+            case "active-active-lww" ->
+                choices.any(
+                        "crash: {role: replica, zone: " + zone + "}",
+                        "disk: {role: replica, zone: " + zone + ", " + diskTrouble() + "}");
             default -> choices.any("crash: {role: writer}", "failover: {to: " + HOME + ", decision-time: 0s}");
         };
+    }
+
+    private String diskTrouble() {
+        return choices.any("stall: true", "slow: x50", "slow: x2000");
     }
 
     private boolean oneIn(int cases) {

@@ -17,9 +17,11 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,8 +31,12 @@ class StatisticalRewritesTest {
     private static final int SEEDS = 5;
     private static final String NEIGHBOUR = "neighbour";
 
-    /** The figures of the original workloads, from the first fault on. */
-    private record Answer(double rtoSeconds, double unservedShare, double abortRate) {}
+    /**
+     * The figures of the original workloads, from the first fault on.
+     *
+     * @param runRtoSeconds the metric of the whole run; NaN, which differs from nothing, if it includes a neighbour
+     */
+    private record Answer(double rtoSeconds, double runRtoSeconds, double unservedShare, double abortRate) {}
 
     @Test
     @Tag("campaign")
@@ -135,6 +141,7 @@ class StatisticalRewritesTest {
 
     private static boolean differ(List<Answer> one, List<Answer> other) {
         return gap(one, other, Answer::rtoSeconds) > 2.5
+                || gap(one, other, Answer::runRtoSeconds) > 2.5
                 || gap(one, other, Answer::unservedShare) > 0.06
                 || gap(one, other, Answer::abortRate) > 0.03;
     }
@@ -170,7 +177,10 @@ class StatisticalRewritesTest {
                 .mapToInt(each -> each.outcome.aborted() ? 1 : 0)
                 .average()
                 .orElse(0);
-        return new Answer(rto, unserved, aborted);
+        // The metric is null if an outage is open or undetermined.
+        double runRto = Objects.requireNonNullElse(run.result.metrics().get("rto"), rto);
+        boolean alone = IntStream.range(0, system.workloads().size()).allMatch(counts);
+        return new Answer(rto, alone ? runRto : Double.NaN, unserved, aborted);
     }
 
     /** An open outage counts until the end of the run. */

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architectures;
+import dsqlsim.assess.internal.advice.Assessments;
+import dsqlsim.assess.internal.matrix.FailureTarget;
+import dsqlsim.assess.internal.matrix.SystemFile;
 import dsqlsim.explore.internal.generator.ScenarioGenerator;
 import dsqlsim.fault.Action;
 import dsqlsim.fault.DiskFault;
+import dsqlsim.fault.Fault;
 import dsqlsim.fault.HeldClockBound;
 import dsqlsim.fault.RandomFaults;
 import dsqlsim.fault.Target;
@@ -48,6 +52,30 @@ class GeneratedFaultsTest {
 
     static List<String> architectures() {
         return Architectures.names();
+    }
+
+    @ParameterizedTest
+    @MethodSource("architectures")
+    void theStandardFailuresOfAssessFindTheirResource(String name) {
+        SystemFile system = Assessments.system("""
+                dsqlsim: 1
+                topology: {architecture: %s}
+                workload: [{name: app, region: us-east-1, arrivals: 2/s, transactions: {writes: 1}}]
+                """.formatted(name));
+        List<Fault> faults = system.allFailures().stream()
+                .flatMap(row -> row.targets().stream())
+                .map(FailureTarget::fault)
+                .filter(fault -> NodeResource.neededBy(fault.action()).isPresent())
+                .toList();
+        assertThat(faults).isNotEmpty();
+        for (Fault fault : faults) {
+            List<String> roles =
+                    NodeResource.neededBy(fault.action()).orElseThrow().roles(system.architecture());
+            // A target without a role strikes all nodes of its place.
+            assertThat(fault.action().targets())
+                    .as("%s", fault)
+                    .anyMatch(each -> each.role() == null ? !roles.isEmpty() : roles.contains(each.role()));
+        }
     }
 
     @ParameterizedTest
