@@ -85,6 +85,16 @@ class OneFigurePerStateTest implements AnswerProperty {
         assertThat(pooled).hasSize(2).allMatch(each -> run.contains(each.group(1) + " " + each.group(2)), run);
     }
 
+    @Test
+    void aComparisonPoolsTheAbortRatesOfItsSteadyPeriods() throws Exception {
+        String text = ZONE_LOSS.replace("for: 15s, ", "").replace("duration: 30s", "duration: 24s");
+
+        assertThat(CommandAnswer.of(text, "compare", "--architectures=dsql-single-region", "--repeat=2")
+                        .text())
+                .containsPattern("before the fault +[\\d.]+ % \\(\\S+ %\\) in \\d+ runs")
+                .containsPattern("down, drained +[\\d.]+ % \\(\\S+ %\\) in \\d+ runs");
+    }
+
     @Override
     public void check(UserSystem system) throws Exception {
         Scenario scenario = ScenarioReader.read("generated.yaml", system.withFault(), List.of());
