@@ -33,7 +33,7 @@ public record QuotedState(String workload, String name, WorkloadPeriod period, S
                     ? List.of()
                     : StateRow.of(result, workload);
             all.add(states.periods().stream()
-                    .map(each -> of(result, states, each, rowOf(each, rows)))
+                    .map(each -> of(result, states, each, rows))
                     .toList());
         }
         return all;
@@ -50,9 +50,10 @@ public record QuotedState(String workload, String name, WorkloadPeriod period, S
     }
 
     private static QuotedState of(
-            RunResult result, WorkloadStates states, WorkloadPeriod period, Optional<StateRow> row) {
-        boolean same = row.map(each -> each.hasStateOf(result, period)).orElse(true);
-        StateFigures pooled = same && isPooled(result, period) ? period.figures() : null;
+            RunResult result, WorkloadStates states, WorkloadPeriod period, List<StateRow> rows) {
+        StateFigures pooled = isPooled(result, period) ? period.figures() : null;
+        // A pooled rate is that of its period, so it cannot take the name of a row with other states.
+        Optional<StateRow> row = rowOf(period, rows).filter(each -> pooled == null || each.hasStateOf(result, period));
         String name = states.periods().size() == 1
                 ? "whole run"
                 : row.map(each -> name(result, period, each))

@@ -42,7 +42,7 @@ public final class StateReport {
     /** Median latencies within this ratio can differ by chance. */
     static final double LATENCY_RATIO = 1.1;
 
-    private record StateRow(String subject, String state, StateFigures figures, Integer pool) {}
+    private record DesignState(String subject, String state, StateFigures figures, Integer pool) {}
 
     private StateReport() {}
 
@@ -98,13 +98,13 @@ public final class StateReport {
 
     /** The section of a comparison: the worst workload of each architecture. */
     public static Section of(List<WorstCase> designs) {
-        List<StateRow> rows = new ArrayList<>();
+        List<DesignState> rows = new ArrayList<>();
         List<ReportBlock> blocks = new ArrayList<>();
         for (WorstCase design : designs) {
             SettledState state = design.findingsOrNone().settled();
             Optional.ofNullable(state).flatMap(StateReport::worst).ifPresent(change -> {
-                rows.add(new StateRow(design.architecture(), "before", change.before(), change.pool()));
-                rows.add(new StateRow(design.architecture(), label(state), change.after(), change.pool()));
+                rows.add(new DesignState(design.architecture(), "before", change.before(), change.pool()));
+                rows.add(new DesignState(design.architecture(), label(state), change.after(), change.pool()));
                 if (!state.status().isSteady()) {
                     blocks.add(explanation(design.architecture(), state).only(Importance.DETAIL));
                 }
@@ -127,10 +127,10 @@ public final class StateReport {
                 "states", "Before and after (worst workload of one sample run; abort rates pool the runs)", "", blocks);
     }
 
-    private static ReportTable table(String subject, List<StateRow> rows) {
+    private static ReportTable table(String subject, List<DesignState> rows) {
         return new TableOf<>(rows)
-                .name(subject, StateRow::subject)
-                .name("state", StateRow::state)
+                .name(subject, DesignState::subject)
+                .name("state", DesignState::state)
                 .figure("abort rate", each -> abortRate(each.figures))
                 .figure("95 % CI", each -> interval(each.figures))
                 .duration("commit p50", each -> each.figures.commitP50())
