@@ -44,6 +44,7 @@ import dsqlsim.run.Options;
 import dsqlsim.run.Repetition;
 import dsqlsim.run.Repetition.Kept;
 import dsqlsim.run.Tasks;
+import dsqlsim.run.internal.Variation;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
@@ -127,9 +128,10 @@ public final class LabEngine {
 
     /**
      * Runs a scenario with all its replications, one after the other: {@code {name, question, architecture, seed, fingerprint, model, verdict,
-     * status: {label, tone}, failures, tally, answer, cause, deciding, figures: [{label, value, note, tone, objective, status}], restores, sure, recoveries, metrics, shown, warnings, assumptions, again, report}}. The report is the
+     * status: {label, tone}, failures, tally, answer, cause, deciding, figures: [{label, value, note, tone, objective, status}], restores, sure, recoveries, metrics, shown, warnings, coupled, assumptions, again, report}}. The report is the
      * page that {@code run --html} writes; {@code answer} is its first sentence or two, {@code sure} says what it rests on, {@code recoveries} what
-     * each recovery time was spent on, and {@code shown} has the metrics as people read them.
+     * each recovery time was spent on, and {@code shown} has the metrics as people read them. {@code coupled} warns of each
+     * overridden timer whose coupled timer can hide its effect.
      *
      * @param progress is told the share that is done, 0..1
      */
@@ -260,6 +262,10 @@ public final class LabEngine {
                 .forEach((name, value) ->
                         told.object("shown").with(name, Figures.value(value, MetricCatalog.unit(name))));
         told.with("warnings", new JsonArray(result.warnings()));
+        List<String> varied = scenario.source().overrides().stream()
+                .map(each -> each.substring(0, Math.max(0, each.indexOf('='))))
+                .toList();
+        told.with("coupled", new JsonArray(Variation.fixedPartners(scenario, varied)));
         result.assumptions().forEach(each -> describe(each, told.array("assumptions")));
         String link = LabLink.to(LabLink.HERE, scenario, result.run().seed());
         return told.with("again", result.run().reproduce())

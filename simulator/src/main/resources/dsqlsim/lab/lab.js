@@ -9,7 +9,7 @@ import {readScenario} from './file.js';
 import {showGallery} from './gallery.js';
 import {LINES_MAX, modelNotice, named, pack, unpack} from './link.js';
 import {examples} from './own.js';
-import {clearResults, markStale, offer, showComparison, showDifferences, showRun} from './results.js';
+import {clearResults, markStale, offer, revealRun, showComparison, showDifferences, showRun} from './results.js';
 import {Sliders} from './sliders.js';
 import {Steps} from './steps.js';
 
@@ -274,6 +274,7 @@ async function run(unasked = false) {
   const answer = await work('run', wanted, unasked);
   if (!answer) return;
   show({...answer, wanted});
+  if (!unasked && !bundled.step) revealRun(); // A step of the course has its answer beside the Run button.
   if (!previous || keyOf(previous) === keyOf(wanted)) return;
   const differences = await work('diff', {...wanted, previous});
   if (differences) showDifferences(differences, answer.name);

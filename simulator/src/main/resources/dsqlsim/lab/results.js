@@ -1,12 +1,20 @@
 // Displays results. Each is the simulator's own report, in a frame.
 import {$, make} from './dom.js';
 
-export function showRun({name, status, answer, report, ranged, sure, cause}) {
+export function showRun({name, status, answer, report, ranged, sure, cause, coupled}) {
   $('waiting').hidden = $('compared').hidden = true;
   $('answered').hidden = false;
   $('ranges').hidden = !!ranged || !(sure || cause.length); // The button also tests the cause.
+  $('coupled').textContent = coupled.map(each => each + '.').join(' ');
+  $('coupled').hidden = !coupled.length;
   $('gist').textContent = `${status.text}. ${answer}`; // Screen readers do not announce a new frame.
   showReport('report', 'Report', report, name + '.html');
+}
+
+/** Scrolls to the report, unless it already starts in the upper half of the window. */
+export function revealRun() {
+  const {top} = $('answered').getBoundingClientRect();
+  if (top < 0 || top > innerHeight / 2) $('answered').scrollIntoView({block: 'start'});
 }
 
 /** Shows the differences from the previous run. */

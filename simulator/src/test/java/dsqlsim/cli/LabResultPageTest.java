@@ -68,6 +68,7 @@ class LabResultPageTest {
         open("#own");
         browser.until("$('value-membership.detect')");
         List<String> order = sliders();
+        assertThat(element("coupled").isDisplayed()).isFalse();
         assertThat(marked()).contains("membership.detect").doesNotContain("adjudicator.takeover-timeout");
 
         type("value-membership.detect", "soon");
@@ -76,8 +77,22 @@ class LabResultPageTest {
         browser.until("!$('compared').hidden");
 
         assertThat(text("settings")).contains("membership.detect = 20s");
+        assertThat(text("coupled")).startsWith("membership.detect is coupled with adjudicator.takeover-timeout");
         assertThat(marked()).contains("adjudicator.takeover-timeout").doesNotContain("membership.detect");
         assertThat(sliders()).startsWith(order.toArray(String[]::new));
+    }
+
+    @Test
+    void aNewReportBelowTheStepsIsScrolledIntoView() {
+        open("#commit");
+        browser.until("!$('stopped').hidden");
+        element("run").click();
+        browser.until("$('gist').textContent");
+
+        assertThat((Long) driver.executeScript("return Math.round(scrollY)")).isPositive();
+        assertThat((Long) driver.executeScript(
+                        "return Math.round(arguments[0].getBoundingClientRect().top)", element("answered")))
+                .isBetween(0L, 200L);
     }
 
     @Test
