@@ -70,6 +70,8 @@ public record Timeline(
         public static final String FAILED = "failed";
         /** Late transactions per second, by their start. Only a workload that had any has this series. */
         public static final String LATE = "late";
+        /** Transactions that failed after all their retries, per second, by their start. Only a workload that had any has this series. */
+        public static final String GAVE_UP = "gave-up";
         /** Share of the transactions begun in the bucket that succeeded. */
         public static final String AVAILABILITY = "availability";
         /** Share of the bucket's time for which requests were served; late successes do not count. */

@@ -312,9 +312,8 @@
     'throughput': function () {
       return options(rate, {type: 'value', min: 0, max: ceiling}, [
         line('offered', throughput('offered'), {color: ink('--offered'), lineStyle: {width: 1.2, type: 'dashed'}}),
-        line('committed', throughput('committed'), {color: ink('--committed'), lineStyle: {width: 2}}),
-        line('aborted', throughput('aborted'), {color: ink('--aborted'), lineStyle: {width: 2, type: 'dotted'}}),
-        line('errors', throughput('failed'), {color: ink('--failed')})], false);
+        line('committed', throughput('committed'), {color: ink('--committed'), lineStyle: {width: 2}})
+      ].concat(data.failures ? line(data.failures.label, throughput(data.failures.series), {color: ink('--failed')}) : []), false);
     },
     'latency': function () {
       var series = [];

@@ -15,8 +15,6 @@ import dsqlsim.report.AssessmentResult.ServiceCurve;
 import dsqlsim.report.AssessmentResult.TestedRemedy;
 import dsqlsim.report.EffectDetail.RunExtremes;
 import dsqlsim.report.RunResult.ScenarioSource;
-import dsqlsim.report.internal.RecoveryPhase;
-import dsqlsim.report.internal.Resources;
 import dsqlsim.report.internal.assess.CellChange;
 import dsqlsim.report.internal.terminal.Screen;
 import java.util.List;
@@ -243,13 +241,6 @@ class AssessmentReportTest {
                 assertThat(row.replaceAll("[^q]", "")).hasSize(length);
             }
         }
-    }
-
-    @Test
-    void everyPhaseHasAColour() {
-        String style = Resources.text("dsqlsim/report/page.css").replace(',', ' ');
-
-        assertThat(RecoveryPhase.values()).allMatch(each -> style.contains(".part." + each.id() + " "));
     }
 
     private List<String> documents() {

@@ -4,13 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.Timeline.Series;
+import dsqlsim.report.internal.RecoveryPhase;
+import dsqlsim.report.internal.Resources;
+import dsqlsim.report.internal.facts.PhaseFigures;
 import dsqlsim.report.internal.page.ChartData;
+import dsqlsim.report.internal.page.PageChart;
 import dsqlsim.report.internal.page.TimelinePicture;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,7 +45,7 @@ class HtmlReportTest {
     @Tag("slow")
     void staysSmallHoweverLongTheRun() {
         RunResult result = Sample.regionIsolation();
-        List<Double> day = java.util.Collections.nCopies(864_000, 123.456);
+        List<Double> day = Collections.nCopies(864_000, 123.456);
         Timeline timeline = new Timeline(
                 0.1,
                 0,
@@ -107,6 +117,54 @@ class HtmlReportTest {
                         "<h1>Writes in us-east-2 were unavailable for 11.2 s. The same holds for reads. No data was lost.</h1>",
                         "<header class=\"good\">",
                         "<span class=\"badge\">PASS</span>");
+    }
+
+    @Test
+    void aResultWithoutTheSeriesOfFailedRequestsNamesItsAttempts() {
+        assertThat(TimelinePicture.draw(Sample.regionIsolation()))
+                .contains("failed attempts")
+                .doesNotContain("failed requests");
+    }
+
+    @Test
+    void aChartWithNothingToSeeIsFolded() {
+        assertThat(openCharts(0, 1)).containsExactly("throughput");
+        assertThat(openCharts(0.01, 1)).containsExactly("throughput");
+        assertThat(openCharts(0.5, 0.9)).containsExactly("throughput", "abort-rate", "availability");
+    }
+
+    private static List<String> openCharts(double aborted, double available) {
+        Timeline timeline = new Timeline(
+                1,
+                0,
+                List.of(
+                        new Series(Series.COMMITTED, "a", "1/s", List.of(100.0, 100.0)),
+                        new Series(Series.ABORTED, "a", "1/s", List.of(0.0, aborted)),
+                        new Series(Series.AVAILABILITY, "a", "share", List.of(1.0, available))));
+        return ChartData.charts(Sample.withTimeline(Sample.regionIsolation(), timeline)).stream()
+                .filter(PageChart::main)
+                .map(PageChart::id)
+                .toList();
+    }
+
+    @Test
+    void anyEightPhasesInARowHaveEightColours() {
+        List<RecoveryPhase> phases = new ArrayList<>(List.of(RecoveryPhase.values()));
+        Collections.shuffle(phases, new Random(1));
+        Map<String, Double> parts = new LinkedHashMap<>();
+        phases.forEach(each -> parts.put(each.id(), 1.0));
+        String bar = PhaseFigures.bar(new RecoveryTime("us-east-1", "write", 0.0, 1.0, true, parts, null), 1);
+
+        String style = Resources.text("dsqlsim/report/page.css");
+        List<String> colours = Pattern.compile("<span class=\"part (\\w+)\"")
+                .matcher(bar)
+                .results()
+                .map(each -> style.split("[.]part[.]" + each.group(1) + " ", -1)[1].split("}", -1)[0])
+                .toList();
+        assertThat(colours).hasSameSizeAs(phases);
+        for (int i = 8; i <= colours.size(); i++) {
+            assertThat(colours.subList(i - 8, i)).doesNotHaveDuplicates();
+        }
     }
 
     @Test

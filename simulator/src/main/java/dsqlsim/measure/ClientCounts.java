@@ -432,6 +432,9 @@ final class ClientCounts implements Observer {
     /** Counts a request that is over, or open at the end of the run. Returns the counts of its slice. */
     private RequestCounts count(Plan wanted, long offeredAt, long at, long now, boolean failed, boolean late) {
         long weight = weights.of(wanted, offeredAt);
+        if (failed) {
+            timeline.of(wanted.workload).gaveUp(at, offeredAt, weights.of(wanted));
+        }
         if (late) {
             timeline.of(wanted.workload).late(at, offeredAt, weights.of(wanted));
             for (int phase : phases.at(at)) {

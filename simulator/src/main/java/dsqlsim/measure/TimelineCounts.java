@@ -56,6 +56,9 @@ final class TimelineCounts {
         for (int region = 0; region < system.replicaLags.length; region++) {
             system.add(all, Series.REPLICA_LAG, system.plan.regions().get(region), system.replicaLags[region], filled);
         }
+        for (WorkloadOverTime each : workloads) {
+            all.addAll(each.gaveUpSeries(filled));
+        }
         List<Heatmap> heat = Arrays.stream(workloads)
                 .map(each -> each.heatmap(end))
                 .filter(Objects::nonNull)

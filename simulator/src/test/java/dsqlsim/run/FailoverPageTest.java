@@ -28,12 +28,12 @@ class FailoverPageTest {
     }
 
     private static List<String> scenes(String page) {
-        return List.of(page.substring(page.indexOf("id=\"failover\""), page.indexOf("id=\"time\""))
-                .split("</figure>", -1));
+        int start = page.indexOf("id=\"failover\"");
+        return List.of(page.substring(start, page.indexOf("<h2>", start)).split("</figure>", -1));
     }
 
     private static String timeline(String page) {
-        return page.substring(page.indexOf("id=\"happened\""), page.indexOf("id=\"states\""));
+        return page.substring(page.indexOf("id=\"happened\""), page.indexOf("id=\"time\""));
     }
 
     @Test

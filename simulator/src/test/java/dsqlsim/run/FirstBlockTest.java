@@ -82,9 +82,12 @@ class FirstBlockTest {
         assertThat(body)
                 .containsSubsequence(
                         "NO OBJECTIVE",
+                        ">Fault<",
+                        ">Load<",
                         slowest,
                         ">Cause<",
                         "id=\"failover\"",
+                        "id=\"happened\"",
                         "id=\"throughput\"",
                         "Not published",
                         "id=\"inputs\"");

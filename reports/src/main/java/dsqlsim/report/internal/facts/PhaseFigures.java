@@ -9,12 +9,17 @@ import dsqlsim.report.internal.Frozen;
 import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.report.internal.drawing.Svg;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /** Formats the phases of an outage. */
 public final class PhaseFigures {
+    /** The number of colours of phases in the page's style. */
+    private static final int COLOURS = 8;
+
     private PhaseFigures() {}
 
     /** The label of a phase with its contended row or saturated resource. */
@@ -63,8 +68,11 @@ public final class PhaseFigures {
     public static String bar(RecoveryTime time, double longest) {
         StringBuilder bar = new StringBuilder();
         StringBuilder key = new StringBuilder();
+        List<Integer> used = new ArrayList<>();
         Outages.parts(time).forEach((name, seconds) -> {
-            String style = "class=\"part " + (RecoveryPhase.of(name).isPresent() ? name : "other") + "\"";
+            int colour = colour(name, used);
+            used.add(colour);
+            String style = "class=\"part p" + colour + "\"";
             bar.append("<span " + style + " style=\"width:" + percent(seconds, total(time)) + "%\"></span>");
             key.append("<span class=\"key\"" + setting(name, time) + "><i " + style + "></i>"
                     + Svg.escaped(label(name, time)) + " " + Figures.duration(seconds) + "</span> ");
@@ -74,6 +82,17 @@ public final class PhaseFigures {
                 : "<span class=\"bar\" aria-hidden=\"true\"><span class=\"whole\" style=\"width:"
                         + percent(total(time), longest) + "%\">" + bar + "</span></span>";
         return whole + "<span class=\"parts\">" + key + "</span>";
+    }
+
+    /** Returns the usual colour of a phase, or the next one that the preceding phases of its bar have left free. */
+    private static int colour(String phase, List<Integer> used) {
+        List<Integer> taken = used.subList(Math.max(0, used.size() - COLOURS + 1), used.size());
+        int colour = List.of(RecoveryPhase.values()).indexOf(RecoveryPhase.of(phase).orElse(RecoveryPhase.UNEXPLAINED))
+                % COLOURS;
+        while (taken.contains(colour)) {
+            colour = (colour + 1) % COLOURS;
+        }
+        return colour;
     }
 
     /** Returns the setting that decided the length of a phase, as the attribute of a tooltip; empty without one. */

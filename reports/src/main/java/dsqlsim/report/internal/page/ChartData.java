@@ -23,7 +23,11 @@ import dsqlsim.report.internal.summary.StateTable;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The data of the page's charts: the timeline, the faults and the events, as JSON that is safe inside a page. */
 public final class ChartData {
@@ -35,6 +39,7 @@ public final class ChartData {
             Series.COMMITTED,
             Series.ABORTED,
             Series.FAILED,
+            Series.GAVE_UP,
             Series.AVAILABILITY,
             Series.AVAILABILITY_TIME,
             Series.LATENCY_P50,
@@ -54,17 +59,27 @@ public final class ChartData {
             EventTypes.STEPPED_DOWN); // Looked up, never iterated.
 
     private static final int MARKS_MAX = 60;
+    /** An abort rate is too low to see if its mean and its peaks stay below these shares. */
+    private static final double MEAN_ABORTS_MIN = 0.001;
+
+    private static final double PEAK_ABORTS_MIN = 0.01;
+    /** A share needs more attempts for each point than a rate. */
+    static final int SHARE_COLUMNS = 60;
+
     static final String LATENCY = " latency: p50 solid, p99 dashed (log scale)";
 
     private ChartData() {}
 
-    /** Returns the charts of a run. The clocks come first if they matter to it. */
+    /** Returns the charts of a run. The clocks come first if they matter to it, and a chart with nothing to see is folded. */
     public static List<PageChart> charts(RunResult result) {
+        Timeline timeline = result.timeline();
+        boolean unavailable = samples(timeline, Availability.series(timeline)).anyMatch(each -> each < 1);
+        boolean timed = samples(timeline, Series.LATENCY_P50).findAny().isPresent();
         List<PageChart> charts = new ArrayList<>(List.of(
-                new PageChart("throughput", "Throughput, transactions per second", "transaction", true),
-                new PageChart("abort-rate", "Abort rate", "abort-rate", true),
-                new PageChart("availability", Availability.title(result.timeline()), "availability", true),
-                new PageChart("latency", "Transaction" + LATENCY, "latency", true),
+                new PageChart("throughput", "Requests per second", "transaction", true),
+                new PageChart("abort-rate", "Abort rate", "abort-rate", hasAborts(timeline)),
+                new PageChart("availability", Availability.title(timeline), "availability", unavailable),
+                new PageChart("latency", "Transaction" + LATENCY, "latency", timed),
                 new PageChart("heat", "Latency distribution: a stronger colour means more", "latency", false),
                 new PageChart("lanes", "Shard leaders by region. Red: none, evicted or drained", "gap", false),
                 new PageChart(
@@ -77,6 +92,41 @@ public final class ChartData {
                 clocks ? 0 : charts.size(),
                 new PageChart("bound", "Clock error bound, largest in each region", "clock-bound", clocks));
         return charts;
+    }
+
+    private static Stream<Double> samples(Timeline timeline, String name) {
+        return timeline.series().stream()
+                .filter(each -> each.name().equals(name))
+                .flatMap(each -> each.values().stream())
+                .filter(Objects::nonNull);
+    }
+
+    private static boolean hasAborts(Timeline timeline) {
+        CoarseTimeline coarse = CoarseTimeline.atMost(timeline, SHARE_COLUMNS);
+        return coarse.workloads().stream()
+                .map(workload -> coarse.abortRate(workload).stream()
+                        .filter(Objects::nonNull)
+                        .collect(Collectors.summarizingDouble(Double::doubleValue)))
+                .anyMatch(rates -> rates.getAverage() >= MEAN_ABORTS_MIN || rates.getMax() >= PEAK_ABORTS_MIN);
+    }
+
+    /** Returns the series that plots failures; empty if no request failed. Results up to 0.10.0 have only their failed attempts. */
+    static Optional<String> failures(RunResult result) {
+        if (samples(result.timeline(), Series.GAVE_UP).findAny().isPresent()) {
+            return Optional.of(Series.GAVE_UP);
+        }
+        boolean failed = result.workloads().stream().anyMatch(each -> each.transactions().gaveUp() > 0)
+                && samples(result.timeline(), Series.FAILED).anyMatch(each -> each > 0);
+        return failed ? Optional.of(Series.FAILED) : Optional.empty();
+    }
+
+    /** Returns the name of a series of rates in legends and tables. */
+    public static String label(String series) {
+        return switch (series) {
+            case Series.GAVE_UP -> "failed requests";
+            case Series.FAILED, Series.ABORTED -> series + " attempts";
+            default -> series;
+        };
     }
 
     /** The timeline as the page shows it: joined into longer buckets when there are too many. */
@@ -100,6 +150,8 @@ public final class ChartData {
         data.put("from", result.timeline().from());
         data.put("warmup", result.run().warmup());
         data.put("availability", Availability.series(result.timeline()));
+        failures(result)
+                .ifPresent(each -> data.object("failures").with("series", each).with("label", label(each)));
         data.put("series", series(coarse.all()));
         data.put("workloads", workloads(result));
         data.put("heatmaps", heatmaps(result.timeline()));

@@ -15,6 +15,7 @@ import dsqlsim.report.internal.facts.CoarseTimeline;
 import dsqlsim.report.internal.facts.StateLane.Windows;
 import dsqlsim.report.internal.facts.TimeAway;
 import java.util.List;
+import java.util.Optional;
 
 /** The run over time as one still picture, for print and for readers without scripts. Colours come from the page's style. */
 public final class TimelinePicture {
@@ -22,12 +23,10 @@ public final class TimelinePicture {
     private static final int LEFT = 64;
     private static final int RIGHT = 24;
     private static final int TOP = 48;
-    private static final int PANEL = 84;
+    private static final int PANEL = 112;
     private static final int GAP = 52;
     private static final int SAMPLE = 22;
     private static final int COLUMNS = 300;
-    /** A share needs more attempts for each point than a rate. */
-    private static final int SHARE_COLUMNS = 60;
 
     private final Timeline timeline;
     private final CoarseTimeline coarse;
@@ -56,7 +55,7 @@ public final class TimelinePicture {
         windows(result, TOP + 12 + charts.size() * (PANEL + GAP) - GAP);
         for (PageChart chart : charts) {
             switch (chart.id()) {
-                case "throughput" -> throughput(chart.title());
+                case "throughput" -> throughput(chart.title(), ChartData.failures(result));
                 case "abort-rate" -> abortRate();
                 case "availability" -> availability();
                 case "latency" -> latency(chart.title());
@@ -141,16 +140,15 @@ public final class TimelinePicture {
         svg.rect(style, from, 20, Math.max(1.5, to - from), bottom - 20);
     }
 
-    private void throughput(String title) {
+    private void throughput(String title, Optional<String> failures) {
         double peak = highest(List.of(coarse.sum(Series.OFFERED), coarse.sum(Series.COMMITTED)));
         Scale scale = Scale.linear(Math.min(peak, coarse.throughputLimit()));
         String clipped = peak > scale.ticks().get(2) ? " (peaks up to " + Figures.rate(peak) + " are clipped)" : "";
         frame(title + clipped, scale, "1/s");
-        List.of("offered", "committed", "aborted").forEach(each -> name(each, each));
-        name("errors", "failed");
+        List.of("offered", "committed").forEach(each -> name(each, each));
+        failures.ifPresent(each -> name(ChartData.label(each), "failed"));
         line(coarse.sum(Series.OFFERED), scale, "offered");
-        line(coarse.sum(Series.FAILED), scale, "failed");
-        line(coarse.sum(Series.ABORTED), scale, "aborted");
+        failures.ifPresent(each -> line(coarse.sum(each), scale, "failed"));
         line(coarse.sum(Series.COMMITTED), scale, "committed");
         panels++;
     }
@@ -174,7 +172,7 @@ public final class TimelinePicture {
     }
 
     private void abortRate() {
-        CoarseTimeline wider = CoarseTimeline.atMost(timeline, SHARE_COLUMNS);
+        CoarseTimeline wider = CoarseTimeline.atMost(timeline, ChartData.SHARE_COLUMNS);
         List<List<Double>> all =
                 wider.workloads().stream().map(wider::abortRate).toList();
         Scale scale = Scale.linear(Math.max(0.01, highest(all)));

@@ -25,6 +25,7 @@ public final class WorkloadOverTime {
     private final int[] aborted;
     private final int[] failed;
     private final int[] late;
+    private final int[] gaveUp;
     private final QuantilesOverTime commits;
     private final QuantilesOverTime transactions;
     private final HeatOverTime heat;
@@ -43,11 +44,12 @@ public final class WorkloadOverTime {
         this.aborted = new int[buckets];
         this.failed = new int[buckets];
         this.late = new int[buckets];
+        this.gaveUp = new int[buckets];
         this.commits = new QuantilesOverTime(bucketNanos, buckets);
         this.transactions = new QuantilesOverTime(bucketNanos, buckets);
         this.heat = new HeatOverTime(bucketNanos, buckets);
         this.copiedHeat = new CopiedCounts(heat::add);
-        this.counters = List.of(offered, finished, inTime, committed, aborted, failed, late);
+        this.counters = List.of(offered, finished, inTime, committed, aborted, failed, late, gaveUp);
     }
 
     public void offered(long now, int weight) {
@@ -64,6 +66,10 @@ public final class WorkloadOverTime {
 
     public void late(long at, long offeredAt, int weight) {
         count(late, at, offeredAt, weight);
+    }
+
+    public void gaveUp(long at, long offeredAt, int weight) {
+        count(gaveUp, at, offeredAt, weight);
     }
 
     public void succeeded(long nanos, long now, int weight) {
@@ -103,7 +109,16 @@ public final class WorkloadOverTime {
 
     /** Returns the series of late requests, after {@link #series}; empty without any. */
     public List<Series> lateSeries(int filled) {
-        return Arrays.stream(late).anyMatch(each -> each > 0) ? List.of(rate(Series.LATE, late, filled)) : List.of();
+        return rateIfAny(Series.LATE, late, filled);
+    }
+
+    /** Returns the series of failed requests, after {@link #series}; empty without any. */
+    public List<Series> gaveUpSeries(int filled) {
+        return rateIfAny(Series.GAVE_UP, gaveUp, filled);
+    }
+
+    private List<Series> rateIfAny(String series, int[] counts, int filled) {
+        return Arrays.stream(counts).anyMatch(each -> each > 0) ? List.of(rate(series, counts, filled)) : List.of();
     }
 
     /** How the latencies of transactions were spread; null without any. */
