@@ -133,7 +133,10 @@ class DocumentAgreesTest implements AnswerProperty {
             AssessedRow row = matrix.rows().get(0);
             assertThat(row.runs()).noneMatch(each -> each.parts().containsKey("dns"));
             if (row.cell().verdict() == Verdict.MET && row.runs().stream().anyMatch(each -> each.rto() > 55)) {
-                assertThat(Gist.of(row.cell())).contains("longest run", "missed the objective");
+                assertThat(Gist.of(row.cell()))
+                        .contains("longest run", "% required")
+                        .containsOnlyOnce("met in " + row.cell().runsMet() + " of "
+                                + row.cell().runs() + " runs");
                 return;
             }
         }

@@ -268,7 +268,7 @@ public final class AssessmentWords {
 
     /** Returns a clause on the runs of a passing row that missed the objective; empty if none did. */
     static String misses(MatrixCell cell) {
-        if (cell.verdict() == Verdict.MET && cell.share() != null && cell.runsMet() < cell.runs()) {
+        if (hasToleratedMiss(cell)) {
             return "met in " + cell.runsMet() + " of " + cell.runs() + " runs, with "
                     + Math.round(100 * cell.share().required()) + " % required";
         }
@@ -279,6 +279,10 @@ public final class AssessmentWords {
         return all == null || all.missed() == 0
                 ? ""
                 : all.missed() + " of all " + all.runs() + " runs missed the objective";
+    }
+
+    private static boolean hasToleratedMiss(MatrixCell cell) {
+        return cell.verdict() == Verdict.MET && cell.share() != null && cell.runsMet() < cell.runs();
     }
 
     static String abortRate(MatrixCell cell) {
@@ -328,7 +332,7 @@ public final class AssessmentWords {
                         + (range.varied() != null && range.varied().isEmpty() ? ", with no parameter varied" : "");
         return Stream.of(
                         withTarget ? cell.target() : "",
-                        runs(cell),
+                        hasToleratedMiss(cell) ? "" : runs(cell),
                         misses(cell),
                         spread,
                         cell.effect().detail().scale() == null ? "" : "scale model")
