@@ -52,6 +52,7 @@ class CauseReplayTest {
     @CsvSource(delimiter = '|', textBlock = """
             clients: {count: 1, think: 200ms}, timeout: 8s | zone-outage: us-east-1b                                 | dead-connection
             clients: {count: 9, think: 400ms}, timeout: 9s | for: 10s, zone-outage: us-east-1b                       | dead-connection
+            clients: {count: 9, think: 400ms}, timeout: 9s | for: 9s, zone-outage: us-east-1b                        | dead-connection
             clients: {count: 9, think: 400ms}              | for: 11s, zone-outage: us-east-1a                       | fault
             clients: {count: 9, think: 400ms}              | partition: {between: [us-east-1c, us-east-1a]}          | suspect
             arrivals: 30/s                                 | for: 9s, partition: {between: [us-east-1c, us-east-1a]} | suspect

@@ -136,16 +136,18 @@ final class RecoveryParts {
      */
     void attributeToDeadConnections() {
         long healed = all.healedAbout(end);
+        long nearEnd = Math.max(from, end - SOON_NANOS);
+        boolean timedOut = waits.hasTimeout(nearEnd, end + SOON_NANOS);
         boolean repaired = healed != NONE && healed < end;
-        boolean released = repaired
-                ? end - healed <= SOON_NANOS
-                : waits.hasTimeout(Math.max(from, end - SOON_NANOS), end + SOON_NANOS);
+        boolean released = repaired ? end - healed <= SOON_NANOS : timedOut;
         if (released && waits.onlyHung(from, end)) {
             parts.clear();
             spans.clear();
             reached = from;
             repairedNanos = from;
-            part(FAULT, repaired ? healed : from);
+            // The first timeouts of an outage would have ended it without the repair too.
+            boolean byTimer = timedOut && !waits.hasTimeout(from, nearEnd);
+            part(FAULT, repaired && !byTimer ? healed : from);
             add(DEAD_CONNECTION, end);
         }
     }
