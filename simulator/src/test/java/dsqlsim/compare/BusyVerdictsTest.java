@@ -98,6 +98,23 @@ class BusyVerdictsTest {
                 """)).isEqualTo(Verdict.MISSED);
     }
 
+    /** The queue needs only the 400 ms that the client's work leaves. Half of the plain runs have a storm. */
+    @Test
+    @Tag("long")
+    void clientWorkBringsAQueueNearerToTheTimeout() throws InterruptedException {
+        assertThat(compared("""
+                dsqlsim: 1
+                duration: 30s
+                topology: {architecture: aurora-multi-az, regions: [eu-west-1]}
+                settings: {engine.capacity: 8, engine.statement-time: 8ms}
+                workload:
+                  - {name: search, arrivals: 400/s, transactions: {reads: 1, work: 600ms}, timeout: 1s,
+                     retry: {attempts: 4, base: 20ms, cap: 200ms}, connections: {pool: 1000}, application: external}
+                faults: [{id: own, at: 6s, for: 751ms, pause: {role: writer}}]
+                objectives: {infrastructure: {rto: 15s}}
+                """).verdict()).isEqualTo(Verdict.MISSED);
+    }
+
     @Test
     void aPassingRowHasTheLongestDowntimeAndTheLargestLossOfItsSeeds() throws InterruptedException {
         String settings = QUICK_FAILOVER + ", measure.pass-share: 90%";
@@ -154,8 +171,10 @@ class BusyVerdictsTest {
                 String settings =
                         "engine.capacity: 4, engine.statement-time: " + (int) (3.6e6 * utilization / rate) + "us";
                 String pause = "for: " + random.nextInt(500, 2_500) + "ms, pause: {role: writer}";
-                yield SYSTEM.formatted(seed, AURORA, settings, rate, random.nextInt(400, 2_000), pause)
-                        .replace("POOL", Integer.toString(random.nextInt(20, rate)));
+                int workMillis = random.nextBoolean() ? 0 : random.nextInt(100, 800);
+                yield SYSTEM.formatted(seed, AURORA, settings, rate, workMillis + random.nextInt(400, 2_000), pause)
+                        .replace("writes: 1}", "writes: 1, work: " + workMillis + "ms}")
+                        .replace("POOL", Integer.toString(rate * workMillis / 1_000 + random.nextInt(20, rate)));
             }
         };
     }

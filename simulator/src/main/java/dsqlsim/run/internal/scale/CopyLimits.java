@@ -9,6 +9,7 @@ import dsqlsim.report.FaultResult;
 import dsqlsim.report.PoolSize;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.WorkloadResult.LatencyStats;
 import dsqlsim.run.Trial;
 import dsqlsim.run.internal.MeasuredOutage;
 import dsqlsim.scenario.Scenario;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Tests whether a verdict of a smaller copy depends on its pools and quotas. Chance fills small limits sooner or later than the real ones.
@@ -68,16 +70,28 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
     }
 
     /**
-     * Returns true if a server's queue could take half of the timeout of an average attempt. A queue that takes all of it sustains itself,
-     * because the server then works for clients that have already retried. A copy has shorter waits, so it can escape such a storm.
+     * Returns true if a server's queue could take half of the time that an average attempt leaves of its timeout. A queue that takes all of
+     * it sustains itself, because the server then works for clients that have already retried. A copy has shorter waits, so it can escape
+     * such a storm.
      */
     public boolean isNearRetryStorm() {
         return result.faults().stream()
                         .anyMatch(each ->
                                 each.objective() != null && each.objective().rto() != null)
-                && copy.workloads().stream()
-                        .anyMatch(each ->
-                                FACTOR * quotas.backlogNanos() * meanStatements(each) >= (double) each.timeoutNanos());
+                && IntStream.range(0, copy.workloads().size()).anyMatch(this::queuesNearItsTimeout);
+    }
+
+    private boolean queuesNearItsTimeout(int workload) {
+        WorkloadSpec spec = copy.workloads().get(workload);
+        // The first row precedes the fault. Its latency includes round trips and the client's own work.
+        double usualSeconds = result.workloads().get(workload).intervals().stream()
+                .limit(1)
+                .flatMap(row -> row.latency().values().stream())
+                .map(LatencyStats::mean)
+                .filter(Objects::nonNull)
+                .reduce(0.0, Math::max);
+        return FACTOR * quotas.backlogNanos() * meanStatements(spec) + 1e9 * usualSeconds
+                >= (double) spec.timeoutNanos();
     }
 
     private static double meanStatements(WorkloadSpec workload) {
