@@ -110,6 +110,16 @@ class ChoiceScreenTest {
     }
 
     @Test
+    void aSingleLostCommitHasNoNominalSpan() {
+        WorstCase instant = design("instant", 40, 1, 100).toBuilder().rpo(1e-9).build();
+        WorstCase longer = design("longer", 40, 2, 100).toBuilder().rpo(0.002).build();
+
+        assertThat(screen(ComparisonReport.brief(comparison(instant, longer))))
+                .contains("1 commit ", "2 commits (2 ms)")
+                .doesNotContain("1 commit (");
+    }
+
+    @Test
     void longCellsAndManyWarningsStayOnOneScreen() {
         WorstCase[] designs = Stream.of("a", "b", "c", "d", "e", "f")
                 .map(name -> design(name.repeat(18), 360_060, 123_456, 12_345).toBuilder()
