@@ -11,7 +11,6 @@ import dsqlsim.report.Judge;
 import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunShare;
-import dsqlsim.report.Story;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorstCase;
 import dsqlsim.report.internal.RunAccount;
@@ -81,7 +80,7 @@ public final class MissCauses {
         }
         List<String> others = new ArrayList<>(VerdictReasons.uncovered(result));
         if (sentences.isEmpty() && others.isEmpty()) {
-            comparison.runsOf(design).forEach(each -> others.addAll(Story.failures(each)));
+            comparison.runsOf(design).forEach(each -> others.addAll(VerdictReasons.ofRow(each)));
         }
         if (!others.isEmpty()) {
             sentences.add("In " + comparison.firstRuns() + ": " + String.join(" ", others));

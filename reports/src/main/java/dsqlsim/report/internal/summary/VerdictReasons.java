@@ -27,6 +27,15 @@ public final class VerdictReasons {
 
     /** Returns a line for each safety check, objective and expectation that failed or could not be judged. */
     public static List<String> of(RunResult result) {
+        return of(result, true);
+    }
+
+    /** Returns the same for a row of a comparison, which counts its runs elsewhere. */
+    public static List<String> ofRow(RunResult result) {
+        return of(result, false);
+    }
+
+    private static List<String> of(RunResult result, boolean counted) {
         List<String> reasons = new ArrayList<>();
         Story.violations(result)
                 .forEach(check ->
@@ -35,7 +44,9 @@ public final class VerdictReasons {
         reasons.addAll(uncovered(result));
         reasons.addAll(expectations(result));
         StudySummary runs = result.replications().summary();
-        if (runs != null && runs.reason() != null) {
+        if (runs != null
+                && runs.reason() != null
+                && (counted || runs.seed() != result.run().seed())) {
             String counts = counts(result).orElseGet(runs::verdict);
             reasons.add(
                     0,
@@ -131,7 +142,7 @@ public final class VerdictReasons {
                     : "";
             if (run.verdict() == RunVerdict.MISSED) {
                 // A pass tolerates a few runs that miss their objectives.
-                (bySummary || design.verdict() == Verdict.MET ? expectations(run) : of(run))
+                (bySummary || design.verdict() == Verdict.MET ? expectations(run) : ofRow(run))
                         .forEach(each -> reasons.add(design.architecture() + where + runs + ": " + each));
             }
         }
