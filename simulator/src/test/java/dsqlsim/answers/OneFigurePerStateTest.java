@@ -172,8 +172,10 @@ class OneFigurePerStateTest implements AnswerProperty {
                 assertThat(candidates)
                         .as(caption.group())
                         // The table of a workload that only reads has no abort rate.
-                        .anyMatch(each -> each.aborts().replace(Figures.NONE, "0 %").equals(note.group(2))
-                                && (note.group(3) == null || note.group(3).equals(each.cells.get(COMMIT))));
+                        .anyMatch(each ->
+                                each.aborts().replace(Figures.NONE, "0 %").equals(note.group(2))
+                                        && (note.group(3) == null
+                                                || note.group(3).equals(each.cells.get(COMMIT))));
                 checked++;
             }
         }
@@ -203,7 +205,8 @@ class OneFigurePerStateTest implements AnswerProperty {
     private static List<PrintedRow> printedRows(RunResult result) {
         List<PrintedRow> rows = new ArrayList<>();
         for (WorkloadResult workload : result.workloads()) {
-            workload.intervals().forEach(each -> rows.add(new PrintedRow(workload.name(), each, new LinkedHashMap<>())));
+            workload.intervals()
+                    .forEach(each -> rows.add(new PrintedRow(workload.name(), each, new LinkedHashMap<>())));
         }
         List<String> columns = List.of();
         int next = 0;

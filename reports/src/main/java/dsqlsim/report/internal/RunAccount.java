@@ -93,8 +93,8 @@ public record RunAccount(
                     .filter(each -> each.abortRate() != null && !abortRate.equals(Figures.NONE))
                     .map(each -> Figures.share(each.abortRate(), each.attempts()) + " ("
                             + AbortSample.text(each.interval()) + ") in " + Figures.count(state.runs()) + " runs")
-                    .map(text ->
-                            new SteadyState(workload, this.state, abortRate, commitMean, readP99, writeP99, writeMean, period, text))
+                    .map(text -> new SteadyState(
+                            workload, this.state, abortRate, commitMean, readP99, writeP99, writeMean, period, text))
                     .orElse(this);
         }
     }

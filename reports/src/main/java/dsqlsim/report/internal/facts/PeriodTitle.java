@@ -135,7 +135,8 @@ public final class PeriodTitle {
 
     /** A rolling restart that the run cut short has no repair. Only its warning records that. */
     private static String repaired(RunResult result) {
-        return result.warnings().stream().anyMatch(each -> each.matches("fault .*: the run ended after .* restarts, .*"))
+        return result.warnings().stream()
+                        .anyMatch(each -> each.matches("fault .*: the run ended after .* restarts, .*"))
                 ? "between restarts"
                 : "after the repair";
     }

@@ -70,8 +70,7 @@ public final class FailoverPicture {
         List<QuotedState> with = cells(PeriodKind.WITH_FAULT);
         List<QuotedState> repaired = cells(PeriodKind.AFTER_REPAIR);
         Scene last = scene(repaired.isEmpty() ? with : repaired);
-        boolean both = !repaired.isEmpty()
-                && with.stream().anyMatch(QuotedState::isSteady);
+        boolean both = !repaired.isEmpty() && with.stream().anyMatch(QuotedState::isSteady);
         this.scenes = List.of(before, both ? scene(with) : during(last.moment.at()), last);
     }
 
@@ -81,7 +80,8 @@ public final class FailoverPicture {
                 .filter(each -> each.size() > 1)
                 .flatMap(List::stream)
                 .filter(each -> each.period().kind() == kind)
-                .filter(each -> kind == PeriodKind.BEFORE || fault.id().equals(each.period().fault()))
+                .filter(each -> kind == PeriodKind.BEFORE
+                        || fault.id().equals(each.period().fault()))
                 .toList();
     }
 
@@ -113,7 +113,8 @@ public final class FailoverPicture {
 
     /** Returns the end of a period, because clients can settle before storage is replaced or a region is readmitted. */
     private Scene scene(List<QuotedState> cells) {
-        double end = cells.stream().mapToDouble(each -> each.period().to()).max().orElse(0);
+        double end =
+                cells.stream().mapToDouble(each -> each.period().to()).max().orElse(0);
         boolean steady = cells.stream().anyMatch(QuotedState::isSteady);
         if ((!steady && end < Math.floor(result.run().simulated())) || cells.isEmpty()) {
             return new Scene(
@@ -132,8 +133,7 @@ public final class FailoverPicture {
     /** Returns a line for each of a few workloads, first for those without a steady state. */
     private List<String> notes(List<QuotedState> cells) {
         return cells.stream()
-                .sorted(Comparator.comparing(each ->
-                        cells.size() > WORKLOADS_SHOWN && each.isSteady()))
+                .sorted(Comparator.comparing(each -> cells.size() > WORKLOADS_SHOWN && each.isSteady()))
                 .limit(WORKLOADS_SHOWN)
                 .map(each -> (cells.size() > 1 ? each.workload() + ": " : "") + note(each))
                 .toList();

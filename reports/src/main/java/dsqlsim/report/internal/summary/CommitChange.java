@@ -69,7 +69,8 @@ public record CommitChange(String workload, double beforeSeconds, double afterSe
             List<StateRow> later =
                     rows.stream().filter(each -> each.interval().to() > first).toList();
             rows.stream()
-                    .filter(each -> each.interval().to() <= first && commits(each).mean() > 0)
+                    .filter(each ->
+                            each.interval().to() <= first && commits(each).mean() > 0)
                     .max(Comparator.comparingDouble(StateRow::seconds))
                     .ifPresent(before ->
                             changes.addAll(changes(result, name, commits(before).mean(), later)));

@@ -75,7 +75,8 @@ public final class IntervalTable {
                 rows.add(new IntervalRow(workload.name(), "", null));
             }
             for (StateRow each : own) {
-                String span = StateRow.span(each.interval().from(), each.interval().to());
+                String span =
+                        StateRow.span(each.interval().from(), each.interval().to());
                 rows.add(new IntervalRow(whole ? workload.name() : span, each.state(), each.interval()));
             }
         }
@@ -139,7 +140,8 @@ public final class IntervalTable {
     private List<ReportBlock> blocks() {
         String title = (whole
                         ? "Requests from "
-                                + StateRow.span(result.run().warmup(), result.run().simulated())
+                                + StateRow.span(
+                                        result.run().warmup(), result.run().simulated())
                         : "Requests"
                                 + (result.workloads().size() == 1
                                         ? " of " + result.workloads().get(0).name()
@@ -209,8 +211,14 @@ public final class IntervalTable {
                 addCounts(table);
             } else {
                 String name = Words.capitalized(key.replace("-" + TRANSACTION, ""));
-                column(table, name + " mean", each -> Figures.duration(stats(each, key).mean()));
-                column(table, name + " p99", each -> Figures.duration(stats(each, key).p99()));
+                column(
+                        table,
+                        name + " mean",
+                        each -> Figures.duration(stats(each, key).mean()));
+                column(
+                        table,
+                        name + " p99",
+                        each -> Figures.duration(stats(each, key).p99()));
             }
         }
         return table;

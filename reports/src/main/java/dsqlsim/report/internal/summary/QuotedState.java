@@ -29,9 +29,10 @@ public record QuotedState(String workload, String name, WorkloadPeriod period, S
         for (WorkloadStates states : StateTable.states(result)) {
             WorkloadResult workload = result.workloads().get(all.size());
             // No row stands for the whole of a run that has several, but no fault.
-            List<StateRow> rows = states.periods().size() == 1 && workload.intervals().size() > 1
-                    ? List.of()
-                    : StateRow.of(result, workload);
+            List<StateRow> rows =
+                    states.periods().size() == 1 && workload.intervals().size() > 1
+                            ? List.of()
+                            : StateRow.of(result, workload);
             all.add(states.periods().stream()
                     .map(each -> of(result, states, each, rows))
                     .toList());
@@ -49,8 +50,7 @@ public record QuotedState(String workload, String name, WorkloadPeriod period, S
         return Math.min(row.to(), period.to()) - Math.max(row.from(), period.from());
     }
 
-    private static QuotedState of(
-            RunResult result, WorkloadStates states, WorkloadPeriod period, List<StateRow> rows) {
+    private static QuotedState of(RunResult result, WorkloadStates states, WorkloadPeriod period, List<StateRow> rows) {
         StateFigures pooled = isPooled(result, period) ? period.figures() : null;
         // A pooled rate is that of its period, so it cannot take the name of a row with other states.
         Optional<StateRow> row = rowOf(period, rows).filter(each -> pooled == null || each.hasStateOf(result, period));

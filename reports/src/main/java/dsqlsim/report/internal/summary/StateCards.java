@@ -145,7 +145,9 @@ public record StateCards(RunResult result, List<QuotedState> states, QuotedState
     private String names(boolean both) {
         String status = StateTable.status(after.period());
         // The status of a repeating fault is only that of its first occurrence.
-        boolean plain = after.isSteady() || after.name().contains(status) || after.name().contains(" at times");
+        boolean plain = after.isSteady()
+                || after.name().contains(status)
+                || after.name().contains(" at times");
         return (result.workloads().size() > 1 ? after.workload() + ": " : "")
                 + (both ? "before -> " : "")
                 + after.name()

@@ -53,8 +53,7 @@ record StateRow(WorkloadInterval interval, String state, String name) {
     /** Returns the rows of a workload; empty for a result before 0.9.0. */
     static List<StateRow> of(RunResult result, WorkloadResult workload) {
         List<WorkloadInterval> intervals = workload.intervals();
-        List<String> plain =
-                intervals.stream().map(each -> state(result, each)).toList();
+        List<String> plain = intervals.stream().map(each -> state(result, each)).toList();
         List<String> states = new ArrayList<>();
         for (int i = 0; i < intervals.size(); i++) {
             WorkloadInterval row = intervals.get(i);
@@ -124,7 +123,8 @@ record StateRow(WorkloadInterval interval, String state, String name) {
     /** Returns the median latency of the typical bucket in a period; NaN without a sample. */
     private static double latency(Timeline timeline, WorkloadResult workload, double from, double seconds) {
         double[] medians = timeline.series().stream()
-                .filter(each -> each.name().equals(Timeline.Series.LATENCY_P50) && workload.name().equals(each.workload()))
+                .filter(each -> each.name().equals(Timeline.Series.LATENCY_P50)
+                        && workload.name().equals(each.workload()))
                 .flatMap(each -> each.values().stream()
                         .limit(buckets(timeline, from + seconds))
                         .skip(buckets(timeline, from)))
