@@ -135,7 +135,7 @@ final class ClientCounts implements Observer {
         if (operation == Operation.COMMIT && !readOnlyCommit) {
             timeline.of(workload).commitAnswered(attempt, now - from, now);
             slices.commitAnswered(workload, from, now);
-            requests.at(countedAt(attempt.plan, from, now), workload, now)
+            requests.at(countedAt(attempt.plan, from, now), workload)
                     .commits
                     .record(now - from, weight);
         }
@@ -177,7 +177,7 @@ final class ClientCounts implements Observer {
         duplicates.ended(attempt);
         slices.ended(attempt);
         long countedAt = countedAt(attempt.plan, attempt.startedAt, attempt.endedAt);
-        requests.at(countedAt, workload, attempt.endedAt).aborts.add(attempt, weight);
+        requests.at(countedAt, workload).aborts.add(attempt, weight);
         if (attempt.outcome.aborted()) {
             beforeFaults[workload].answered(open.oldest(workload), attempt.endedAt);
         }
@@ -444,7 +444,7 @@ final class ClientCounts implements Observer {
         for (int phase : phases.at(Math.min(now, offeredAt + emptyStarts[wanted.workload].serviceNanos(wanted)))) {
             of(wanted.workload, phase).due += weight;
         }
-        RequestCounts counts = requests.at(at, wanted.workload, now);
+        RequestCounts counts = requests.at(at, wanted.workload);
         counts.count(weight, failed, late);
         return counts;
     }

@@ -19,7 +19,7 @@ import dsqlsim.report.internal.facts.StateLane.Windows;
 import dsqlsim.report.internal.facts.TimeAway;
 import dsqlsim.report.internal.facts.TopologyMoment;
 import dsqlsim.report.internal.summary.ClockFigure;
-import dsqlsim.report.internal.summary.StateTable;
+import dsqlsim.report.internal.summary.QuotedState;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,12 +165,14 @@ public final class ChartData {
     /** Returns the steady abort rates of the table of periods: start, end, rate and workload. */
     private static JsonArray levels(RunResult result) {
         JsonArray levels = new JsonArray();
-        StateTable.states(result)
-                .forEach(states -> states.periods().stream()
-                        .filter(each ->
-                                each.status().isSteady() && each.figures().abortRate() != null)
-                        .forEach(each -> levels.add(JsonArray.of(
-                                each.from(), each.to(), each.figures().abortRate(), states.workload()))));
+        for (List<QuotedState> states : QuotedState.of(result)) {
+            for (QuotedState each : states) {
+                Double rate = each.aborts().abortRate();
+                if (each.isSteady() && rate != null) {
+                    levels.add(JsonArray.of(each.period().from(), each.period().to(), rate, each.workload()));
+                }
+            }
+        }
         return levels;
     }
 

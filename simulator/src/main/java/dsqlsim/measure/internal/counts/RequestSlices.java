@@ -141,7 +141,7 @@ public final class RequestSlices {
     }
 
     /** Returns a workload's counts at a time that has passed. */
-    public RequestCounts at(long time, int workload, long now) {
+    public RequestCounts at(long time, int workload) {
         if (time < plan.warmupNanos()) {
             return warmup.of(workload);
         }
