@@ -159,7 +159,8 @@ class HtmlReportTest {
         List<String> colours = Pattern.compile("<span class=\"part (\\w+)\"")
                 .matcher(bar)
                 .results()
-                .map(each -> style.split("[.]part[.]" + each.group(1) + " ", -1)[1].split("}", -1)[0])
+                .map(each ->
+                        style.split("[.]part[.]" + each.group(1) + " ", -1)[1].split("}", -1)[0])
                 .toList();
         assertThat(colours).hasSameSizeAs(phases);
         for (int i = 8; i <= colours.size(); i++) {

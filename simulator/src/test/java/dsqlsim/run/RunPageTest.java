@@ -51,8 +51,8 @@ class RunPageTest {
         assertThat(result.workloads().get(0).transactions().gaveUp()).isPositive();
         for (WorkloadResult workload : result.workloads()) {
             double rates = result.timeline().series().stream()
-                    .filter(each ->
-                            each.name().equals(Series.GAVE_UP) && workload.name().equals(each.workload()))
+                    .filter(each -> each.name().equals(Series.GAVE_UP)
+                            && workload.name().equals(each.workload()))
                     .flatMap(each -> each.values().stream())
                     .mapToDouble(Double::doubleValue)
                     .sum();

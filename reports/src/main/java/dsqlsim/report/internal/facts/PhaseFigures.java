@@ -87,8 +87,9 @@ public final class PhaseFigures {
     /** Returns the usual colour of a phase, or the next one that the preceding phases of its bar have left free. */
     private static int colour(String phase, List<Integer> used) {
         List<Integer> taken = used.subList(Math.max(0, used.size() - COLOURS + 1), used.size());
-        int colour = List.of(RecoveryPhase.values()).indexOf(RecoveryPhase.of(phase).orElse(RecoveryPhase.UNEXPLAINED))
-                % COLOURS;
+        int colour =
+                List.of(RecoveryPhase.values()).indexOf(RecoveryPhase.of(phase).orElse(RecoveryPhase.UNEXPLAINED))
+                        % COLOURS;
         while (taken.contains(colour)) {
             colour = (colour + 1) % COLOURS;
         }

@@ -115,8 +115,9 @@ public final class ChartData {
         if (samples(result.timeline(), Series.GAVE_UP).findAny().isPresent()) {
             return Optional.of(Series.GAVE_UP);
         }
-        boolean failed = result.workloads().stream().anyMatch(each -> each.transactions().gaveUp() > 0)
-                && samples(result.timeline(), Series.FAILED).anyMatch(each -> each > 0);
+        boolean failed =
+                result.workloads().stream().anyMatch(each -> each.transactions().gaveUp() > 0)
+                        && samples(result.timeline(), Series.FAILED).anyMatch(each -> each > 0);
         return failed ? Optional.of(Series.FAILED) : Optional.empty();
     }
 
