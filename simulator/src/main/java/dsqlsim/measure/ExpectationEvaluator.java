@@ -40,7 +40,11 @@ public final class ExpectationEvaluator {
         Double value = measures.value(expected.metric(), expected.arguments(), expected.phase());
         MeasuredRange range = measures.range(expected.metric(), expected.arguments(), expected.phase());
         boolean endless = value != null && value.isInfinite();
-        boolean open = range != null && (endless ? Double.isFinite(range.least()) : value == null && range.least() > 0);
+        // An outage that is too brief to have a value can still prove a miss.
+        boolean open = range != null
+                && (endless
+                        ? Double.isFinite(range.least())
+                        : value == null && range.least() > 0 && expected.judge(range) == Verdict.MISSED);
         if (open && expected.metric().endsWith("rto")) {
             return ofOpenOutage(expected, range);
         }
