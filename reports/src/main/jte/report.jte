@@ -17,11 +17,10 @@
 @template.part.head(head = page.head())
 <nav aria-label="Sections"><ul>
 @for(Section section : page.sections())
-<li><a href="#${section.id()}">${section.label()}</a></li>
+@if(!section.folded())<li><a href="#${section.id()}">${section.label()}</a></li>@endif
 @endfor
 @if(!page.explainsItself())
 <li><a href="#limits">Limitations</a></li>
-<li><a href="#definitions">Definitions</a></li>
 @endif
 </ul></nav>
 <main id="main">

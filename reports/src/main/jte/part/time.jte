@@ -5,7 +5,7 @@
 <div id="charts" hidden>
 @for(var chart : page.charts())@if(chart.main())@template.part.chart(chart = chart)@endif@endfor
 <p class="controls" id="zoom" role="group" aria-label="Time range"></p>
-<details id="more-charts"><summary>More charts: latency distribution${page.isMeasured() ? "" : " and internal state"}</summary>
+<details id="more-charts"><summary>More charts</summary>
 @for(var chart : page.charts())@if(!chart.main())@template.part.chart(chart = chart)@endif@endfor
 </details>
 </div>
