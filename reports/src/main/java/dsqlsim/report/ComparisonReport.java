@@ -265,7 +265,8 @@ public final class ComparisonReport {
                 Integer.MAX_VALUE));
         if (comparison.failedRegions().size() > 1
                 && !RunRows.texts(ranked(), this::expectations).isEmpty()) {
-            blocks.add(new ReportText(Tone.SOFT, "Expectations refer to the faults in the region that the file names."));
+            blocks.add(
+                    new ReportText(Tone.SOFT, "Expectations refer to the faults in the region that the file names."));
         }
         if (ranked().stream().anyMatch(columns::isClose)) {
             blocks.add(RunRows.closeNote());

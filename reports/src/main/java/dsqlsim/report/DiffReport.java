@@ -379,7 +379,8 @@ public final class DiffReport {
         String paired = diff.a().replications() == diff.b().replications() ? "" : " of paired runs";
         return new TableOf<>(rows.stream()
                         .filter(each -> !each.name().equals("verdict"))
-                        .filter(each -> expected().stream().noneMatch(text -> each.name().equals(EXPECTATION + text)))
+                        .filter(each -> expected().stream()
+                                .noneMatch(text -> each.name().equals(EXPECTATION + text)))
                         .toList())
                 .name(repeated ? "mean of the runs" : "whole run", JudgedChange::name)
                 .figure("a", JudgedChange::a)

@@ -129,25 +129,65 @@ public record FaultDetail(
     /** The same with the state before and after the fault. */
     public FaultDetail withSettled(SettledState state) {
         return new FaultDetail(
-                exposure, notCompleted, failingLoad, application, state, downtime, dataLoss, open, detector, observed, plannedEnd);
+                exposure,
+                notCompleted,
+                failingLoad,
+                application,
+                state,
+                downtime,
+                dataLoss,
+                open,
+                detector,
+                observed,
+                plannedEnd);
     }
 
     /** The same with the two recovery times. */
     public FaultDetail withApplication(ServiceRecovery recovery) {
         return new FaultDetail(
-                exposure, notCompleted, failingLoad, recovery, settled, downtime, dataLoss, open, detector, observed, plannedEnd);
+                exposure,
+                notCompleted,
+                failingLoad,
+                recovery,
+                settled,
+                downtime,
+                dataLoss,
+                open,
+                detector,
+                observed,
+                plannedEnd);
     }
 
     /** The same with the part of the detector in each region's outage. */
     public FaultDetail withDetector(Map<String, String> kinds) {
         return new FaultDetail(
-                exposure, notCompleted, failingLoad, application, settled, downtime, dataLoss, open, kinds, observed, plannedEnd);
+                exposure,
+                notCompleted,
+                failingLoad,
+                application,
+                settled,
+                downtime,
+                dataLoss,
+                open,
+                kinds,
+                observed,
+                plannedEnd);
     }
 
     /** Returns these findings with other observed outages. Their type is not API. */
     public FaultDetail withObserved(ObservedOutages outages) {
         return new FaultDetail(
-                exposure, notCompleted, failingLoad, application, settled, downtime, dataLoss, open, detector, outages, plannedEnd);
+                exposure,
+                notCompleted,
+                failingLoad,
+                application,
+                settled,
+                downtime,
+                dataLoss,
+                open,
+                detector,
+                outages,
+                plannedEnd);
     }
 
     /** Returns the reason why the fault verifies no RTO, as a clause; null if there is none. */

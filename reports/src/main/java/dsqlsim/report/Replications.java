@@ -73,7 +73,8 @@ public record Replications(
     public Replications completed(List<WorstRun> outages, Map<String, SettledState> states, RunEstimate estimate) {
         List<Scalar> all = new ArrayList<>(scalars);
         if (summary != null) {
-            all.replaceAll(summary.with(new StudySummary.FirstRun(List.of(), List.of(), estimate, null, null))::widened);
+            all.replaceAll(
+                    summary.with(new StudySummary.FirstRun(List.of(), List.of(), estimate, null, null))::widened);
         }
         return new Replications(count, all, outages, states, summary);
     }

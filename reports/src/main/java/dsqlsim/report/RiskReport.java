@@ -329,9 +329,11 @@ public final class RiskReport {
                 .figure("mean duration", each -> Figures.duration(each.get(0).mean()))
                 .table("Failure rates"));
         if (assumed) {
-            blocks.add(new ReportText(
-                    Tone.SOFT,
-                    ASSUMED + " 'dsqlsim assumptions' lists them. Put your own rates in the scenario's 'risk' section."));
+            blocks.add(
+                    new ReportText(
+                            Tone.SOFT,
+                            ASSUMED
+                                    + " 'dsqlsim assumptions' lists them. Put your own rates in the scenario's 'risk' section."));
         }
         return new Section("failures", "Failure rates", "", blocks);
     }

@@ -362,7 +362,8 @@ public final class RunReport {
 
     private Section expectations() {
         ReportTable table = ExpectationTable.of(result);
-        String met = Story.expectations(result, Verdict.MET) + " of " + table.rows().size() + " passed";
+        String met =
+                Story.expectations(result, Verdict.MET) + " of " + table.rows().size() + " passed";
         return new Section("expectations", "Expectations", table.isEmpty() ? "" : met, List.of(table));
     }
 

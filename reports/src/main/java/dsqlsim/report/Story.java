@@ -125,7 +125,9 @@ public final class Story {
 
     private static String when(FaultResult fault) {
         String first = Figures.instant(fault.at());
-        if (FaultWords.isOperation(fault) || FaultWords.isDrilled(fault) || fault.kind().equals("reboot")) {
+        if (FaultWords.isOperation(fault)
+                || FaultWords.isDrilled(fault)
+                || fault.kind().equals("reboot")) {
             return "at " + first;
         }
         if (isMaintenance(fault)

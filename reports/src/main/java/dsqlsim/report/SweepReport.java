@@ -298,7 +298,8 @@ public final class SweepReport {
     /** An older folder has no sample sizes, so only the size of a change counts there. */
     private boolean differs(Point a, Point b, String metric) {
         double before = a.series().mean(metric);
-        boolean large = Math.abs(b.series().mean(metric) - before) > (asked.isEmpty() && !isExpected(metric) ? NOTABLE : FLAT) * before;
+        boolean large = Math.abs(b.series().mean(metric) - before)
+                > (asked.isEmpty() && !isExpected(metric) ? NOTABLE : FLAT) * before;
         boolean measurable = a.summary().attempts() == 0 || new Significance(a.series(), b.series()).trend(metric) != 0;
         return (large && measurable) || a.isLowerBound(metric) != b.isLowerBound(metric);
     }

@@ -135,9 +135,7 @@ final class ClientCounts implements Observer {
         if (operation == Operation.COMMIT && !readOnlyCommit) {
             timeline.of(workload).commitAnswered(attempt, now - from, now);
             slices.commitAnswered(workload, from, now);
-            requests.at(countedAt(attempt.plan, from, now), workload)
-                    .commits
-                    .record(now - from, weight);
+            requests.at(countedAt(attempt.plan, from, now), workload).commits.record(now - from, weight);
         }
     }
 

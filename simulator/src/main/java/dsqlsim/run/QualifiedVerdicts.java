@@ -84,7 +84,9 @@ final class QualifiedVerdicts {
 
     /** Returns the second at which a fault that outlasted the run was to end; null if it ended, or is permanent. */
     private Double plannedEnd(int index, FaultResult measured) {
-        if (index < 0 || measured.healed() != null || scenario.faults().get(index).lasts()) {
+        if (index < 0
+                || measured.healed() != null
+                || scenario.faults().get(index).lasts()) {
             return null;
         }
         double last = measured.windows().stream().map(FaultWindow::at).reduce(measured.at(), Math::max);

@@ -219,7 +219,8 @@ public final class Clock {
      */
     public List<?> faults() {
         long step = stepAt > lastSync(simulation.now()) ? stepOffset : 0;
-        return List.of(isWidenedBy(heldBound) ? heldBound : 0, lostHolds > 0, disruptHolds > 0, lie, extraDriftPpm, step);
+        return List.of(
+                isWidenedBy(heldBound) ? heldBound : 0, lostHolds > 0, disruptHolds > 0, lie, extraDriftPpm, step);
     }
 
     /**

@@ -119,8 +119,8 @@ class DegradedZoneTest {
 
     @Test
     void theLossOfAllDisksLosesTheReplicatedCommitsToo() throws InvalidScenario {
-        LoggedRun run = run(
-                OPEN, "{at: 20s, disk: {role: replica, lose: true}}", "topology={architecture: active-active-lww}");
+        LoggedRun run =
+                run(OPEN, "{at: 20s, disk: {role: replica, lose: true}}", "topology={architecture: active-active-lww}");
 
         assertThat(run.result.metrics().get("lost")).isEqualTo((double) run.attempts.stream()
                 .filter(each -> each.outcome == Outcome.COMMITTED)

@@ -56,7 +56,8 @@ final class OrdinarySystems {
             if (oneIn(2)) {
                 workloads.set(0, moved.with("routing", "{home: " + HOME + "}"));
             } else {
-                workloads.set(0, moved.with("routing", "{failover: [" + HOME + "]}").with("timeout", "3s"));
+                workloads.set(
+                        0, moved.with("routing", "{failover: [" + HOME + "]}").with("timeout", "3s"));
                 Fault loss = new Fault(Scope.REGION, faults.get(0).atSeconds(), 0, "region-outage: " + OTHER);
                 atSeconds = loss.atSeconds() + choices.between(10, 15);
                 faults = List.of(loss, fault(atSeconds));

@@ -99,8 +99,8 @@ class RowsAgreeTest {
         String sweep = CommandAnswer.of(text, "sweep", "--repeat=2", "--vary=" + attempts + "1,8")
                 .text();
         for (String point : List.of("1", "8")) {
-            RunResult run = ResultJson.read(
-                    CommandAnswer.of(text, "run", "--repeat=2", "--set=" + attempts + point, "--json=-")
+            RunResult run =
+                    ResultJson.read(CommandAnswer.of(text, "run", "--repeat=2", "--set=" + attempts + point, "--json=-")
                             .text());
             for (ExpectationResult each : run.expectations()) {
                 String cell = (each.found() == null ? Figures.value(each.worst(), each.unit()) : each.found()) + " "

@@ -45,8 +45,9 @@ class PrintedCommandsTest {
 
     @Test
     void theExactRunOfAnEstimateKeepsTheArchitectureAndTheRegion() throws Exception {
-        CopiedCommands copied = copy("run FILE --as aurora-global:US-EAST-2 --estimate --set workload.app.arrivals=400/s"
-                + " --set measure.estimate-budget=10000" + QUESTION);
+        CopiedCommands copied =
+                copy("run FILE --as aurora-global:US-EAST-2 --estimate --set workload.app.arrivals=400/s"
+                        + " --set measure.estimate-budget=10000" + QUESTION);
         assertThat(copied.page).hasSize(2).isEqualTo(copied.terminal);
         assertThat(located(copied.json.at("/run/estimate/exact").asText())).isEqualTo(copied.page.get(0));
 

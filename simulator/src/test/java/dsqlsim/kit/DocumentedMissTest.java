@@ -34,7 +34,8 @@ class DocumentedMissTest {
         String withoutRouting =
                 Files.readString(Path.of("../docs/quickstart.yaml")).replaceAll(" +routing: .*\\R", "");
         Path mine = Files.createDirectories(Path.of("target/documented-miss")).resolve("mine.yaml");
-        Dsqlsim system = Dsqlsim.scenario(Files.writeString(mine, withoutRouting).toString())
+        Dsqlsim system = Dsqlsim.scenario(
+                        Files.writeString(mine, withoutRouting).toString())
                 .set("workload.orders.arrivals", "10/s")
                 .set("workload.orders.application", "external");
         return AnyScenario.failuresOf(system, "second-fault");

@@ -66,8 +66,8 @@ class VerdictValuesTest {
 
     @Test
     void aViolationHasTheTimeOfItsFirstEvidence() throws Exception {
-        RunResult result = ResultJson.read(
-                ResultJson.write(run("faults=[{at: 3s, clock: {region: us-east-1, drift: 500ppm}}]")));
+        RunResult result =
+                ResultJson.read(ResultJson.write(run("faults=[{at: 3s, clock: {region: us-east-1, drift: 500ppm}}]")));
         SafetyResult check = Story.violations(result).get(0);
         double at = Double.parseDouble(check.evidence().get(0).replaceFirst("at (\\S+) s .*", "$1"));
         assertThat(check.first().at()).isBetween(at - 1e-6, at + 1e-6);
@@ -134,9 +134,7 @@ class VerdictValuesTest {
         ExpectationResult empty = new ExpectationResult("availability > 99%", null, Verdict.UNKNOWN, 1, "share", null);
         assertThat(words(missing(result, waiting)))
                 .contains("end the fault sale with 'for'", "98 % to 100 % UNKNOWN with requests still waiting");
-        assertThat(words(missing(result, empty)))
-                .startsWith("UNKNOWN")
-                .doesNotContain("For a verdict");
+        assertThat(words(missing(result, empty))).startsWith("UNKNOWN").doesNotContain("For a verdict");
     }
 
     private static RunResult missing(RunResult result, ExpectationResult expectation) {

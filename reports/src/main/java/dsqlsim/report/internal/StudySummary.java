@@ -326,12 +326,40 @@ public record StudySummary(
 
     public StudySummary with(FirstRun all) {
         return new StudySummary(
-                status, runs, alike, unknown, seed, reason, downtime, dataAtRisk, rto, rpo, cost, attempts, all, close, worst);
+                status,
+                runs,
+                alike,
+                unknown,
+                seed,
+                reason,
+                downtime,
+                dataAtRisk,
+                rto,
+                rpo,
+                cost,
+                attempts,
+                all,
+                close,
+                worst);
     }
 
     public StudySummary withWorst(RunAccount run) {
         return new StudySummary(
-                status, runs, alike, unknown, seed, reason, downtime, dataAtRisk, rto, rpo, cost, attempts, first, close, run);
+                status,
+                runs,
+                alike,
+                unknown,
+                seed,
+                reason,
+                downtime,
+                dataAtRisk,
+                rto,
+                rpo,
+                cost,
+                attempts,
+                first,
+                close,
+                run);
     }
 
     /**

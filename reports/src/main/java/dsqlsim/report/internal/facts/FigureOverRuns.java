@@ -70,10 +70,11 @@ public final class FigureOverRuns {
     public static Extent extent(FaultResult fault, RecoveryTime time) {
         Extent worst = fault.downtime();
         if (time.seconds() != null) {
-            boolean longest = (fault.rtoUnknown() == null || Outages.later(fault, time).isPresent())
-                    && fault.rto().stream().allMatch(RecoveryTime::recovered)
-                    && time.seconds() > 0
-                    && time.seconds() >= worst.seconds();
+            boolean longest =
+                    (fault.rtoUnknown() == null || Outages.later(fault, time).isPresent())
+                            && fault.rto().stream().allMatch(RecoveryTime::recovered)
+                            && time.seconds() > 0
+                            && time.seconds() >= worst.seconds();
             return longest ? new Extent(worst.kind(), time.seconds()) : Extent.of(time.seconds(), true);
         }
         Extent open = Extent.of(

@@ -167,7 +167,8 @@ public final class RunRows {
         }
         if (!whole) {
             for (int from = 0, to = 1; to <= expectations.size(); to++) {
-                if (to == expectations.size() || !fitsWithWrappedHeads(build.apply(expectations.subList(from, to + 1)))) {
+                if (to == expectations.size()
+                        || !fitsWithWrappedHeads(build.apply(expectations.subList(from, to + 1)))) {
                     blocks.add(build.apply(expectations.subList(from, to)).titled("Expectations"));
                     from = to;
                 }
@@ -192,7 +193,8 @@ public final class RunRows {
             List<T> rows, Function<T, List<ExpectationResult>> of, Predicate<T> judges) {
         List<Consumer<TableOf<T>>> columns = new ArrayList<>();
         for (String text : texts(rows, of)) {
-            columns.add(table -> table.column(CellKind.FIGURE, text, row -> cell(of.apply(row), text, judges.test(row))));
+            columns.add(
+                    table -> table.column(CellKind.FIGURE, text, row -> cell(of.apply(row), text, judges.test(row))));
         }
         return columns;
     }

@@ -104,7 +104,8 @@ public final class RunCaveats {
         }
         down |= result.faults().stream()
                 .map(FaultResult::findings)
-                .anyMatch(each -> each.questions().doubt() == OpenQuestions.RtoDoubt.TOO_SHORT || each.plannedEnd() != null);
+                .anyMatch(each ->
+                        each.questions().doubt() == OpenQuestions.RtoDoubt.TOO_SHORT || each.plannedEnd() != null);
         for (FaultResult fault : result.faults()) {
             boolean endless = !Story.isMaintenance(fault)
                     && !FaultWords.isOperation(fault)
@@ -148,7 +149,8 @@ public final class RunCaveats {
         }
         return gap > 0
                 && (hasUnknownRto(fault)
-                        || windows.get(windows.size() - 1).at() + gap >= result.run().simulated());
+                        || windows.get(windows.size() - 1).at() + gap
+                                >= result.run().simulated());
     }
 
     private static String race(RunResult result) {

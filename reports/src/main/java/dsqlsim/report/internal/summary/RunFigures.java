@@ -218,7 +218,8 @@ public final class RunFigures {
         }
         boolean unknownElsewhere =
                 !open && Judge.worst(faults, Judge::rtoVerdict) == Verdict.UNKNOWN && FigureOverRuns.isRepeated(result);
-        boolean undecided = (open || (unknownElsewhere && result.run().estimate() == null)) && objective(faults) != null;
+        boolean undecided =
+                (open || (unknownElsewhere && result.run().estimate() == null)) && objective(faults) != null;
         String bound = (undecided || faults.stream().anyMatch(WorstOutage::isOpen))
                         && !Double.isInfinite(worst.get().seconds())
                         && Character.isDigit(worst.get().value().charAt(0))

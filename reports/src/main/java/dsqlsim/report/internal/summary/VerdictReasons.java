@@ -49,8 +49,7 @@ public final class VerdictReasons {
                 && (counted || runs.seed() != result.run().seed())) {
             String counts = counts(result).orElseGet(runs::verdict);
             reasons.add(
-                    0,
-                    "Runs: " + counts + ". With --seed " + runs.seed() + " --set repeat=1, " + runs.reason() + ".");
+                    0, "Runs: " + counts + ". With --seed " + runs.seed() + " --set repeat=1, " + runs.reason() + ".");
         }
         // A full screen keeps only the first reasons, and they must explain a FAIL.
         reasons.sort(Comparator.comparing(each -> each.startsWith(word(Verdict.UNKNOWN), each.indexOf(' ') + 1)));

@@ -68,7 +68,8 @@ class SharedLinesTest {
             Map<String, List<String>> owners = new LinkedHashMap<>();
             int count = 2 + random.nextInt(4);
             for (int row = 0; row < count; row++) {
-                List<String> values = List.of("x" + random.nextInt(3), "y" + random.nextInt(2), "z" + random.nextInt(2));
+                List<String> values =
+                        List.of("x" + random.nextInt(3), "y" + random.nextInt(2), "z" + random.nextInt(2));
                 String name = "row" + row;
                 values.forEach(each -> owners.computeIfAbsent(each, absent -> new ArrayList<>())
                         .add(name));
@@ -80,8 +81,7 @@ class SharedLinesTest {
             if (lines.size() == 1) {
                 merged++;
                 owners.forEach((value, names) -> assertThat(lines.get(0))
-                        .containsPattern(value
-                                + (names.size() == count ? "(?! \\[)" : Pattern.quote(" " + names))));
+                        .containsPattern(value + (names.size() == count ? "(?! \\[)" : Pattern.quote(" " + names))));
             }
         }
         assertThat(merged).isGreaterThan(250);

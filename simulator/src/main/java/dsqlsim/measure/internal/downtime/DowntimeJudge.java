@@ -80,20 +80,23 @@ final class DowntimeJudge {
                     .toList();
             SeriesCharges same =
                     other.counted.nanos() > counted.nanos() ? new SeriesCharges(series(), charges) : counted;
-            return new SeriesDowntime(same, provenNanos, doubts, unfinished, endedEarly, met, mayResume, soFar, leastNanos);
+            return new SeriesDowntime(
+                    same, provenNanos, doubts, unfinished, endedEarly, met, mayResume, soFar, leastNanos);
         }
 
         SeriesDowntime withoutSilences() {
             List<Doubt> others =
                     doubts.stream().filter(each -> !each.isSilence()).toList();
-            return new SeriesDowntime(counted, provenNanos, others, unfinished, endedEarly, met, mayResume, soFar, leastNanos);
+            return new SeriesDowntime(
+                    counted, provenNanos, others, unfinished, endedEarly, met, mayResume, soFar, leastNanos);
         }
 
         /** Returns what the run showed, even if that was too brief for the objective. */
         SeriesDowntime observed() {
             return soFar == null
                     ? this
-                    : new SeriesDowntime(soFar, provenNanos, List.of(), unfinished, endedEarly, met, mayResume, null, leastNanos);
+                    : new SeriesDowntime(
+                            soFar, provenNanos, List.of(), unfinished, endedEarly, met, mayResume, null, leastNanos);
         }
 
         SeriesId series() {

@@ -134,7 +134,8 @@ public record FaultRecovery(
 
     /** True if the run shows the whole downtime. */
     public boolean isComplete() {
-        return Double.isFinite(range().most()) && clients.stream().noneMatch(each -> each.mayResume() || each.later() != null);
+        return Double.isFinite(range().most())
+                && clients.stream().noneMatch(each -> each.mayResume() || each.later() != null);
     }
 
     /** The longest downtime that the requests prove. */
