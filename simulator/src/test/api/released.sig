@@ -4526,6 +4526,7 @@ CLSS public final static dsqlsim.report.ComposedReport$CommandToRepeat
  outer dsqlsim.report.ComposedReport
 cons public init(java.lang.String)
 intf dsqlsim.report.ComposedReport$ReportBlock
+meth public dsqlsim.report.ComposedReport$ReportBlock showing(java.util.Set<dsqlsim.report.ComposedReport$Importance>)
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
