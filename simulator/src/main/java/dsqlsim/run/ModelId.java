@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class ModelId {
     /** Digest of the reference runs. {@code ModelIdTest} rewrites this line when it runs with {@code -Ddsqlsim.update=true}. */
-    static final String REFERENCE_RUNS = "82ebe4ee10caf172";
+    static final String REFERENCE_RUNS = "f050aa555cd5ba60";
 
     private static final String CURRENT = of(REFERENCE_RUNS, parameters());
 
