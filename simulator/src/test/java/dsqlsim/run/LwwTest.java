@@ -295,7 +295,9 @@ class LwwTest {
                 BOTH_WRITE, "active-active-lww.rebuild-time=2s", "faults=[{id: f, at: 5s, for: 10s, " + fault + "}]");
         assertThat(rpo(result, 0).lost()).isZero();
         assertThat(rpo(result, 0).unavailable()).isZero();
-        assertThat(Told.rto(result, "us-east-1", "write")).isLessThan(4);
+        // A replica with a stalled disk keeps its connections, so its zone's clients wait for the repair.
+        boolean stalled = fault.contains("stall");
+        assertThat(Told.rto(result, "us-east-1", "write")).isBetween(stalled ? 9.0 : 0.0, stalled ? 11.0 : 4.0);
         assertThat(Told.rto(result, "us-east-2", "write")).isZero();
     }
 
