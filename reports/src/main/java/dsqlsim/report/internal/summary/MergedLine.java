@@ -24,17 +24,17 @@ final class MergedLine {
     private static final int VALUES_MAX = 12;
 
     private final List<String> rows;
-    private boolean tooMany;
+    private boolean unclear;
 
     private MergedLine(List<String> rows) {
         this.rows = rows;
     }
 
-    /** Returns the line of some rows, which have one text each. It is empty if the texts have too many values that need names. */
+    /** Returns the line of some rows, which have one text each. It is empty if one line would be hard to read. */
     static Optional<String> of(List<String> rows, List<String> texts) {
         MergedLine line = new MergedLine(rows);
         String text = line.merged(withSharedDefaults(texts), 0);
-        return line.tooMany ? Optional.empty() : Optional.of(text);
+        return line.unclear ? Optional.empty() : Optional.of(text);
     }
 
     /** Moves a default that not all rows have to the stated settings, where the other rows have their value. */
@@ -94,6 +94,8 @@ final class MergedLine {
         int room = words.stream().mapToInt(List::size).min().orElseThrow() - 1;
         int from = agreeing(words, room, false);
         int end = agreeing(words, room - from, true);
+        // If one text only has a prefix, its values would repeat their last word.
+        unclear |= agreeing(words, room - from + 1, true) > end && from == 0;
         List<String> first = words.get(0);
         List<String> joined = new ArrayList<>(first.subList(0, from));
         joined.add(values(map(words, each -> String.join(" ", each.subList(from, each.size() - end)))));
@@ -129,7 +131,7 @@ final class MergedLine {
             listed.add(each.getKey() + (evident ? "" : " [" + names + "]"));
         }
         if (listed.size() > VALUES_MAX) {
-            tooMany |= !evident;
+            unclear |= !evident;
             return String.join(", ", listed.subList(0, 3)) + " or one of " + (listed.size() - 3) + " other values";
         }
         int last = listed.size() - 1;

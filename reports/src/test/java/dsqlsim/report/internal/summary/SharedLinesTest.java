@@ -50,6 +50,13 @@ class SharedLinesTest {
     }
 
     @Test
+    void aPrefixOfOneRowIsNoValue() {
+        assertThat(lines("a", "RTO 30 s, RPO 0 s, from the file", "b", "zone faults: RTO 30 s, RPO 0 s, from the file"))
+                .containsExactly(
+                        "[a] RTO 30 s, RPO 0 s, from the file", "[b] zone faults: RTO 30 s, RPO 0 s, from the file");
+    }
+
+    @Test
     void manyPointsTakeOneLine() {
         assertThat(lines(IntStream.rangeClosed(1, 100)
                         .mapToObj(each -> List.of(each + "s", "timeout " + each + " s"))
