@@ -5,6 +5,7 @@ import dsqlsim.architecture.Architectures;
 import dsqlsim.compare.Fit;
 import dsqlsim.run.Reproduction;
 import dsqlsim.scenario.Scenario;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -53,11 +54,15 @@ final class ComparedOption {
                 fit.fits(),
                 "--as: " + fit.architecture().name() + " does not fit " + written.name() + ": " + fit.reason());
         String region = parts.length == 1 ? null : parts[1];
-        Optional<Scenario> moved = fit.failing(region);
+        List<String> regions = fit.scenario().topology().places().fullRegionNames();
+        boolean known = regions.stream().anyMatch(each -> each.equalsIgnoreCase(region));
+        // The faults of a system with one region are already there.
+        Optional<Scenario> moved = fit.failing(known && regions.size() == 1 ? null : region);
+        String reason =
+                known ? "they name no region that can move" : "its regions: " + String.join(", ", regions);
         options.require(
                 moved.isPresent(),
-                "--as: the faults of " + written.name() + " cannot move to '" + region + "' (its regions: "
-                        + String.join(", ", written.topology().places().fullRegionNames()) + ")");
+                "--as: the faults of " + written.name() + " cannot move to '" + region + "' (" + reason + ")");
         return moved.orElseThrow();
     }
 }

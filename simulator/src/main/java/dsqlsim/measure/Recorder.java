@@ -271,6 +271,10 @@ public final class Recorder implements Observer {
             contention.ended(attempt, weight);
         }
         clients.ended(attempt);
+        if (attempt.outcome == Outcome.COMMITTED && attempt.answeredBy >= 0) {
+            clients.requests.at(attempt.startedAt, attempt.plan.workload).servingRegions |=
+                    1L << regionOfNode.applyAsInt(attempt.answeredBy);
+        }
         usageBefore.ended(attempt, realWeight(attempt));
         usageWhole.ended(attempt, realWeight(attempt));
         unserved.ended(attempt);
@@ -421,7 +425,7 @@ public final class Recorder implements Observer {
     public void happened(String type, int node, int shard, long epoch, long now) {
         if (!isFirstElection(type, shard, now)) {
             marks.happened(type, node, shard, epoch, now);
-            explains(type, node, now);
+            explains(type, node, null, now);
         }
         leaders.happened(type, node, shard, epoch, now);
         audit.happened(type, now);
@@ -439,8 +443,8 @@ public final class Recorder implements Observer {
     }
 
     /** Notes an event that may explain what requests wait for. Events before the first fault explain no outage. */
-    private void explains(String type, int node, long now) {
-        clients.requests.happened(type, now);
+    private void explains(String type, int node, String subject, long now) {
+        clients.requests.happened(type, subject, now);
         if (router.hasSeenFault()) {
             router.waits.happened(type, now);
             blockers.happened(type, node, now);
@@ -493,7 +497,7 @@ public final class Recorder implements Observer {
         if (growth != null) {
             growth.noted(type, subject, detail, now);
         }
-        explains(type, -1, now);
+        explains(type, -1, subject, now);
         if (type.equals(EventTypes.OPERATOR_DECIDED)) {
             ordered = actions.disruption(step, subject, now);
             orderedAt = now;
@@ -532,7 +536,7 @@ public final class Recorder implements Observer {
         phases.healed(fault, now);
         windows.healed(fault, now);
         marks.healed(fault, now);
-        explains(EventTypes.FAULT_HEALED, -1, now);
+        explains(EventTypes.FAULT_HEALED, -1, null, now);
         audit.healed(fault);
         if (!windows.answers(fault)) {
             clients.slices.faultsChanged(now);

@@ -162,8 +162,12 @@ final class WorkloadIntervals {
         for (int first = 0, end; first < bounds.length; first = end) {
             end = nextBound(first);
             List<Integer> changes = new ArrayList<>();
+            // Several endpoints can lead to one region, and a switch between them is no change of route.
+            boolean moves = Long.bitCount(counts(first, end).servingRegions) > 1;
             for (int i = first + 1; i < end; i++) {
-                if (slices.get(i).followsChange && slices.get(i).changesMembers == ofMembers) {
+                RequestSlice slice = slices.get(i);
+                boolean changed = slice.changed.get(workload) || (moves && slice.rerouted.get(workload));
+                if (changed && slice.changesMembers == ofMembers) {
                     changes.add(i);
                 }
             }
@@ -227,14 +231,19 @@ final class WorkloadIntervals {
         return slice < slices.size() ? slices.get(slice).from : recorder.endNanos();
     }
 
+    private RequestCounts counts(int first, int end) {
+        RequestCounts counts = new RequestCounts();
+        slices.subList(first, end).forEach(each -> counts.add(each.of(workload)));
+        return counts;
+    }
+
     private List<WorkloadInterval> rows() {
         List<WorkloadInterval> intervals = new ArrayList<>();
         SettledStates states = new SettledStates(recorder);
         for (int first = 0, end; first < bounds.length; first = end) {
             end = nextBound(first);
             long to = start(end);
-            RequestCounts counts = new RequestCounts();
-            slices.subList(first, end).forEach(each -> counts.add(each.of(workload)));
+            RequestCounts counts = counts(first, end);
             boolean settles = end < bounds.length && bounds[end] == RowStart.SETTLED;
             Map<String, LatencyStats> latency = new LinkedHashMap<>();
             latency.put(WorkloadInterval.COMMIT, counts.commits.stats());

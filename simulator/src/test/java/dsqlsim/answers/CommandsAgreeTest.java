@@ -1,6 +1,7 @@
 package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsqlsim.assess.internal.advice.Assessments;
 import dsqlsim.cli.CommandAnswer;
@@ -33,6 +34,26 @@ class CommandsAgreeTest implements AnswerProperty {
     void aMistakeThatAQuickOperatorRepairs() throws Exception {
         assertThat(StoredSystem.read("quick-operator").system().quickRestore()).isNotEmpty();
         checkStored("quick-operator");
+    }
+
+    @Test
+    void aRowNamesTheOnlyRegionOrSaysWhyItCannot() throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: 15s
+                topology: {architecture: dsql-single-region, regions: [eu-west-1]}
+                workload: [{arrivals: 5/s, transactions: {writes: 1}}]
+                faults: [{at: 2s, zone-outage: eu-west-1a}]
+                """;
+        String witness = text.replace("single-region, regions: [", "multi-region, witness: eu-west-3, regions: [eu-west-2, ")
+                .replace("zone-outage: eu-west-1a", "region-outage: eu-west-3");
+
+        assertThat(CommandAnswer.of(text, "run", "--as=aurora-multi-az:EU-west-1").text())
+                .contains("on aurora-multi-az (simulated)");
+        assertThatThrownBy(() -> CommandAnswer.of(text, "run", "--as=aurora-multi-az:eu-west-2"))
+                .hasMessageContaining("cannot move to 'eu-west-2' (its regions: eu-west-1)");
+        assertThatThrownBy(() -> CommandAnswer.of(witness, "run", "--as=dsql-multi-region:eu-west-1"))
+                .hasMessageContaining("they name no region that can move");
     }
 
     @Override

@@ -2,10 +2,16 @@ package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.report.FaultResult;
 import dsqlsim.report.Gist;
 import dsqlsim.report.Headline;
+import dsqlsim.report.RunReport;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.TerminalReport;
 import dsqlsim.testing.Campaign;
+import java.util.List;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,11 +25,59 @@ class HeadlineAgreesTest implements AnswerProperty {
             Pattern.compile("(?:(?:unavailable|failed|stalled) for|Back after) ([\\d.]+) s");
     private static final Pattern SHARE =
             Pattern.compile("(\\d+) % of (read|write)s in \\S+ \\(workload (app|jobs)\\) failed for");
+    private static final Pattern INTO_OUTAGE = Pattern.compile("ended ([0-9.]+) s into the outage");
+
+    private static final String ISOLATED = """
+            dsqlsim: 1
+            duration: 75s
+            topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2, shards: 2}
+            workload:
+              - {name: virginia, region: us-east-1, arrivals: 10/s, transactions: {reads: 1, writes: 1}, timeout: 2s}
+              - {name: ohio, region: us-east-2, arrivals: 10/s, transactions: {reads: 1, writes: 1}, timeout: 2s}
+            faults: [{id: cut, at: 15s, for: 20s, partition: {isolate: [us-east-2]}}]
+            expect: ["rto(us-east-2, write) < 15s"]
+            """;
 
     @Test
     @Tag("campaign")
     void holds() throws Exception {
         checkAll(UserSystem.sequence(Campaign.size(10, 300, 5000)));
+    }
+
+    @Test
+    void anOpenOutageHasOneLowerBound() throws Exception {
+        RunResult result = new LoggedRun(ISOLATED, "objectives={rto: 15s}").result;
+        String bound = result.faults().get(0).downtime().text();
+
+        assertThat(bound).isEqualTo("at least 59.9 s");
+        assertThat(TerminalReport.render(RunReport.brief(result, List.of()), false, 200))
+                .containsPattern("RTO \\(downtime\\) +" + bound)
+                .containsPattern("< 15s +" + bound)
+                .containsPattern("ohio +" + bound);
+    }
+
+    @Test
+    void anUnknownRtoGivesTheOutageOfRequestsAndNotThatOfConnections() throws Exception {
+        RunResult result = new LoggedRun(ISOLATED, "faults.cut.for=5m", "duration=25s").result;
+
+        assertThat(result.faults().get(0).rtoUnknown()).isEqualTo("the run ended 10 s into the outage");
+        requireLongestOpenOutage(result);
+    }
+
+    /** The outage in which a run is said to have ended is not shorter than any that is still open. */
+    private static void requireLongestOpenOutage(RunResult result) {
+        for (FaultResult fault : result.faults()) {
+            Matcher stated = INTO_OUTAGE.matcher(String.valueOf(fault.rtoUnknown()));
+            if (stated.find()) {
+                assertThat(fault.rto())
+                        .as(fault.rtoUnknown())
+                        .noneMatch(each -> !each.recovered()
+                                && each.downtime() != null
+                                && each.downtime().count() == 1
+                                && Math.min(each.downtime().total(), fault.downtime().seconds())
+                                        > 1.01 * Double.parseDouble(stated.group(1)));
+            }
+        }
     }
 
     @Override
@@ -32,6 +86,7 @@ class HeadlineAgreesTest implements AnswerProperty {
         String added = system.faults().another("second", at)
                 + UserSystem.objectives("rto: " + system.choices.any("5s", "30s", "5m"));
         LoggedRun run = new LoggedRun(system.withFault() + added);
+        requireLongestOpenOutage(run.result);
         String gist = Gist.of(run.result);
         String context = added + gist;
         double least = LogBoundsRtoTest.longestStop(run);

@@ -55,6 +55,18 @@ class NamedAssumptionTest {
                 .contains(further);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, 'with a near witness, all leaders start in eu-west-2'", "false, a leader was in eu-west-2"})
+    void thePlacementOfLeadersAgreesWithTheRuleForANearWitness(boolean rule, String placement) throws InvalidScenario {
+        String london = PEER_LOST
+                .replace("us-east-", "eu-west-")
+                .replace("witness: us-west-2", "witness: eu-west-3, shards: 2");
+        String assumed = assumed(new LoggedRun(london, "journal.peer-confirmation=" + rule).result);
+
+        assertThat(assumed).contains("spread (" + placement + ")");
+        assertThat(assumed.contains("leads all shards")).isEqualTo(rule);
+    }
+
     /** The answer to a resent commit comes earlier, and the next commit of an idle shard comes later. */
     @ParameterizedTest
     @CsvSource({"1/s", "200/s"})

@@ -3,15 +3,18 @@ package dsqlsim.answers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.cli.CommandAnswer;
+import dsqlsim.event.EventTypes;
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Figures;
 import dsqlsim.report.HtmlReport;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.WorkloadInterval;
 import dsqlsim.report.WorkloadInterval.IntervalService;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.internal.RunAccount.SteadyState;
+import dsqlsim.report.internal.facts.ServiceScope;
 import dsqlsim.report.internal.summary.Summarizer;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
@@ -74,6 +77,50 @@ class OneFigurePerStateTest implements AnswerProperty {
     }
 
     @Test
+    void aSwitchBetweenEndpointsOfOneWriterBeginsNoRow() throws Exception {
+        RunResult result = new LoggedRun("""
+                dsqlsim: 1
+                duration: 100s
+                topology: {architecture: aurora-global, regions: [eu-west-1, eu-west-2]}
+                settings: {aurora-global.failover-time: 10s}
+                workload:
+                  - {name: dublin, region: eu-west-1, arrivals: 6/s, transactions: {writes: 1}, timeout: 2s, routing: {failover: [eu-west-2]}}
+                  - {name: london, region: eu-west-2, arrivals: 6/s, transactions: {writes: 1}, timeout: 2s, routing: {failover: [eu-west-1]}}
+                faults: [{at: 10s, region-outage: eu-west-1}, {at: 20s, failover: {to: eu-west-2}}]
+                """).result;
+
+        for (WorkloadResult workload : result.workloads()) {
+            double last =
+                    workload.intervals().get(workload.intervals().size() - 1).from();
+            assertThat(result.events())
+                    .anyMatch(each -> each.type().equals(EventTypes.REROUTED) && each.at() > last);
+            requireEvents(result, workload);
+        }
+    }
+
+    @Test
+    void aFailbackBeginsARowOnlyForItsWorkload() throws Exception {
+        RunResult result = new LoggedRun("""
+                dsqlsim: 1
+                duration: 90s
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], shards: 1}
+                settings: {membership.stable-time: 5s}
+                workload:
+                  - {name: stays, region: us-east-1, arrivals: 6/s, transactions: {writes: 1}, timeout: 2s}
+                  - {name: moves, region: us-east-2, arrivals: 6/s, transactions: {writes: 1}, timeout: 2s, routing: {failover: [us-east-1]}}
+                faults: [{at: 5s, for: 10s, region-outage: us-east-2}]
+                """).result;
+        double failback = result.events().stream()
+                .filter(each -> each.type().equals(EventTypes.REROUTED))
+                .mapToDouble(SystemEvent::at)
+                .reduce(0, Math::max);
+
+        assertThat(result.workloads().get(0).intervals()).noneMatch(each -> each.from() == failback);
+        assertThat(result.workloads().get(1).intervals()).anyMatch(each -> each.from() == failback);
+        result.workloads().forEach(each -> requireEvents(result, each));
+    }
+
+    @Test
     void aSweepShowsThePooledAbortRatesOfARepeatedRun() throws Exception {
         String text = ZONE_LOSS.replace("for: 15s, ", "").replace("duration: 30s", "duration: 24s");
         String run = CommandAnswer.of(text, "run", "--repeat=2").text().replaceAll("\\s+", " ");
@@ -118,7 +165,9 @@ class OneFigurePerStateTest implements AnswerProperty {
     /** Two rows with the same service are divided by an event or by a settled state. A served row ends at a single fault's repair. */
     private static void requireEvents(RunResult result, WorkloadResult workload) {
         List<Double> times = new ArrayList<>();
-        result.events().forEach(each -> times.add(each.at()));
+        result.events().stream()
+                .filter(each -> concerns(result, each, workload))
+                .forEach(each -> times.add(each.at()));
         workload.periods().stream().filter(each -> each.status().isSteady()).forEach(each -> times.add(each.from()));
         List<WorkloadInterval> rows = workload.intervals();
         for (int i = 0; i < rows.size(); i++) {
@@ -134,6 +183,26 @@ class OneFigurePerStateTest implements AnswerProperty {
                 }
             }
         }
+    }
+
+    /** A workload's change of route concerns no other. A new endpoint counts only if more than one region served the rows beside it. */
+    private static boolean concerns(RunResult result, SystemEvent event, WorkloadResult workload) {
+        if (event.type().equals(EventTypes.TRAFFIC_SWITCHED)) {
+            return workload.name().equals(event.subject());
+        }
+        if (!event.type().equals(EventTypes.REROUTED) || event.subject() == null) {
+            return true;
+        }
+        double from = workload.intervals().stream()
+                .mapToDouble(WorkloadInterval::from)
+                .filter(each -> each < event.at())
+                .reduce(0, Math::max);
+        long regions = ServiceScope.routes(result, workload).stream()
+                .filter(each -> !each.cut() && each.to() >= from)
+                .map(each -> each.region())
+                .distinct()
+                .count();
+        return workload.name().equals(event.subject()) && regions > 1;
     }
 
     /** Returns the number of checked cards. */

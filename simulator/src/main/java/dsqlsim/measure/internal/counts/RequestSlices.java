@@ -3,6 +3,7 @@ package dsqlsim.measure.internal.counts;
 import dsqlsim.event.EventTypes;
 import dsqlsim.measure.MeasurePlan;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 
@@ -39,6 +40,9 @@ public final class RequestSlices {
         public long requests;
         public long failed;
         public long late;
+        /** The regions that answered, with one bit each. */
+        public long servingRegions;
+
         public final AbortBatches aborts = new AbortBatches();
         public final Latency commits = new Latency();
         /** The latencies of whole transactions that succeeded. */
@@ -57,6 +61,7 @@ public final class RequestSlices {
             requests += other.requests;
             failed += other.failed;
             late += other.late;
+            servingRegions |= other.servingRegions;
             aborts.add(other.aborts);
             commits.add(other.commits);
             reads.add(other.reads);
@@ -68,8 +73,11 @@ public final class RequestSlices {
     /** The requests that start between {@link #from} and the next slice. */
     public static final class RequestSlice {
         public final long from;
-        /** True if it begins with a change of the system. */
-        public boolean followsChange;
+        /** The workloads for which it begins with a change of the system or of their traffic. */
+        public final BitSet changed = new BitSet();
+
+        /** The workloads for which it begins with a change of their endpoint. */
+        public final BitSet rerouted = new BitSet();
 
         /** True if that change is an eviction, a readmission, or the start or end of a drain. */
         public boolean changesMembers;
@@ -106,17 +114,31 @@ public final class RequestSlices {
         all.add(new RequestSlice(plan.warmupNanos(), plan.workloads().size()));
     }
 
-    public void happened(String type, long now) {
+    /** Notes an event. If the subject of a change of route is a workload, the change concerns no other. The subject may be null. */
+    public void happened(String type, String subject, long now) {
         if (CHANGES.contains(type) && !reduced) {
             cut(now);
             if (last().from == now) {
-                last().followsChange = true;
+                markChange(type, subject);
                 last().changesMembers |= type.equals(EventTypes.EVICTION_DECIDED)
                         || type.equals(EventTypes.READMITTED)
                         || type.equals(EventTypes.PART_DRAINED)
                         || type.equals(EventTypes.PART_RETURNED);
             }
         }
+    }
+
+    private void markChange(String type, String subject) {
+        boolean reroutes = type.equals(EventTypes.REROUTED);
+        if (reroutes || type.equals(EventTypes.TRAFFIC_SWITCHED)) {
+            for (int workload = 0; workload < plan.workloads().size(); workload++) {
+                if (plan.workloads().get(workload).name().equals(subject)) {
+                    (reroutes ? last().rerouted : last().changed).set(workload);
+                    return;
+                }
+            }
+        }
+        last().changed.set(0, plan.workloads().size());
     }
 
     void loadChanged(boolean isReduced) {

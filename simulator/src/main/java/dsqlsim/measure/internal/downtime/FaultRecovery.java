@@ -120,7 +120,20 @@ public record FaultRecovery(
 
     /** The first doubt as a clause; null without one. */
     public String unknown() {
-        return doubts().isEmpty() ? null : DoubtText.of(doubts().get(0), run.plan());
+        return doubts().isEmpty() ? null : DoubtText.of(withLongestOutage(doubts().get(0)), run.plan());
+    }
+
+    /** The clause names no series, so it gives the longest open outage. That of connections can begin later than that of requests. */
+    private Doubt withLongestOutage(Doubt doubt) {
+        if (doubt.kind() != DoubtKind.ENDED_IN_OUTAGE) {
+            return doubt;
+        }
+        double nanos = clients.stream()
+                .map(SeriesDowntime::unfinished)
+                .filter(each -> each != null && !each.endsInSilence(run.runEnd()))
+                .mapToDouble(each -> (double) (run.runEnd() - each.from()))
+                .reduce(doubt.amount(), Math::max);
+        return new Doubt(doubt.kind(), doubt.series(), nanos);
     }
 
     /** The range of the RTO, which is the downtime of the worst series. */

@@ -63,9 +63,12 @@ final class Succession {
         long now = self.world().now();
         long eligibleAt = leaderHeardAt;
         if (leaderRegion != self.region) {
+            boolean leadsAll = self.layout().peerBesideWitness() == leaderRegion
+                    && self.layout().preferred(self.shard).region == leaderRegion;
             log(
                     "adjudicator.leader-placement",
-                    "a leader was in " + self.layout().geography.regionName(leaderRegion),
+                    (leadsAll ? "with a near witness, all leaders start in " : "a leader was in ")
+                            + self.layout().geography.regionName(leaderRegion),
                     now,
                     now);
             if (self.membership().counts(leaderRegion) || evictionAt > campaignAt) {
