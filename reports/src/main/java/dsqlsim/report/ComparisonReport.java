@@ -75,9 +75,7 @@ public final class ComparisonReport {
                         new MissCauses(comparison).section(),
                         report.rows.inputs(),
                         report.rows.states(),
-                        report.rows.isEmpty()
-                                ? StateReport.of(report.ranked())
-                                : StateReport.of(report.ranked()).collapsed(),
+                        report.olderStates(),
                         report.details(),
                         report.errors().collapsed(),
                         report.rows.assumed(),
@@ -164,6 +162,12 @@ public final class ComparisonReport {
                 "Latency before the fault (range over the workloads; Write is a whole transaction)",
                 "",
                 List.of(table.table("Latency").asRecords()));
+    }
+
+    /** Returns the figures that the steady periods of an earlier release's result lack: all of them, or the pooled abort rates. */
+    private Section olderStates() {
+        Section states = StateReport.of(rows.arePooled() ? List.of() : ranked());
+        return rows.isEmpty() ? states : states.collapsed();
     }
 
     private static RunAccount runOf(WorstCase design) {
@@ -263,8 +267,11 @@ public final class ComparisonReport {
                         each -> each.architecture().equals(comparison.primary())),
                 ComparisonReport::runOf,
                 Integer.MAX_VALUE));
-        if (comparison.failedRegions().size() > 1
-                && !RunRows.texts(ranked(), this::expectations).isEmpty()) {
+        boolean expects = !RunRows.texts(ranked(), this::expectations).isEmpty();
+        if (repeated || !columns.shares().isEmpty()) {
+            blocks.addAll(rows.basis(expects ? (repeated ? "the worst of " : "") + comparison.firstRuns() : null));
+        }
+        if (comparison.failedRegions().size() > 1 && expects) {
             blocks.add(
                     new ReportText(Tone.SOFT, "Expectations refer to the faults in the region that the file names."));
         }

@@ -432,7 +432,7 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
         public ReportBlock showing(Set<Importance> shown) {
             return label == null || shown.contains(Importance.DETAIL)
                     ? this
-                    : new FileLines(label.inTerminal() ? List.of(label.text() + ": " + text) : List.of());
+                    : new FileLines(label.inTerminal() ? List.of("# " + label.text(), text) : List.of());
         }
     }
 

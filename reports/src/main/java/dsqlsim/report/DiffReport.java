@@ -16,6 +16,7 @@ import dsqlsim.report.internal.StudySummary;
 import dsqlsim.report.internal.TableOf;
 import dsqlsim.report.internal.study.PeriodTable;
 import dsqlsim.report.internal.study.RunRows;
+import dsqlsim.report.internal.summary.VerdictReasons;
 import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -198,6 +199,9 @@ public final class DiffReport {
     private List<Section> results() {
         List<SummaryRow> rows = new ArrayList<>();
         rows.add(row("Verdict", "verdict", each -> each.verdict() + closeMark(each)));
+        if (isRepeated() && summaries.values().stream().anyMatch(DiffReport::isCounted)) {
+            rows.add(new SummaryRow("Runs met", met(outcome.a()), met(outcome.b()), new ReportText("")));
+        }
         rows.add(row("RTO (downtime)", "rto", each -> PeriodTable.text(each.downtime())));
         JudgedChange total = outcome.downtime();
         if (total != null) {
@@ -230,25 +234,49 @@ public final class DiffReport {
                 .asRecords());
         summaries.forEach((letter, side) -> {
             if (side.reason() != null) {
-                blocks.add(new ReportText(side.badge().text() + " in " + letter + ": " + side.reason() + "."));
+                String seed = side.alike() < side.runs() ? " (with --seed " + side.seed() + ")" : "";
+                blocks.add(new ReportText(side.badge().text() + " in " + letter + ": " + side.reason() + seed + "."));
             }
         });
         if (summaries.values().stream().anyMatch(each -> !closeMark(each).isEmpty())) {
             blocks.add(RunRows.closeNote());
         }
         List<String> letters = runs.isEmpty() ? List.of() : List.copyOf(summaries.keySet());
-        List<ReportBlock> requests = runs.results(
+        List<ReportBlock> requests = new ArrayList<>(runs.results(
                 "Requests and longest phase",
                 () -> new TableOf<>(letters).name("Run", each -> each),
                 table -> {},
                 List.of(),
                 each -> summaries.get(each).worst(),
-                letters.size());
+                letters.size()));
+        if (isRepeated() && summaries.values().stream().noneMatch(DiffReport::showsFirstRun)) {
+            requests.addAll(runs.basis(null));
+        }
         return List.of(
                 new Section("answer", "Summary", blocks),
                 new Section("requests", "Requests", requests),
                 runs.workloads(),
                 latencies());
+    }
+
+    /** Returns true for a result file of several runs. It has the requests of its first run, and a note says so. */
+    private static boolean showsFirstRun(StudySummary side) {
+        return side.worst() == null || side.worst().notes().stream().anyMatch(each -> each.contains(" run 1 of "));
+    }
+
+    /** Returns true if the verdict of each run is known. The summary of an older file gives all runs the status of the worst. */
+    private static boolean isCounted(StudySummary side) {
+        return side.status() != RunStatus.NOTHING_EXPECTED
+                && side.unknownRuns() != null
+                && (side.status() == RunStatus.PASS || side.alike() < side.runs() || !showsFirstRun(side));
+    }
+
+    private static String met(StudySummary side) {
+        if (!isCounted(side)) {
+            return Figures.NONE;
+        }
+        int failed = side.status() == RunStatus.FAIL ? side.alike() : 0;
+        return (side.runs() - failed - side.unknownRuns()) + " of " + side.runs();
     }
 
     private boolean isRepeated() {
@@ -458,6 +486,7 @@ public final class DiffReport {
     private List<String> warnings(StudySummary side) {
         return side.details().warnings().stream()
                 .filter(each -> !runs.assumes(each))
+                .filter(each -> !isCounted(side) || !VerdictReasons.isAboutOtherRuns(each))
                 .toList();
     }
 

@@ -114,7 +114,7 @@ public final class SweepReport {
      */
     public static ComposedReport of(SweepResult sweep, Map<String, String> units, List<String> metrics) {
         SweepReport report = new SweepReport(sweep, units, metrics);
-        String runs = sweep.repeat() + (sweep.repeat() == 1 ? " run each" : " runs each; a row is its worst run");
+        String runs = sweep.repeat() + (sweep.repeat() == 1 ? " run each" : " runs each");
         if (!sweep.precision().isEmpty() && !sweep.points().isEmpty()) {
             IntSummaryStatistics each =
                     sweep.points().stream().mapToInt(Point::runs).summaryStatistics();
@@ -211,7 +211,7 @@ public final class SweepReport {
             line.stream()
                     .filter(each -> differs(line.get(0), each, metric))
                     .reduce((earlier, later) -> later)
-                    .ifPresent(each -> moves.add((sweep.repeat() > 1 && hasFaults ? "the mean " : "") + metric
+                    .ifPresent(each -> moves.add((sweep.repeat() > 1 ? "the mean " : "") + metric
                             + " goes from "
                             + shown(line.get(0), metric) + " to " + shown(each, metric)
                             + (each.equals(last) ? "" : " (at " + each.values().get(path) + ")")));
@@ -423,6 +423,11 @@ public final class SweepReport {
                 RunRows.expectations(first(sweep.points()), SweepReport::expectations, each -> true),
                 each -> each.summary().worst(),
                 rowsShown()));
+        if (sweep.points().stream().anyMatch(each -> each.runs() > 1)) {
+            boolean expects = first(sweep.points()).stream()
+                    .anyMatch(each -> !expectations(each).isEmpty());
+            blocks.addAll(rows.basis(expects ? "the worst of all runs" : null));
+        }
         grouped(point -> Stream.ofNullable(point.summary().reason())
                         .map(each -> status(point) + ", because " + each + otherRun(point)))
                 .forEach(each -> blocks.add(new ReportText(each + ".")));

@@ -19,7 +19,7 @@ class SweepReportTest {
         String page = page(sweep("detection"), Map.of("rto", "s"), List.of("rto"));
         assertThat(page)
                 .contains("<svg", "membership.detect", "1.5 s", "3 s")
-                .contains("<h1>As membership.detect goes from 1500ms to 3s, rto goes from 1.5 s to 3 s.</h1>");
+                .contains("<h1>As membership.detect goes from 1500ms to 3s, the mean rto goes from 1.5 s to 3 s.</h1>");
         assertThat(page).doesNotContain("http://", "https://", "<script");
     }
 

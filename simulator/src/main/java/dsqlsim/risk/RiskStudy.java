@@ -176,7 +176,10 @@ public final class RiskStudy {
         Map<String, ScaleModel> models = new LinkedHashMap<>();
         fitting.forEach(each -> models.put(each.architecture().name(), model(each)));
         notes.addAll(ScaleModel.notes(models));
-        fitting.forEach(each -> each.scenario().nearWitnessNote().ifPresent(notes::add));
+        variants.stream()
+                .flatMap(each -> each.nearWitnessNote().stream())
+                .distinct()
+                .forEach(notes::add);
         Fit own = Fit.all(scenario).get(0);
         return new RiskResult(
                 RiskResult.FORMAT,

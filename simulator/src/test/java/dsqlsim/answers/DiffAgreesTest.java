@@ -10,6 +10,7 @@ import dsqlsim.report.DiffReport;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.RunStatus;
 import dsqlsim.report.TerminalReport;
 import dsqlsim.report.WorkloadPeriod;
 import dsqlsim.report.WorkloadPeriod.PeriodKind;
@@ -74,7 +75,13 @@ class DiffAgreesTest {
         RunResult run = ResultJson.read(
                 CommandAnswer.of(text, "run", flags.split(" ", -1)).text());
         Summary plain = Summarizer.summaryOf(run);
-        assertThat(screen).contains(row.command());
+        assertThat(screen.lines()).contains(row.command());
+        assertThat(screen)
+                .contains("Counts of requests and steady periods are from")
+                .doesNotContain("of the other 1 replications");
+        if (side.status() != RunStatus.NOTHING_EXPECTED) {
+            assertThat(screen).containsPattern("Runs met .*" + (side.status() == RunStatus.PASS ? "2" : "[01]") + " of 2");
+        }
         // The price is the highest of the side's runs.
         List<List<SummaryLine>> rows = List.of(
                 diff.outcome().a().worst().inputs(), diff.outcome().b().worst().inputs());

@@ -112,8 +112,22 @@ class RowsAgreeTest {
         }
         assertThat(sweep)
                 .containsSubsequence("Result", "FAIL, because", "\nSystem", "\nClients", "Steady periods", "again: ")
+                .containsIgnoringWhitespaces("are from one run. Expectations show the worst of all runs.")
+                .contains("the mean ")
                 .containsOnlyOnce("a pool of")
                 .containsOnlyOnce("a month");
+    }
+
+    @Test
+    void aCauseWithoutAMissedObjectiveBelongsToAllItsRows() throws Exception {
+        String text = REGION_LOSS
+                .replace("outage: us-east-2", "outage: us-east-1")
+                .replace("rto: 1s", "rto: 20s");
+        String command = "sweep FILE --vary expect.0='rto < 1s','rto < 20s'";
+        check(text + "expect: [rto < 1s]", command);
+        assertThat(Files.readString(folder.resolve("many.md")))
+                .containsPattern("Cause\\W+[A-Z][a-z]")
+                .doesNotContain("RTO: the");
     }
 
     @Test
@@ -203,6 +217,14 @@ class RowsAgreeTest {
                 .results()
                 .forEach(each -> assertThat(waits).containsAll(settings(each.group())));
         assertThat(terminal).doesNotContainPattern("decides? the verdict");
+        assertThat(Files.readString(markdown)).doesNotContain("Before and after");
+        if (report.path("repeat").asInt() > 1 || terminal.contains("Runs met")) {
+            assertThat(terminal).contains("Counts of requests and steady periods are from");
+        }
+        if (command.startsWith("sweep")
+                && rows.stream().allMatch(each -> each.at("/effect/misses").isEmpty())) {
+            assertThat(terminal).doesNotContainPattern("(?m)^Cause .*RTO:");
+        }
         return report;
     }
 

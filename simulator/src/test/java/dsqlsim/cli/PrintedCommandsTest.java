@@ -114,7 +114,7 @@ class PrintedCommandsTest {
         List<String> page = commands(rendered(Files.readString(folder.resolve("out.html"))), "");
         assertThat(commands(Files.readString(folder.resolve("out.md")), "    ")).isEqualTo(page);
         return new CopiedCommands(
-                commands(terminal, "[^:]+: "),
+                commands(terminal, "(again: )?"),
                 page,
                 JSON.readTree(folder.resolve("out.json").toFile()));
     }

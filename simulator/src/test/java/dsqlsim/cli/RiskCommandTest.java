@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.assess.internal.RecordChecks;
 import dsqlsim.assess.internal.advice.Assessments;
+import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
@@ -63,6 +64,22 @@ class RiskCommandTest {
                             Files.readString(FOLDER.resolve("risk.html")),
                             Files.readString(FOLDER.resolve("risk.md"))));
         }
+    }
+
+    @Test
+    @Tag("slow")
+    @FullOnly
+    void architecturesShareAWarning() throws Exception {
+        String text = """
+                dsqlsim: 1
+                topology: {regions: [eu-west-1, eu-west-2]}
+                workload: [{region: eu-west-1, arrivals: 2/s, transactions: {writes: 1}}]
+                risk: [{zone-outage: eu-west-1a, per-year: 1, for: 10s}]
+                """;
+        String answer = CommandAnswer.of(
+                        text, "risk", "--architectures=dsql-single-region,dsql-multi-region", "--runs=8")
+                .text();
+        assertThat(answer).containsOnlyOnce("journal.peer-confirmation");
     }
 
     private static JsonNode longer(JsonNode design, double seconds) {

@@ -16,7 +16,7 @@ public record CommandLabel(String text, boolean inTerminal) {
     /** The label of an estimate's exact run. */
     public static final String EXACT = "exact run";
 
-    /** Returns the blocks of a command. The terminal prints the label in front of it, and other formats above it. */
+    /** Returns the blocks of a command. The label stands above it, in the terminal as a shell comment. */
     public List<ReportBlock> blocks(String command) {
         return List.of(new ReportText(text + ":").only(Importance.DETAIL), new CommandToRepeat(command, this));
     }

@@ -75,20 +75,43 @@ public final class RunRows {
 
     /** Returns the recorded causes of some rows. A cause contains its setting, so only rows with the same setting share it. */
     public Section causes(Predicate<RunAccount> explained) {
-        return SharedLines.section(
-                "cause",
-                "Causes",
-                lines(run -> causes(run.effect()).stream()
-                        .filter(each -> explained.test(run))
-                        .map(each -> new SummaryLine("Cause", each))
-                        .toList()));
+        List<String> withoutMiss = rows.values().stream()
+                .filter(explained)
+                .map(RunAccount::effect)
+                .filter(each -> each.cause() != null && each.misses().isEmpty())
+                .map(RunEffect::cause)
+                .toList();
+        return SharedLines.section("cause", "Causes", lines(run -> {
+            List<String> causes =
+                    new ArrayList<>(explained.test(run) ? run.effect().misses() : List.of());
+            String cause = run.effect().cause();
+            if (cause != null && withoutMiss.contains(cause)) {
+                // This line explains an outage and no verdict, so every row with that cause has it.
+                causes.remove("RTO: " + cause + ".");
+                causes.add(0, Words.capitalized(cause) + ".");
+            }
+            return causes.stream().map(each -> new SummaryLine("Cause", each)).toList();
+        }));
     }
 
-    /** Returns the causes of the missed objectives, or else that of the longest outage. */
-    private static List<String> causes(RunEffect effect) {
-        return effect.cause() == null || !effect.misses().isEmpty()
-                ? effect.misses()
-                : List.of("RTO: " + effect.cause() + ".");
+    /**
+     * Returns a note on the runs behind the figures of rows that have several runs.
+     *
+     * @param expectations names the runs behind the value of an expectation; null without expectations
+     */
+    public List<ReportBlock> basis(String expectations) {
+        List<String> sentences = new ArrayList<>();
+        if (!isEmpty()) {
+            boolean down = rows.values().stream()
+                    .map(each -> each.effect().rto())
+                    .anyMatch(each -> each != null && each.seconds() > 0);
+            sentences.add("Counts of requests and steady periods are from "
+                    + (down ? "the run with the longest downtime." : "one run."));
+        }
+        if (expectations != null) {
+            sentences.add("Expectations show " + expectations + ".");
+        }
+        return sentences.isEmpty() ? List.of() : List.of(new ReportText(Tone.SOFT, String.join(" ", sentences)));
     }
 
     /** Returns the databases of all rows; {@code otherwise} for an older file. */

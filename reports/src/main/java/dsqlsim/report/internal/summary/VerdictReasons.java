@@ -88,7 +88,12 @@ public final class VerdictReasons {
 
     /** Returns true for the stored warning on other replications, if the reasons count all of them. */
     static boolean replaces(RunResult result, String warning) {
-        return counts(result).isPresent() && warning.matches("\\d+ of the other \\d+ replications did not meet .*");
+        return counts(result).isPresent() && isAboutOtherRuns(warning);
+    }
+
+    /** Returns true for the stored warning that counts the misses of all replications but the first. */
+    public static boolean isAboutOtherRuns(String warning) {
+        return warning.matches("\\d+ of the other \\d+ replications did not meet .*");
     }
 
     /** Returns a line for each outage or data loss that no objective covers. */
