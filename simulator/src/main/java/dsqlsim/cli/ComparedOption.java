@@ -58,8 +58,7 @@ final class ComparedOption {
         boolean known = regions.stream().anyMatch(each -> each.equalsIgnoreCase(region));
         // The faults of a system with one region are already there.
         Optional<Scenario> moved = fit.failing(known && regions.size() == 1 ? null : region);
-        String reason =
-                known ? "they name no region that can move" : "its regions: " + String.join(", ", regions);
+        String reason = known ? "they name no region that can move" : "its regions: " + String.join(", ", regions);
         options.require(
                 moved.isPresent(),
                 "--as: the faults of " + written.name() + " cannot move to '" + region + "' (" + reason + ")");

@@ -45,10 +45,12 @@ class CommandsAgreeTest implements AnswerProperty {
                 workload: [{arrivals: 5/s, transactions: {writes: 1}}]
                 faults: [{at: 2s, zone-outage: eu-west-1a}]
                 """;
-        String witness = text.replace("single-region, regions: [", "multi-region, witness: eu-west-3, regions: [eu-west-2, ")
+        String witness = text.replace(
+                        "single-region, regions: [", "multi-region, witness: eu-west-3, regions: [eu-west-2, ")
                 .replace("zone-outage: eu-west-1a", "region-outage: eu-west-3");
 
-        assertThat(CommandAnswer.of(text, "run", "--as=aurora-multi-az:EU-west-1").text())
+        assertThat(CommandAnswer.of(text, "run", "--as=aurora-multi-az:EU-west-1")
+                        .text())
                 .contains("on aurora-multi-az (simulated)");
         assertThatThrownBy(() -> CommandAnswer.of(text, "run", "--as=aurora-multi-az:eu-west-2"))
                 .hasMessageContaining("cannot move to 'eu-west-2' (its regions: eu-west-1)");

@@ -74,7 +74,9 @@ class HeadlineAgreesTest implements AnswerProperty {
                         .noneMatch(each -> !each.recovered()
                                 && each.downtime() != null
                                 && each.downtime().count() == 1
-                                && Math.min(each.downtime().total(), fault.downtime().seconds())
+                                && Math.min(
+                                                each.downtime().total(),
+                                                fault.downtime().seconds())
                                         > 1.01 * Double.parseDouble(stated.group(1)));
             }
         }

@@ -92,8 +92,7 @@ class OneFigurePerStateTest implements AnswerProperty {
         for (WorkloadResult workload : result.workloads()) {
             double last =
                     workload.intervals().get(workload.intervals().size() - 1).from();
-            assertThat(result.events())
-                    .anyMatch(each -> each.type().equals(EventTypes.REROUTED) && each.at() > last);
+            assertThat(result.events()).anyMatch(each -> each.type().equals(EventTypes.REROUTED) && each.at() > last);
             requireEvents(result, workload);
         }
     }
