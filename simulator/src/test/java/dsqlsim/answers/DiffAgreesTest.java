@@ -80,7 +80,8 @@ class DiffAgreesTest {
                 .contains("Counts of requests and steady periods are from")
                 .doesNotContain("of the other 1 replications");
         if (side.status() != RunStatus.NOTHING_EXPECTED) {
-            assertThat(screen).containsPattern("Runs met .*" + (side.status() == RunStatus.PASS ? "2" : "[01]") + " of 2");
+            assertThat(screen)
+                    .containsPattern("Runs met .*" + (side.status() == RunStatus.PASS ? "2" : "[01]") + " of 2");
         }
         // The price is the highest of the side's runs.
         List<List<SummaryLine>> rows = List.of(
