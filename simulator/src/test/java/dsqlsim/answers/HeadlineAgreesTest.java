@@ -45,15 +45,14 @@ class HeadlineAgreesTest implements AnswerProperty {
     }
 
     @Test
-    void anOpenOutageHasOneLowerBound() throws Exception {
+    void anExpectationAndAnObjectiveShareTheBoundOfAnOpenOutage() throws Exception {
         RunResult result = new LoggedRun(ISOLATED, "objectives={rto: 15s}").result;
         String bound = result.faults().get(0).downtime().text();
 
         assertThat(bound).isEqualTo("at least 59.9 s");
         assertThat(TerminalReport.render(RunReport.brief(result, List.of()), false, 200))
                 .containsPattern("RTO \\(downtime\\) +" + bound)
-                .containsPattern("< 15s +" + bound)
-                .containsPattern("ohio +" + bound);
+                .containsPattern("< 15s +" + bound);
     }
 
     @Test

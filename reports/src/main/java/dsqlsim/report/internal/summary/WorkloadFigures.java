@@ -94,7 +94,7 @@ public final class WorkloadFigures {
         return (worst.is(ExtentKind.UNTIL_REPAIR) ? worst : Extent.of(worst.seconds(), complete)).text() + detail;
     }
 
-    /** An open outage counts up to the end of the run, unless the RTO's bound stops just earlier, at its last unserved request. */
+    /** An open outage counts up to the end of the run, as on the timeline. */
     private static Extent total(FaultResult fault, RecoveryTime time) {
         Extent own = FigureOverRuns.extent(fault, time);
         if (time.downtime() == null) {
@@ -102,9 +102,7 @@ public final class WorkloadFigures {
         }
         // The doubts of a fault depend on its objective. They count only up to 0.9.0, whose records list no outages.
         boolean open = time.downtime().outages().isEmpty() ? Outages.isOpen(fault, time) : Outages.isOpen(time);
-        double seconds = time.downtime().total();
-        boolean bounded = time.seconds() == null && time.downtime().count() == 1 && own.seconds() > 0.9 * seconds;
-        Extent total = Extent.of(bounded ? own.seconds() : seconds, !open);
+        Extent total = Extent.of(time.downtime().total(), !open);
         return own.is(ExtentKind.UNTIL_REPAIR) ? total.untilRepair() : total;
     }
 
