@@ -268,7 +268,7 @@ public final class ComparisonReport {
                 ComparisonReport::runOf,
                 Integer.MAX_VALUE));
         boolean expects = !RunRows.texts(ranked(), this::expectations).isEmpty();
-        if (repeated || !columns.shares().isEmpty()) {
+        if ((repeated && !rows.isEmpty()) || !columns.shares().isEmpty()) {
             blocks.addAll(rows.basis(expects ? (repeated ? "the worst of " : "") + comparison.firstRuns() : null));
         }
         if (comparison.failedRegions().size() > 1 && expects) {
