@@ -61,7 +61,11 @@ class VerdictValuesTest {
                 .contains("latency.read.p50 < 1s " + read + " PASS " + note + " gave-up(api) == 0 0 PASS")
                 .containsOnlyOnce("all workloads");
         assertThat(MarkdownReport.render(RunReport.of(result, List.of()))).containsSubsequence("p50", read, note);
-        assertThat(HtmlReport.render(result)).containsSubsequence("latency.read.p50 &lt; 1s", read, note);
+        // AssertJ needs many seconds for a subsequence of a whole page.
+        String page = HtmlReport.render(result);
+        int row = page.indexOf("latency.read.p50 &lt; 1s");
+        assertThat(row).isNotNegative();
+        assertThat(page.substring(row, page.indexOf("</tr>", row))).containsSubsequence(read, note);
     }
 
     @Test
