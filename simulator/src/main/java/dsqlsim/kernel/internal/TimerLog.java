@@ -46,6 +46,7 @@ public final class TimerLog {
 
     private final LongSupplier clock;
     private final List<StartedTimer> started = new ArrayList<>();
+    private long staleUntilNanos = -1;
 
     public TimerLog(LongSupplier clock) {
         this.clock = clock;
@@ -95,6 +96,16 @@ public final class TimerLog {
         if (!repeated && own.size() < KEPT_MAX) {
             own.add(new StepWait(setting, step, shard, fromNanos, toNanos));
         }
+    }
+
+    /** Logs that a client has used a stale DNS answer, which expires at a time. */
+    public void usedStaleAnswer(long expiresAtNanos) {
+        staleUntilNanos = Math.max(staleUntilNanos, expiresAtNanos);
+    }
+
+    /** Returns true if a stale DNS answer that a client has used is still cached at a time. */
+    public boolean hasStaleAnswerAt(long nanos) {
+        return nanos <= staleUntilNanos;
     }
 
     /** Returns the waits for one setting, in the order in which they were logged. */

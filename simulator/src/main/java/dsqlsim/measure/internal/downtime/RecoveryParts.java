@@ -255,7 +255,8 @@ final class RecoveryParts {
         boolean helped =
                 explained && lastFailure(slices, false) - reached <= Math.max(RULES.lastingNanos(), reached - from);
         if (open) {
-            boolean reconnecting = helped && (latest == DNS || latest == REPOINT);
+            boolean reconnecting = (helped && (latest == DNS || latest == REPOINT))
+                    || (latest == DNS && traits.timers().hasStaleAnswerAt(end));
             byEvidence(end, reconnecting ? Stage.RECOVERED : Stage.IMPAIRED);
             return;
         }
