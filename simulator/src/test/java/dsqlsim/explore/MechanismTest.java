@@ -73,6 +73,7 @@ class MechanismTest {
                 "partition-splits",
                 "late-partition-maps",
                 "lost-membership-news",
+                "disk-lost-during-an-election",
                 "late-vote",
                 "isolated-leader",
                 "shard-splits",
