@@ -287,11 +287,11 @@ final class ClientOracles {
                     }
                 }
             }
-            // A prompt success shows service from its start.
+            // A prompt success shows service from its start. The client's own work does not delay it.
             long resumed = series.stream()
                     .filter(each -> each.succeeded && each.end == next)
-                    .mapToLong(each -> each.attempts.get(each.attempts.size() - 1).beganAt)
-                    .filter(began -> next - began <= 2 * SECOND)
+                    .filter(each -> next - lastBegan(each) <= Math.max(2 * SECOND, each.work + SECOND))
+                    .mapToLong(ClientOracles::lastBegan)
                     .reduce(to, Math::min);
             if (resumed - from > 2 * SECOND + 3 * usual) {
                 stalls.add(new Span(from, resumed));
@@ -303,6 +303,10 @@ final class ClientOracles {
                 .anyMatch(each -> each.kind().matches("slow|impair|disk|random|load|hot-keys|clock"));
         stalls.removeIf(each -> slow && each.to() - each.from() < 30 * SECOND);
         return stalls;
+    }
+
+    private static long lastBegan(Request request) {
+        return request.attempts.get(request.attempts.size() - 1).beganAt;
     }
 
     private static double covered(MetricQuery of, List<Span> spans) {

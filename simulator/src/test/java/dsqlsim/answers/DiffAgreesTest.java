@@ -108,31 +108,41 @@ class DiffAgreesTest {
     @Test
     @Tag("campaign")
     void aLongerRunChangesNoJudgement() throws Exception {
-        AnswerProperty property = system -> {
-            String text = system.withFault();
-            String edit = edit(system);
-            RunDiff brief = diff(side(text), side(text, edit), 1);
-            if (isSettled(brief.first()) && isSettled(brief.second())) {
-                String longer = "duration=" + 2 * UserSystem.DURATION + "s";
-                List<String> judged = judgements(brief.diff());
-                settled++;
-                judgements += judged.size();
-                List<String> later = judgements(
-                        diff(side(text, longer), side(text, edit, longer), 1).diff());
-                // The last period gains requests, so a change in it can become measurable.
-                List<WorkloadPeriod> periods = brief.first().workloads().get(0).periods();
-                String last = periods.get(periods.size() - 1).kind() == PeriodKind.WITH_FAULT ? " with " : " after ";
-                assertThat(later.stream().filter(each -> judged.contains(each) || !each.contains(last)))
-                        .as(edit)
-                        .containsExactlyInAnyOrderElementsOf(judged);
-            }
-        };
+        AnswerProperty property = this::checkLongerRun;
         try {
             property.checkAll(UserSystem.sequence(Campaign.size(2, 40, 400)));
         } finally {
             System.out.println(judgements + " judgements of " + settled + " settled pairs");
         }
         assertThat(judgements).isPositive();
+    }
+
+    @Test
+    @Tag("long")
+    void aChangeAtTheToleranceKeepsItsJudgement() throws Exception {
+        AnswerProperty property = this::checkLongerRun;
+        property.checkStored("change-at-the-tolerance");
+        assertThat(settled).isOne();
+    }
+
+    private void checkLongerRun(UserSystem system) throws Exception {
+        String text = system.withFault();
+        String edit = edit(system);
+        RunDiff brief = diff(side(text), side(text, edit), 1);
+        if (isSettled(brief.first()) && isSettled(brief.second())) {
+            String longer = "duration=" + 2 * UserSystem.DURATION + "s";
+            List<String> judged = judgements(brief.diff());
+            settled++;
+            judgements += judged.size();
+            List<String> later = judgements(
+                    diff(side(text, longer), side(text, edit, longer), 1).diff());
+            // The last period gains requests, so a change in it can become measurable.
+            List<WorkloadPeriod> periods = brief.first().workloads().get(0).periods();
+            String last = periods.get(periods.size() - 1).kind() == PeriodKind.WITH_FAULT ? " with " : " after ";
+            assertThat(later.stream().filter(each -> judged.contains(each) || !each.contains(last)))
+                    .as(edit)
+                    .containsExactlyInAnyOrderElementsOf(judged);
+        }
     }
 
     private static boolean isSettled(RunResult run) {

@@ -327,6 +327,35 @@ class FoundSystemsTest {
                 .contains("Assumed: time for failover (lognormal(p50 16s, p99 ");
     }
 
+    @Test
+    void steadyWaitsOfOneClientAreNoStop() throws Exception {
+        new LogBoundsRtoTest().checkStored("steady-waits-of-one-client");
+    }
+
+    @Test
+    void theWorkOfOtherClientsBesideAHangIsNoStall() throws Exception {
+        new MetricOraclesTest().checkStored("work-beside-a-hang");
+    }
+
+    @Test
+    void laterAttemptsCompleteTheWindowOfAConnectionOutage() throws Exception {
+        new LongerRunTest().checkStored("end-of-a-connection-outage");
+    }
+
+    @Test
+    void anOpenOutageWaitsForALongDnsCache() throws Exception {
+        String scenario = """
+                dsqlsim: 1
+                duration: 300s
+                topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+                settings: {aurora.dns-ttl: 12m}
+                workload: [{name: web, region: us-east-2, arrivals: 3/s, timeout: 2s, transactions: {reads: 1, writes: 1}}]
+                faults: [{at: 20s, region-outage: us-east-1}, {at: 21s, failover: {to: us-east-2, decision-time: 10s}}]
+                """;
+        assertThat(CommandAnswer.of(scenario, "run", "--no-checks").text())
+                .contains("Clients follow stale DNS answers (aurora.dns-ttl = 12m)");
+    }
+
     private static CellMeasurement row(String name) {
         return ObjectiveOnlyJudgesRowTest.row(StoredSystem.read(name).system(), "rto: 10m");
     }

@@ -7,8 +7,10 @@ import dsqlsim.answers.LoggedRun.LoggedRequest;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.PassStatus;
 import dsqlsim.testing.Campaign;
+import dsqlsim.txn.Outcome;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +21,9 @@ import org.junit.jupiter.api.Test;
 class LogBoundsRtoTest implements AnswerProperty {
     /** The latency margin of 1 s, and the usual latency of the slowest generated transaction. */
     private static final double MARGIN = 1.5;
+
+    /** Latency that is stable for this long is slow service, and no outage. */
+    private static final double STEADY_SECONDS = 10;
 
     @Test
     @Tag("campaign")
@@ -97,7 +102,9 @@ class LogBoundsRtoTest implements AnswerProperty {
                     to = Math.max(to, Math.min(next, each.end()));
                 }
             }
-            if (to - from > 2 * MARGIN && !isUsualQueue(requests, others, from, to)) {
+            if (to - from > 2 * MARGIN
+                    && !isUsualQueue(requests, others, from, to)
+                    && !isSteadySlowness(run, requests, from, to)) {
                 stops.add(Math.round(10 * (to - from)) / 10.0);
             }
             previous = next;
@@ -124,6 +131,36 @@ class LogBoundsRtoTest implements AnswerProperty {
                 && requests.stream()
                         .filter(each -> each.start() < to && each.end() > from)
                         .allMatch(each -> each.succeeded() && each.end() - each.start() <= usual + 1);
+    }
+
+    /**
+     * Returns true if a wait belongs to slow but steady service. All requests of some 10 s around it succeeded at their first attempt.
+     * Their latencies were below 30 s, and within a quarter of the longest one.
+     */
+    private static boolean isSteadySlowness(LoggedRun run, List<LoggedRequest> requests, double from, double to) {
+        for (double start = Math.min(from, to - STEADY_SECONDS); start <= from; start += 0.5) {
+            double begin = start;
+            double end = Math.max(to, start + STEADY_SECONDS);
+            List<LoggedRequest> near = requests.stream()
+                    .filter(each -> each.start() < end && each.end() > begin)
+                    .toList();
+            DoubleSummaryStatistics latency =
+                    near.stream().mapToDouble(each -> each.end() - each.start()).summaryStatistics();
+            boolean stable = latency.getMax() < 30 && latency.getMin() > 0.75 * latency.getMax();
+            // Requests that wait for one stop also have equal latencies, but none starts after another has ended.
+            boolean repeated =
+                    near.stream().anyMatch(each -> each.start() > near.get(0).end());
+            if (stable
+                    && repeated
+                    && near.stream().allMatch(LoggedRequest::succeeded)
+                    && run.attempts.stream()
+                            .filter(each -> each.endedAt / 1e9 > begin && each.startedAt / 1e9 < end)
+                            .filter(each -> each.plan.workload == near.get(0).workload())
+                            .allMatch(each -> each.outcome == Outcome.COMMITTED)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the time by which each workload has shown that it serves every read and write again. */

@@ -45,6 +45,9 @@ final class LoggedRun implements Observer {
     /** The start and the end of each attempt to connect that failed. */
     final List<double[]> failedConnections = new ArrayList<>();
 
+    /** The start of the last attempt to connect. */
+    double lastConnectionSeconds;
+
     final Scenario scenario;
 
     /** The names of the invariants that the model found violated. */
@@ -130,6 +133,7 @@ final class LoggedRun implements Observer {
 
     @Override
     public void connecting(int workload, int region, int endpoint, long connection, long now) {
+        lastConnectionSeconds = now / 1e9;
         badConnections.put(connection, now / 1e9);
     }
 

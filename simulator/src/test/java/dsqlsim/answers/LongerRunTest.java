@@ -66,8 +66,13 @@ class LongerRunTest implements AnswerProperty {
         }
     }
 
-    private static void requireSettled(FaultResult shorter, FaultResult longer, LoggedRun run) {
+    private static double rtoOfTransactions(FaultResult fault) {
+        return LoggedRun.rto(fault.rto().stream()
+                .filter(each -> !each.operation().equals("connect"))
+                .toList());
+    }
 
+    private static void requireSettled(FaultResult shorter, FaultResult longer, LoggedRun run) {
         if (shorter.objective() != null && shorter.objective().rtoVerdict() == Verdict.MISSED) {
             assertThat(longer.objective().rtoVerdict()).as("a missed RTO").isEqualTo(Verdict.MISSED);
         }
@@ -81,7 +86,13 @@ class LongerRunTest implements AnswerProperty {
             return; // An alarm acted just before the end, so the shorter run claims no figure.
         }
         assertThat(longer.rtoUnknown()).isEqualTo(shorter.rtoUnknown());
-        assertThat(LoggedRun.rto(longer.rto())).as("RTO").isCloseTo(LoggedRun.rto(shorter.rto()), within(0.01));
+        assertThat(rtoOfTransactions(longer)).as("RTO").isCloseTo(rtoOfTransactions(shorter), within(0.01));
+        // The window that ends an outage of new connections has ten attempts, and no time limit. Later ones can
+        // complete it.
+        boolean connects = run.lastConnectionSeconds > DURATION - 1;
+        assertThat(LoggedRun.rto(longer.rto()))
+                .as("RTO with new connections")
+                .isCloseTo(LoggedRun.rto(shorter.rto()), within(connects ? 1 : 0.01));
 
         if (shorter.dataLoss().is(ExtentKind.MEASURED)) {
             assertThat(FailureOutcome.dataAtRiskSeconds(longer))

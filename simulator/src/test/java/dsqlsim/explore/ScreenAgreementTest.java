@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
 import dsqlsim.explore.internal.check.CheckedRun;
+import dsqlsim.report.Verdict;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
 import dsqlsim.testing.FullOnly;
@@ -80,13 +81,42 @@ class ScreenAgreementTest {
         if (exact.result().faults().stream().anyMatch(each -> each.downtime().seconds() > 0)) {
             disturbed++;
         }
-        if (tried.screened() ? exact.cause() != null : tried.verdict() != exact.verdict()) {
+        if (tried.screened() ? exact.cause() != null : !agree(tried, exact)) {
             disagreements.add(tried.input());
         }
         if (tried.screened()) {
             screened++;
             requireNoPassBelow(failure, exact);
         }
+    }
+
+    /** A load that fails without any fault never passes. It fails once a run is long enough to show an outage beyond the RTO. */
+    private static boolean agree(FailureTry one, FailureTry other) {
+        FailureTry unknown = one.verdict() == Verdict.UNKNOWN ? one : other;
+        return one.verdict() == other.verdict()
+                || (one.verdict() != Verdict.MET
+                        && other.verdict() != Verdict.MET
+                        && unknown.result().faults().stream()
+                                .anyMatch(each -> each.findings().failingLoad() != null));
+    }
+
+    @Test
+    @Tag("long")
+    void aLoadThatAlreadyFailsPassesAtNoLength() throws InvalidScenario {
+        String text = """
+                dsqlsim: 1
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
+                settings: {measure.estimate: on, compare.decision-time: 20s, application.zonal-shift: 10s, application.keep-alive: 10s,
+                  routing.dns-ttl: 5s}
+                workload: [{name: api, region: us-east-1, arrivals: 146/s, timeout: 4s, client: hikaricp, connections: {pool: 146},
+                  transactions: {reads: 1, writes: 1, work: 10ms}, application: {standby: us-east-2, switch: dns},
+                  keys: {space: 1000000, distribution: hotspot, hot-share: 50%, hot-keys: 21}}]
+                objectives: {infrastructure: {rto: 121s}, zone: {rto: 121s, rpo: 0s}, region: {rto: 242s, rpo: 5s}}
+                """;
+        compare(new FailureGenerator(CheckedRun.read(text), List.of()).generate(224, 1));
+
+        assertThat(disagreements).isEmpty();
+        assertThat(screened).isZero();
     }
 
     @Test

@@ -16,6 +16,7 @@ import dsqlsim.compare.Fit;
 import dsqlsim.compare.OwnWorkload;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.RiskResult;
+import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorstCase;
 import dsqlsim.risk.RiskStudy;
@@ -81,9 +82,12 @@ class EngineAgreementTest {
         boolean atLimit = cell.runs().stream()
                 .anyMatch(each -> Math.abs(each.measured().sample().used() - 1) < 0.005);
         if (atLimit && !cell.share().equals(compared.findings().share())) {
-            assertThat(cell.measured().verdict() == Verdict.MET)
-                    .as(subject)
-                    .isEqualTo(compared.verdict() == Verdict.MET);
+            // Only a marginal share can stand against a pass.
+            if (cell.measured().verdict() == Verdict.MET && compared.verdict() != Verdict.MET) {
+                requireMarginal(compared.verdict(), compared.findings().share(), subject);
+            } else if (compared.verdict() == Verdict.MET && cell.measured().verdict() != Verdict.MET) {
+                requireMarginal(cell.measured().verdict(), cell.share(), subject);
+            }
             return compared.verdict();
         }
         assertThat(cell.measured().verdict()).as(subject).isEqualTo(compared.verdict());
@@ -106,6 +110,11 @@ class EngineAgreementTest {
                             Percentage.withPercentage(5));
         }
         return compared.verdict();
+    }
+
+    private static void requireMarginal(Verdict verdict, RunShare share, String subject) {
+        assertThat(verdict).as(subject).isEqualTo(Verdict.UNKNOWN);
+        assertThat(share.reason()).as(subject).isEqualTo(RunShare.MARGINAL);
     }
 
     private static Architecture named(String name) {

@@ -1,4 +1,3 @@
-# This system violates LongerRunTest. An outage of new connections lasts 4.57 s, but 4.53 s in a longer run.
 # seed: 613010571
 # features: {"application":"hosted","architecture":"self-managed","fault":"impair","length":"repeating","loop":"closed","mix":"reads","pool":"default","retry":"default","standby":"sync","timeout":"attempt","workloads":"two"}
 # draws: ["66"]

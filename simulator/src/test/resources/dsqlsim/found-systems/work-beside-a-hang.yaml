@@ -1,4 +1,3 @@
-# This system violates MetricOraclesTest. One of three clients hangs, and the oracle takes the long work of the others for a stall.
 # seed: 211014437
 # features: {"application":"external","architecture":"active-active-lww","fault":"zone-outage","length":"permanent","loop":"closed","mix":"reads","pool":"hikaricp","retry":"custom","routing":"dns","timeout":"none","users":"home","workloads":"one"}
 # draws: ["38","4","work: 5s","12s","retry: {attempts: 6, unknown: retry}","2000"]

@@ -1,4 +1,3 @@
-# This system violates LogBoundsRtoTest. Each read of one client takes 3.6 s. The manual calls that slow but steady service, and the test counts the longest wait as downtime.
 # seed: 727001157
 # features: {"application":"external","architecture":"dsql-multi-region","fault":"slow","length":"long","loop":"closed","mix":"reads","pool":"default","retry":"custom","routing":"dns","timeout":"attempt","users":"remote","workloads":"one"}
 # draws: ["5"]
