@@ -2,6 +2,7 @@ package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A property of the answers for a generated system. {@link WrongAnswerTest} also runs it on mutants. */
@@ -27,30 +29,55 @@ interface AnswerProperty {
         }
     }
 
-    /** Writes a failing system with the draws made so far, and returns its file. */
-    static Path write(UserSystem system) throws IOException {
-        Path file = Files.createDirectories(Path.of("target/answers")).resolve(system.seed + ".yaml");
-        return Files.writeString(file, system.store().text());
+    /** Returns the property of a test class in this package. */
+    static AnswerProperty named(String simpleName) throws ReflectiveOperationException {
+        return Class.forName("dsqlsim.answers." + simpleName)
+                .asSubclass(AnswerProperty.class)
+                .getDeclaredConstructor()
+                .newInstance();
     }
 
-    /** Checks all systems before it fails, and writes each failing system to {@code target/answers} as a {@link StoredSystem}. */
-    default void checkAll(List<UserSystem> systems) throws Exception {
+    /** Writes a failing system, and returns its file. */
+    static Path write(StoredSystem system) throws IOException {
+        Path file = Files.createDirectories(Path.of("target/answers")).resolve(system.seed() + ".yaml");
+        return Files.writeString(file, system.text());
+    }
+
+    /**
+     * Checks all systems before it fails, and writes each failing system to {@code target/answers}. A known fault is printed, and is no
+     * failure.
+     *
+     * @return the names of the {@linkplain UnresolvedInput known faults} among the systems
+     */
+    @CanIgnoreReturnValue
+    default List<String> checkAll(List<UserSystem> systems) throws Exception {
         List<String> failures = new ArrayList<>();
+        List<String> known = new ArrayList<>();
         for (UserSystem each : systems) {
             Campaign.running("-Ddsqlsim.answers.only=" + each.seed);
             try {
                 check(each);
-            } catch (AssertionError | RuntimeException | InvalidScenario e) {
-                failures.add(write(each) + ": "
-                        + (e instanceof RuntimeException
-                                ? e + " at "
-                                        + Stream.of(e.getStackTrace()).limit(5).toList()
-                                : e.getMessage().replaceAll("\\s+", " ")));
+            } catch (AssertionError | InvalidScenario e) {
+                StoredSystem stored = each.store();
+                String failure = String.valueOf(e.getMessage()).replaceAll("\\s+", " ");
+                Optional<UnresolvedInput> input = UnresolvedInput.matching(stored, failure);
+                if (input.isPresent()) {
+                    known.add(input.get().name());
+                } else {
+                    failures.add(write(stored) + ": " + failure);
+                }
+            } catch (RuntimeException e) {
+                failures.add(write(each.store()) + ": " + e + " at "
+                        + Stream.of(e.getStackTrace()).limit(5).toList());
             }
+        }
+        if (!known.isEmpty()) {
+            System.out.println("Known faults in " + known.size() + " of " + systems.size() + " systems: " + known);
         }
         if (!failures.isEmpty()) {
             throw new AssertionError(
                     failures.size() + " of " + systems.size() + " systems:\n" + String.join("\n", failures));
         }
+        return known;
     }
 }

@@ -55,8 +55,8 @@ class LongestPhaseTest implements AnswerProperty {
                 inferred.add(before);
                 tested.add(after);
                 if (before == Grade.WRONG || after == Grade.WRONG) {
-                    System.out.println(
-                            AnswerProperty.write(system) + ": inferred " + before + ", tested " + after + ": " + cause);
+                    System.out.println(AnswerProperty.write(system.store()) + ": inferred " + before + ", tested "
+                            + after + ": " + cause);
                 }
             }
         }
@@ -66,7 +66,7 @@ class LongestPhaseTest implements AnswerProperty {
     /** Every fourth outage is that of a lost zone. */
     @Test
     @Tag("campaign")
-    void fewCausesOfOrdinaryDsqlSystemsAreWrongOrWithheld() throws InvalidScenario {
+    void fewCausesOfOrdinaryDsqlSystemsAreWrongOrWithheld() throws Exception {
         int outages = Campaign.size(2, 80);
         List<Grade> grades = new ArrayList<>();
         for (OrdinarySystem system : OrdinarySystems.sequence(50 * outages)) {
@@ -75,13 +75,17 @@ class LongestPhaseTest implements AnswerProperty {
                 Fault first = system.faults().get(0);
                 Fault zone = new Fault(Scope.ZONE, first.atSeconds(), first.forSeconds(), "zone-outage: us-east-1a");
                 String text = (scored % 4 == 0 ? system.withFaults(List.of(zone)) : system).text();
-                CauseOracle.of(text).ifPresent(oracle -> {
+                CauseOracle oracle = CauseOracle.of(text).orElse(null);
+                if (oracle != null) {
                     Grade grade = oracle.grade(oracle.inferred());
-                    grades.add(grade);
+                    grades.add(grade); // A known fault counts like any other.
                     if (grade != Grade.RIGHT && grade != Grade.NO_GAIN) {
-                        System.out.println(grade + ": " + oracle.inferred() + " in\n" + text);
+                        System.out.println(grade + ": " + oracle.inferred() + " in "
+                                + UnresolvedInput.matching(text)
+                                        .map(each -> "the known fault " + each)
+                                        .orElse("\n" + text));
                     }
-                });
+                }
             }
         }
         assertShares("ordinary DSQL, inferred", grades, 0.02, 0.1);

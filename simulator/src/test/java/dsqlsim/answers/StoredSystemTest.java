@@ -42,7 +42,7 @@ class StoredSystemTest {
                 long seed =
                         ScenarioReader.read(file.toString(), text, List.of()).seed();
                 // An unresolved input for a command has no draws of the generator.
-                if (text.startsWith("# seed") || !file.getParent().endsWith("unresolved")) {
+                if (text.contains("# seed:") || !file.getParent().endsWith("unresolved")) {
                     assertThat(seed).isEqualTo(StoredSystem.parse(text).seed());
                 }
             }

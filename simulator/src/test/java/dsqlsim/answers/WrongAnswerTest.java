@@ -84,10 +84,7 @@ public class WrongAnswerTest {
     }
 
     private static AnswerProperty property(String line) throws ReflectiveOperationException {
-        return Class.forName("dsqlsim.answers." + line.split(" ", -1)[0])
-                .asSubclass(AnswerProperty.class)
-                .getDeclaredConstructor()
-                .newInstance();
+        return AnswerProperty.named(line.split(" ", -1)[0]);
     }
 
     private static List<Path> mutants() throws IOException {

@@ -1,4 +1,7 @@
-# This system violates HarmlessFaultTest. Its brief outages total 2.6 s (UNKNOWN), and 3.7 s (FAIL) beside a harmless fault.
+# Brief outages total 2.6 s (UNKNOWN), and 3.7 s (FAIL) beside a harmless fault.
+# kind: The seed decides a partial outage near 10 s, or a sum of brief ones.
+# check: HarmlessFaultTest
+# symptom: expected: ["first: RTO UNKNOWN, RPO MET"] but was: ["first: RTO MISSED, RPO MET"]
 # seed: 727004383
 # features: {"application":"hosted","architecture":"dsql-multi-region","fault":"conflict","length":"permanent","loop":"open","mix":"reads","pool":"hikaricp","retry":"default","routing":"dns","timeout":"none","users":"remote","workloads":"two"}
 # draws: ["3s","0s","15",", for: 25s","","slow: {role: query-processor, factor: x1}"]

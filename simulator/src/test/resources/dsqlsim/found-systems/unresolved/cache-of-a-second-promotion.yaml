@@ -1,4 +1,9 @@
-# Give this file to 'run'. Cause names the DNS cache, but a second promotion ends the outage. With --ranges, a replay refutes it.
+# Cause names the DNS cache, but a second promotion ends the outage. With --ranges, a replay refutes the cause.
+# kind: An inferred Cause is wrong or missing.
+# check: run
+# symptom: Clients follow stale DNS answers
+# check: CauseOracle
+# symptom: WRONG: dns
 dsqlsim: 1
 duration: 130s
 topology: {architecture: aurora-global}

@@ -1,4 +1,7 @@
-# This system violates ObjectiveOnlyJudgesRowTest. Both runs miss until the repair. One blames saturation, and the other the fault.
+# With two objectives, a row of 'assess' misses until the repair. One run blames saturation, and the other the fault.
+# kind: An inferred Cause is wrong or missing.
+# check: ObjectiveOnlyJudgesRowTest
+# symptom: expected: "fault" but was: "saturation"
 # seed: 11771
 # features: {"application":"hosted","architecture":"self-managed","fault":"slow","length":"permanent","loop":"open","mix":"writes","pool":"default","retry":"none","standby":"async","timeout":"none","workloads":"two"}
 # draws: ["9"]

@@ -1,4 +1,8 @@
-# Give this file to 'run'. One zone is down for 5 s without a named cause. As one workload, the same load has no outage.
+# One zone is down for 5 s without a named cause. As one workload, the same load has no outage.
+# kind: An inferred Cause is wrong or missing.
+# check: run
+# symptom: unavailable for 5.06 s
+# symptom: no recorded event explains it
 dsqlsim: 1
 seed: 1000025
 duration: 110s

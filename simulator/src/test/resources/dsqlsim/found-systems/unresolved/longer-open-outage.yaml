@@ -1,4 +1,7 @@
-# dsqlsim diff of this file and a copy with 'duration: 260s' calls the longer run worse in throughput and gave-up. Only the length differs.
+# This file and longer-open-outage-2.yaml differ only in their duration. The longer run is called worse.
+# kind: `diff` misjudges open outages.
+# check: diff longer-open-outage-2.yaml
+# symptom: Run b is worse in throughput, gave-up.
 dsqlsim: 1
 duration: 200s
 topology: {architecture: aurora-multi-az, regions: [eu-west-1]}

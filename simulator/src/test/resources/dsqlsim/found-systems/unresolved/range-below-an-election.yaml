@@ -1,4 +1,8 @@
-# This system violates RangeEndsTest. The range starts at 24.6 s, although every run waits for an election of 31 s.
+# The range starts at 24.6 s, although every run waits for an election of 31 s.
+# kind: A range has a wrong end.
+# check: RangeEndsTest
+# symptom: Expecting actual: 24.5
+# symptom: to be between: [30.99
 # seed: 727001276
 # features: {"application":"hosted","architecture":"dsql-single-region","fault":"hot-keys","length":"repeating","loop":"crowd","mix":"reads","pool":"hikaricp","retry":"custom","timeout":"deadline","workloads":"two"}
 # draws: ["31","timer"]

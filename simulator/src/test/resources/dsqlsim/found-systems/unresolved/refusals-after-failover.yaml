@@ -1,4 +1,7 @@
-# Give this file to 'run --estimate'. Cause says that clients have not followed the failover, but the connection limit refuses them.
+# Cause says that clients have not followed the failover, but the connection limit refuses them.
+# kind: An inferred Cause is wrong or missing.
+# check: run --estimate
+# symptom: clients have not followed the failover
 dsqlsim: 1
 seed: 203
 duration: 1700s

@@ -1,4 +1,7 @@
-# Give this file to 'run'. Cause names the repair, but a drain would end the outage at the same time.
+# Cause names the repair, but a drain would end the outage at the same time.
+# kind: An inferred Cause is wrong or missing.
+# check: run
+# symptom: Longest phase: waiting for the fault to end, 8.61 s of 8.8 s
 dsqlsim: 1
 seed: 1672000127
 duration: 35s

@@ -1,4 +1,7 @@
-# Give this file to 'run --repeat 5'. The RTO varies from 0 s to 11 s, and a single run does not say so.
+# The seed decides whether the RTO is 0 s or 11 s, and a single run does not say so.
+# kind: The seed decides a partial outage near 10 s, or a sum of brief ones.
+# check: run --repeat 5
+# symptom: Runs: 3 FAIL and 2 PASS.
 dsqlsim: 1
 duration: 34s
 topology: {architecture: dsql-single-region, regions: [us-east-1]}

@@ -1,4 +1,9 @@
-# Give this file to 'run --ranges'. The slow end is said to come mostly from one parameter, which alone gives a clearly shorter RTO.
+# The slow end is said to come mostly from one parameter, which alone gives a clearly shorter RTO.
+# kind: A range has a wrong end.
+# check: run --ranges
+# symptom: to 321 s (slow end mostly from aurora-global.failover-time = 3m)
+# check: run --set aurora-global.failover-time=3m --set duration=400s
+# symptom: were unavailable for 235 s
 dsqlsim: 1
 duration: 200s
 topology: {architecture: aurora-global, regions: [eu-west-1, eu-west-2]}

@@ -1,4 +1,7 @@
-# This system violates RecordedFactsTest. A shorter outage names dead-after, but the log has no attempt that it ended.
+# A shorter outage names dead-after, but the log has no attempt that this timer ended.
+# kind: An inferred Cause is wrong or missing.
+# check: RecordedFactsTest
+# symptom: a failure after DecidingWait[phase=resume, condition=null, setting=workload.app.connections.dead-after
 # seed: 211005785
 # features: {"application":"standby","architecture":"aurora-global","driver":"wrapper","fault":"dns","forwarding":"session","length":"permanent","loop":"closed","mix":"reads","pool":"small","reads":"writer","retry":"none","routing":"dns","timeout":"attempt","users":"home","workloads":"two"}
 # draws: ["  - {id: first, at: 20000ms, for: 3s, zone-outage: us-east-1a}\n",""]

@@ -1,4 +1,7 @@
-# This system violates ObjectiveOnlyJudgesRowTest. Slow reads fill the pool. One run blames saturation, and the other the fault.
+# Slow reads fill the pool. With two objectives, a row of 'assess' blames saturation in one run, and the fault in the other.
+# kind: An inferred Cause is wrong or missing.
+# check: ObjectiveOnlyJudgesRowTest
+# symptom: expected: "fault" but was: "saturation"
 # seed: 613000025
 # features: {"application":"standby","architecture":"aurora-global","driver":"dns","fault":"slow","forwarding":"off","length":"permanent","loop":"open","mix":"mixed","pool":"small","reads":"reader","retry":"default","routing":"dns","timeout":"none","users":"home","workloads":"one"}
 # draws: ["10"]

@@ -1,0 +1,108 @@
+package dsqlsim.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dsqlsim.answers.UnresolvedInput.Check;
+import dsqlsim.testing.Campaign;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Known faults are strict expected failures. Each {@link UnresolvedInput} must keep its symptom, and have a row in the manual. */
+class UnresolvedInputsTest {
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| ([^|]+) \\|.*unresolved/([\\w-]+)\\.yaml\\).*\\|$");
+
+    /** A stored system with two draws. */
+    private static final String STORED = "unresolved/unseen-timer";
+
+    /** A normal build runs the inputs that need only one plain run. */
+    static Stream<UnresolvedInput> inputs() throws IOException {
+        return UnresolvedInput.all().stream()
+                .filter(input -> Campaign.isFull()
+                        || input.checks().stream()
+                                .allMatch(each -> each.command().equals("run")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("inputs")
+    @Tag("slow")
+    @Tag("campaign")
+    void keepsItsSymptom(UnresolvedInput input) throws Exception {
+        for (Check check : input.checks()) {
+            assertThat(input.outcome(check))
+                    .as("%s with '%s'. If the fault is fixed, make the input a regression test", input, check.command())
+                    .contains(check.symptoms());
+        }
+    }
+
+    @Test
+    void theManualHasOneRowForEachKind() throws IOException {
+        Map<String, String> kinds = new TreeMap<>();
+        UnresolvedInput.all().forEach(each -> kinds.put(each.name(), each.kind()));
+        String section = Files.readString(Path.of("../docs/LIMITATIONS.md"))
+                .replaceFirst("(?s).*## Known faults\n(.*?)\n## .*", "$1");
+        List<String> rows =
+                section.lines().filter(each -> each.startsWith("|")).skip(2).toList();
+
+        for (String row : rows) {
+            Matcher cells = ROW.matcher(row);
+            assertThat(cells.matches()).as("a link to an input in %s", row).isTrue();
+            assertThat(kinds).containsEntry(cells.group(2), cells.group(1));
+        }
+        assertThat(rows.stream().map(each -> ROW.matcher(each).replaceFirst("$1")))
+                .containsExactlyInAnyOrderElementsOf(
+                        kinds.values().stream().distinct().toList());
+    }
+
+    @Test
+    void aCampaignExcusesOnlyTheSameInputWithTheSameSymptom() throws Exception {
+        StoredSystem stored = StoredSystem.read(STORED);
+        Check check =
+                UnresolvedInput.matching(stored.text()).orElseThrow().checks().get(0);
+        String symptom = String.join(" ", check.symptoms());
+        StoredSystem edited = StoredSystem.parse(stored.text().replace("duration: 120s", "duration: 121s"));
+
+        assertThat(failing(symptom, 2).checkAll(List.of(stored.system()))).containsExactly("unseen-timer");
+        assertThatThrownBy(() -> failing("another failure", 2).checkAll(List.of(stored.system())))
+                .hasMessageContaining("another failure");
+        assertThatThrownBy(() -> failing(symptom, 1).checkAll(List.of(stored.system())))
+                .hasMessageContaining(symptom);
+        assertThatThrownBy(() -> failing(symptom, 2).checkAll(List.of(stored.system(), edited.system())))
+                .hasMessageStartingWith("1 of 2 systems");
+    }
+
+    /** Returns a property that makes some draws, and then fails. */
+    private static AnswerProperty failing(String message, int draws) {
+        return system -> {
+            for (int i = 0; i < draws; i++) {
+                system.choices.any("");
+            }
+            throw new AssertionError(message);
+        };
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "# check: run\n# symptom: FAIL",
+                "# kind: A",
+                "# kind: A\n# check: run",
+                "# kind: A\n# check: run\n# symptom:",
+                "# kind: A\n# symptom: FAIL\n# check: run"
+            })
+    void anInputNeedsAKindAndACheckWithASymptom(String comments) {
+        assertThatThrownBy(() -> UnresolvedInput.parse("input", comments)).hasMessageStartingWith("input: ");
+    }
+}
