@@ -343,6 +343,11 @@ class FoundSystemsTest {
     }
 
     @Test
+    void aShareStaysUndecidedInALongerRun() throws Exception {
+        new LongerRunTest().checkStored("undecided-share");
+    }
+
+    @Test
     void anOpenOutageWaitsForALongDnsCache() throws Exception {
         String scenario = """
                 dsqlsim: 1

@@ -12,6 +12,7 @@ import dsqlsim.report.FaultResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.testing.Campaign;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +67,12 @@ class LongerRunTest implements AnswerProperty {
         }
     }
 
+    /** Returns the reason for an unknown RTO. It omits an undecided share, which every further request changes. */
+    private static Optional<String> doubtOf(FaultResult fault) {
+        return Optional.ofNullable(fault.rtoUnknown())
+                .map(each -> each.replaceFirst("^[\\d.]+ % (?=of .* too short)", ""));
+    }
+
     private static double rtoOfTransactions(FaultResult fault) {
         return LoggedRun.rto(fault.rto().stream()
                 .filter(each -> !each.operation().equals("connect"))
@@ -85,7 +92,7 @@ class LongerRunTest implements AnswerProperty {
         if (shorter.at() > DURATION - 10 && shorter.rtoUnknown() != null) {
             return; // An alarm acted just before the end, so the shorter run claims no figure.
         }
-        assertThat(longer.rtoUnknown()).isEqualTo(shorter.rtoUnknown());
+        assertThat(doubtOf(longer)).isEqualTo(doubtOf(shorter));
         assertThat(rtoOfTransactions(longer)).as("RTO").isCloseTo(rtoOfTransactions(shorter), within(0.01));
         // The window that ends an outage of new connections has ten attempts, and no time limit. Later ones can
         // complete it.
