@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -46,7 +47,7 @@ public final class TimerLog {
 
     private final LongSupplier clock;
     private final List<StartedTimer> started = new ArrayList<>();
-    private long staleUntilNanos = -1;
+    private final List<BooleanSupplier> staleAnswers = new ArrayList<>();
 
     public TimerLog(LongSupplier clock) {
         this.clock = clock;
@@ -98,14 +99,16 @@ public final class TimerLog {
         }
     }
 
-    /** Logs that a client has used a stale DNS answer, which expires at a time. */
-    public void usedStaleAnswer(long expiresAtNanos) {
-        staleUntilNanos = Math.max(staleUntilNanos, expiresAtNanos);
+    /** Logs a stale DNS answer that a client has used. {@code blocks} is true while only that answer keeps it from a working server. */
+    public void usedStaleAnswer(BooleanSupplier blocks) {
+        if (staleAnswers.size() < KEPT_MAX) {
+            staleAnswers.add(blocks);
+        }
     }
 
-    /** Returns true if a stale DNS answer that a client has used is still cached at a time. */
-    public boolean hasStaleAnswerAt(long nanos) {
-        return nanos <= staleUntilNanos;
+    /** Returns true if clients now wait only for a stale DNS answer to expire. */
+    public boolean waitsForStaleAnswer() {
+        return staleAnswers.stream().anyMatch(BooleanSupplier::getAsBoolean);
     }
 
     /** Returns the waits for one setting, in the order in which they were logged. */

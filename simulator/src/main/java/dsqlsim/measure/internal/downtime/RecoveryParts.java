@@ -256,7 +256,7 @@ final class RecoveryParts {
                 explained && lastFailure(slices, false) - reached <= Math.max(RULES.lastingNanos(), reached - from);
         if (open) {
             boolean reconnecting = (helped && (latest == DNS || latest == REPOINT))
-                    || (latest == DNS && traits.timers().hasStaleAnswerAt(end));
+                    || (latest == DNS && traits.timers().waitsForStaleAnswer());
             byEvidence(end, reconnecting ? Stage.RECOVERED : Stage.IMPAIRED);
             return;
         }
