@@ -339,12 +339,17 @@ class FoundSystemsTest {
 
     @Test
     void laterAttemptsCompleteTheWindowOfAConnectionOutage() throws Exception {
-        new LongerRunTest().checkStored("end-of-a-connection-outage");
+        new LongerRunTest().checkStored("unresolved/end-of-a-connection-outage");
     }
 
     @Test
     void aShareStaysUndecidedInALongerRun() throws Exception {
         new LongerRunTest().checkStored("undecided-share");
+    }
+
+    @Test
+    void aReadMissesAVersionThatOnlyAnotherReaderHasSeen() throws Exception {
+        new MetricOraclesTest().checkStored("read-before-acknowledged");
     }
 
     @Test
@@ -359,6 +364,12 @@ class FoundSystemsTest {
                 """;
         assertThat(CommandAnswer.of(scenario, "run", "--no-checks").text())
                 .contains("Clients follow stale DNS answers (aurora.dns-ttl = 12m)");
+        assertThat(CommandAnswer.of(
+                                scenario, "run", "--no-checks", "--set", "faults+={at: 70s, region-outage: us-east-2}")
+                        .text())
+                .as("without a working writer")
+                .contains("waiting for the fault to end")
+                .doesNotContain("stale DNS answers");
     }
 
     private static CellMeasurement row(String name) {

@@ -7,7 +7,9 @@ import dsqlsim.answers.LoggedRun.LoggedRequest;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.PassStatus;
 import dsqlsim.testing.Campaign;
+import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
+import dsqlsim.workload.ArrivalsSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
@@ -24,6 +26,20 @@ class LogBoundsRtoTest implements AnswerProperty {
 
     /** Latency that is stable for this long is slow service, and no outage. */
     private static final double STEADY_SECONDS = 10;
+
+    private static final List<String> SLOWING_FAULTS = List.of("slow", "impair", "disk");
+
+    @Test
+    void twoEqualPausesAreNoSteadySlowness() throws Exception {
+        LoggedRun run = new LoggedRun("""
+                dsqlsim: 1
+                duration: 60s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload: [{name: app, clients: {count: 3, think: 500ms}, transactions: {writes: 1}}]
+                faults: [{at: 20s, for: 8s, every: 8200ms, count: 2, pause: {role: storage}}]
+                """);
+        assertThat(longestStop(run)).isGreaterThan(6);
+    }
 
     @Test
     @Tag("campaign")
@@ -46,7 +62,7 @@ class LogBoundsRtoTest implements AnswerProperty {
             List<Double> stops = stops(run, series);
             // Clients that run in step through slow but steady service wait together, again and again. Only the longest
             // wait must count.
-            boolean steady = List.of("slow", "impair", "disk").contains(system.choices.get("fault"));
+            boolean steady = SLOWING_FAULTS.contains(system.choices.get("fault"));
             double least = stops.stream()
                     .mapToDouble(each -> each - MARGIN)
                     .reduce(0, repeats || steady ? Math::max : Double::sum);
@@ -134,10 +150,13 @@ class LogBoundsRtoTest implements AnswerProperty {
     }
 
     /**
-     * Returns true if a wait belongs to slow but steady service. All requests of some 10 s around it succeeded at their first attempt.
-     * Their latencies were below 30 s, and within a quarter of the longest one.
+     * Returns true if a fault slows service, and a wait is part of that steady slowness. All requests of some 10 s around it succeeded at
+     * their first attempt, without a backlog. Their latencies were below 30 s, and within a quarter of the longest one.
      */
     private static boolean isSteadySlowness(LoggedRun run, List<LoggedRequest> requests, double from, double to) {
+        if (run.scenario.faults().stream().noneMatch(each -> SLOWING_FAULTS.contains(each.kind()))) {
+            return false;
+        }
         for (double start = Math.min(from, to - STEADY_SECONDS); start <= from; start += 0.5) {
             double begin = start;
             double end = Math.max(to, start + STEADY_SECONDS);
@@ -156,11 +175,17 @@ class LogBoundsRtoTest implements AnswerProperty {
                     && run.attempts.stream()
                             .filter(each -> each.endedAt / 1e9 > begin && each.startedAt / 1e9 < end)
                             .filter(each -> each.plan.workload == near.get(0).workload())
-                            .allMatch(each -> each.outcome == Outcome.COMMITTED)) {
+                            .allMatch(each -> each.outcome == Outcome.COMMITTED && !isBacklog(run, each))) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Returns true if a request of an open loop spent over two thirds of its time waiting for a connection. */
+    private static boolean isBacklog(LoggedRun run, Attempt attempt) {
+        return !(run.scenario.workloads().get(attempt.plan.workload).arrivals() instanceof ArrivalsSpec.Closed)
+                && 3 * (attempt.beganAt - attempt.offeredAt) > 2 * (attempt.endedAt - attempt.offeredAt);
     }
 
     /** Returns the time by which each workload has shown that it serves every read and write again. */

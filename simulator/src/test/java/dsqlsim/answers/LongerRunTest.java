@@ -93,6 +93,11 @@ class LongerRunTest implements AnswerProperty {
             return; // An alarm acted just before the end, so the shorter run claims no figure.
         }
         assertThat(doubtOf(longer)).isEqualTo(doubtOf(shorter));
+        if (shorter.objective() != null) {
+            assertThat(longer.objective().rtoVerdict())
+                    .as("the verdict on a settled RTO")
+                    .isEqualTo(shorter.objective().rtoVerdict());
+        }
         assertThat(rtoOfTransactions(longer)).as("RTO").isCloseTo(rtoOfTransactions(shorter), within(0.01));
         // The window that ends an outage of new connections has ten attempts, and no time limit. Later ones can
         // complete it.

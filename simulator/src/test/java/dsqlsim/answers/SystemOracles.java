@@ -12,6 +12,7 @@ import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Incident;
 import dsqlsim.txn.Outcome;
+import dsqlsim.txn.Version;
 import dsqlsim.workload.RoutingSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -258,6 +260,38 @@ final class SystemOracles {
                 : missed(of, commits(of), true).flatMap(List::stream).distinct().toList();
     }
 
+    /** Counts the missed versions that were not yet acknowledged, but that a finished attempt had read. Each read adds up to {@code cap}. */
+    private static long missedAfterOtherReads(MetricQuery of, int cap) {
+        Map<Long, Long> acknowledgedAt = new HashMap<>();
+        commits(of).forEach(each -> acknowledgedAt.put(each.id, each.endedAt));
+        List<RowRead> reads = of.log()
+                .attempts()
+                .filter(reader -> reader.start >= 0 && reader.endedAt >= 0)
+                .flatMap(reader -> IntStream.range(0, reader.plan.rows.length)
+                        .filter(reader::wasRead)
+                        .mapToObj(i -> new RowRead(reader, reader.plan.rows[i], reader.read[i])))
+                .toList();
+        Map<Integer, List<RowRead>> byRow = reads.stream().collect(Collectors.groupingBy(RowRead::row));
+        long count = 0;
+        for (RowRead read : reads) {
+            long began = read.reader().beganAt;
+            count += byRow.get(read.row()).stream()
+                    .filter(other -> other.reader().endedAt < began && other.timestamp() > read.timestamp())
+                    .map(other -> other.version().writer)
+                    .filter(writer -> acknowledgedAt.getOrDefault(writer, Long.MAX_VALUE) >= began)
+                    .distinct()
+                    .limit(cap)
+                    .count();
+        }
+        return count;
+    }
+
+    private record RowRead(Attempt reader, int row, Version version) {
+        long timestamp() {
+            return version == null ? Long.MIN_VALUE : version.timestamp;
+        }
+    }
+
     /** Counts up to {@code cap} missed versions for each read. */
     private static MetricAnswer staleness(MetricQuery of, int cap, boolean perRead) {
         List<Integer> sure = missed(of, of.log().attempts().filter(each -> each.outcome == Outcome.COMMITTED), false)
@@ -267,7 +301,8 @@ final class SystemOracles {
                 .map(each -> Math.min(cap, each.size()))
                 .toList();
         double least = sure.stream().mapToDouble(each -> each).sum() / (perRead ? Math.max(1, all.size()) : 1);
-        double most = all.stream().mapToDouble(each -> each).sum() / (perRead ? Math.max(1, sure.size()) : 1);
+        double most = (all.stream().mapToDouble(each -> each).sum() + missedAfterOtherReads(of, cap))
+                / (perRead ? Math.max(1, sure.size()) : 1);
         // The stored number of versions can omit those that are older than 30 s. The verdict must not rest on it then.
         boolean old = cap > 1
                 && missed(of, of.log().attempts(), false)

@@ -29,6 +29,10 @@ record UnresolvedInput(String name, String text, String kind, List<Check> checks
             return symptoms.stream().allMatch(outcome::contains);
         }
 
+        boolean isCommand() {
+            return !isProperty() && !command.equals(ORACLE);
+        }
+
         boolean isProperty() {
             return command.endsWith("Test");
         }

@@ -9,8 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -49,8 +47,7 @@ class UnresolvedInputsTest {
 
     @Test
     void theManualHasOneRowForEachKind() throws IOException {
-        Map<String, String> kinds = new TreeMap<>();
-        UnresolvedInput.all().forEach(each -> kinds.put(each.name(), each.kind()));
+        List<UnresolvedInput> inputs = UnresolvedInput.all();
         String section = Files.readString(Path.of("../docs/LIMITATIONS.md"))
                 .replaceFirst("(?s).*## Known faults\n(.*?)\n## .*", "$1");
         List<String> rows =
@@ -59,11 +56,15 @@ class UnresolvedInputsTest {
         for (String row : rows) {
             Matcher cells = ROW.matcher(row);
             assertThat(cells.matches()).as("a link to an input in %s", row).isTrue();
-            assertThat(kinds).containsEntry(cells.group(2), cells.group(1));
+            assertThat(inputs)
+                    .as("an input of this kind, with a command that users can run: %s", row)
+                    .anyMatch(each -> each.name().equals(cells.group(2))
+                            && each.kind().equals(cells.group(1))
+                            && each.checks().stream().anyMatch(Check::isCommand));
         }
         assertThat(rows.stream().map(each -> ROW.matcher(each).replaceFirst("$1")))
                 .containsExactlyInAnyOrderElementsOf(
-                        kinds.values().stream().distinct().toList());
+                        inputs.stream().map(UnresolvedInput::kind).distinct().toList());
     }
 
     @Test

@@ -21,7 +21,7 @@ final class MetricCounting {
             abandoned, events, conflicts, unnoticed-conflicts, lost-updates, causal-inversions, cache-* | Events | The event
             rto, endpoint-rto, time-to, catch-up | The recovery from a fault, even after its repair | The fault that caused it
             rpo, lost, unavailable, overwritten | Acknowledged commits, also of the warm-up | The fault that caused it
-            stale-reads, stale-read-rate, versions-behind | Rows read from the database, and not from a cache. Versions that were replaced over 30 s ago make `versions-behind` a lower bound. | The whole run, with its warm-up
+            stale-reads, stale-read-rate, versions-behind | Rows read from the database, and not from a cache. A version that a finished transaction has read counts as acknowledged. Versions that were replaced over 30 s ago make `versions-behind` a lower bound. | The whole run, with its warm-up
             violations, safety, shards, partitions, overload-time | The state of the database | The whole run, with its warm-up
             cost | Stated arrival rates, and the measured attempts of other workloads | Before the first fault
             """;

@@ -92,12 +92,17 @@ class ScreenAgreementTest {
 
     /** A load that fails without any fault never passes. It fails once a run is long enough to show an outage beyond the RTO. */
     private static boolean agree(FailureTry one, FailureTry other) {
-        FailureTry unknown = one.verdict() == Verdict.UNKNOWN ? one : other;
-        return one.verdict() == other.verdict()
-                || (one.verdict() != Verdict.MET
-                        && other.verdict() != Verdict.MET
-                        && unknown.result().faults().stream()
-                                .anyMatch(each -> each.findings().failingLoad() != null));
+        return one.verdict() == other.verdict() || failsLater(one, other) || failsLater(other, one);
+    }
+
+    private static boolean failsLater(FailureTry shorter, FailureTry longer) {
+        return shorter.verdict() == Verdict.UNKNOWN
+                && shorter.result().faults().stream()
+                        .anyMatch(each -> each.findings().failingLoad() != null)
+                && longer.result().faults().stream()
+                        .anyMatch(each ->
+                                each.objective() != null && each.objective().rtoVerdict() == Verdict.MISSED)
+                && longer.result().run().simulated() > shorter.result().run().simulated();
     }
 
     @Test
@@ -117,6 +122,7 @@ class ScreenAgreementTest {
 
         assertThat(disagreements).isEmpty();
         assertThat(screened).isZero();
+        assertThat(missed).isOne();
     }
 
     @Test

@@ -1,4 +1,4 @@
-# One zone is down for 5 s without a named cause. As one workload, the same load has no outage.
+# One zone is down for 5 s, and no cause is named.
 # kind: An inferred Cause is wrong or missing.
 # check: run
 # symptom: unavailable for 5.06 s
