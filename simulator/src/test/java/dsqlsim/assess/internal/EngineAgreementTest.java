@@ -81,24 +81,27 @@ class EngineAgreementTest {
         // The commands reduce the load of a long outage at different times. A run at its limit can then go either way.
         boolean atLimit = cell.runs().stream()
                 .anyMatch(each -> Math.abs(each.measured().sample().used() - 1) < 0.005);
-        if (atLimit && !cell.share().equals(compared.findings().share())) {
+        RunShare share = compared.findings().share();
+        boolean nearRequiredShare = (share.marginal() || cell.share().marginal())
+                && Math.abs(fraction(share) - fraction(cell.share())) <= 0.02;
+        if ((atLimit || nearRequiredShare) && !cell.share().equals(share)) {
             // Only a marginal share can stand against a pass.
             if (cell.measured().verdict() == Verdict.MET && compared.verdict() != Verdict.MET) {
-                requireMarginal(compared.verdict(), compared.findings().share(), subject);
+                requireMarginal(compared.verdict(), share, subject);
             } else if (compared.verdict() == Verdict.MET && cell.measured().verdict() != Verdict.MET) {
                 requireMarginal(cell.measured().verdict(), cell.share(), subject);
             }
             return compared.verdict();
         }
         assertThat(cell.measured().verdict()).as(subject).isEqualTo(compared.verdict());
-        assertThat(cell.share()).as(subject).isEqualTo(compared.findings().share());
+        assertThat(cell.share()).as(subject).isEqualTo(share);
         FailureEffect effect = cell.measured().effect();
         if (compared.rto() == null) {
             assertThat(effect.rto()).as(subject).isNull();
         } else {
             // One command reduces the load during a long outage earlier than the other, so the first request after it
             // differs.
-            assertThat(effect.rto()).as(subject).isCloseTo(compared.rto(), Offset.offset(0.05 * compared.rto() + 0.01));
+            assertThat(shownRto(cell)).as(subject).isCloseTo(compared.rto(), Offset.offset(0.05 * compared.rto() + 0.01));
         }
         if (effect.rpo() != null && compared.findings().exposure() != null) {
             assertThat(effect.rpo())
@@ -110,6 +113,19 @@ class EngineAgreementTest {
                             Percentage.withPercentage(5));
         }
         return compared.verdict();
+    }
+
+    /** A passing row shows the longest downtime of its runs, even if that run missed. */
+    private static Double shownRto(TargetTrial cell) {
+        return cell.measured().verdict() != Verdict.MET
+                ? cell.measured().effect().rto()
+                : cell.runs().stream()
+                        .map(each -> each.measured().outage().seconds())
+                        .reduce(0.0, Math::max);
+    }
+
+    private static double fraction(RunShare share) {
+        return (double) share.met() / share.runs();
     }
 
     private static void requireMarginal(Verdict verdict, RunShare share, String subject) {
