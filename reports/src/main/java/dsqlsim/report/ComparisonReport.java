@@ -75,7 +75,7 @@ public final class ComparisonReport {
                         new MissCauses(comparison).section(),
                         report.rows.inputs(),
                         report.rows.states(),
-                        report.olderStates(),
+                        report.furtherStates(),
                         report.details(),
                         report.errors().collapsed(),
                         report.rows.assumed(),
@@ -164,9 +164,9 @@ public final class ComparisonReport {
                 List.of(table.table("Latency").asRecords()));
     }
 
-    /** Returns the figures that the steady periods of an earlier release's result lack: all of them, or the pooled abort rates. */
-    private Section olderStates() {
-        Section states = StateReport.of(rows.arePooled() ? List.of() : ranked());
+    /** Returns the figures that the steady periods lack. Those of an earlier release lack more than the connections needed. */
+    private Section furtherStates() {
+        Section states = rows.arePooled() ? StateReport.connectionsOf(ranked()) : StateReport.of(ranked());
         return rows.isEmpty() ? states : states.collapsed();
     }
 

@@ -141,6 +141,22 @@ class OneFigurePerStateTest implements AnswerProperty {
                 .containsPattern("down, drained +[\\d.]+ % \\(\\S+ %\\) in \\d+ runs");
     }
 
+    @Test
+    void theMarkdownOfAComparisonHasTheConnectionsNeeded() throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: 60s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload: [{name: app, arrivals: 5/s, transactions: {writes: 1, work: 500ms}, timeout: 2s, application: external}]
+                faults: [{at: 15s, crash: {role: writer}}]
+                """;
+
+        assertThat(CommandAnswer.of(text, "compare", "--architectures=aurora-multi-az", "--markdown=-")
+                        .text())
+                .containsPattern("\\| Connections needed \\|")
+                .containsPattern("\\| settled \\| 3 of 100 \\|");
+    }
+
     @Override
     public void check(UserSystem system) throws Exception {
         Scenario scenario = ScenarioReader.read("generated.yaml", system.withFault(), List.of());

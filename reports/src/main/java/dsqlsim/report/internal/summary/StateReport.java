@@ -98,17 +98,12 @@ public final class StateReport {
 
     /** The section of a comparison: the worst workload of each architecture. */
     public static Section of(List<WorstCase> designs) {
-        List<DesignState> rows = new ArrayList<>();
         List<ReportBlock> blocks = new ArrayList<>();
         for (WorstCase design : designs) {
             SettledState state = design.findingsOrNone().settled();
-            Optional.ofNullable(state).flatMap(StateReport::worst).ifPresent(change -> {
-                rows.add(new DesignState(design.architecture(), "before", change.before(), change.pool()));
-                rows.add(new DesignState(design.architecture(), label(state), change.after(), change.pool()));
-                if (!state.status().isSteady()) {
-                    blocks.add(explanation(design.architecture(), state).only(Importance.DETAIL));
-                }
-            });
+            if (state != null && worst(state).isPresent() && !state.status().isSteady()) {
+                blocks.add(explanation(design.architecture(), state).only(Importance.DETAIL));
+            }
         }
         List<String> unchanged = designs.stream()
                 .filter(each -> rated(each.findingsOrNone().settled())
@@ -122,9 +117,32 @@ public final class StateReport {
                     new ReportText(
                             Tone.SOFT, "The abort rate shows " + NO_CHANGE + " on " + Words.listed(unchanged) + "."));
         }
-        blocks.add(0, table("architecture", rows));
+        blocks.add(0, table("architecture", states(designs)));
         return new Section(
                 "states", "Before and after (worst workload of one sample run; abort rates pool the runs)", "", blocks);
+    }
+
+    /** Returns the connections that the worst workload of each architecture needs before and after the fault. */
+    public static Section connectionsOf(List<WorstCase> designs) {
+        ReportTable table = new TableOf<>(states(designs))
+                .name("Architecture", DesignState::subject)
+                .name("State", DesignState::state)
+                .column(CellKind.FIGURE, "Connections needed", each -> connections(each.figures, each.pool))
+                .table("Connections needed");
+        return new Section(
+                "states", "Connections needed (worst workload of one run)", "", List.of(table.only(Importance.DETAIL)));
+    }
+
+    private static List<DesignState> states(List<WorstCase> designs) {
+        List<DesignState> rows = new ArrayList<>();
+        for (WorstCase design : designs) {
+            SettledState state = design.findingsOrNone().settled();
+            Optional.ofNullable(state).flatMap(StateReport::worst).ifPresent(change -> {
+                rows.add(new DesignState(design.architecture(), "before", change.before(), change.pool()));
+                rows.add(new DesignState(design.architecture(), label(state), change.after(), change.pool()));
+            });
+        }
+        return rows;
     }
 
     private static ReportTable table(String subject, List<DesignState> rows) {
