@@ -121,9 +121,7 @@ record WaitSettings(
                     .map(each -> "faults." + each.id() + "." + each.kind() + "." + key)
                     .orElse(key);
         }
-        return ownNanos(key) >= 0 || key.equals("connections.pool") || key.equals("routing.failures")
-                ? "workload." + workload.name() + "." + key
-                : key;
+        return ownNanos(key) >= 0 || key.equals("connections.pool") ? "workload." + workload.name() + "." + key : key;
     }
 
     /** Returns the monitor with an action whose alarm was raised, or else the first with an action. */

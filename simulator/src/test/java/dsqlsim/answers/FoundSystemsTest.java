@@ -353,6 +353,12 @@ class FoundSystemsTest {
     }
 
     @Test
+    @Tag("long")
+    void theTimelineNamesTheSettingOfFailuresBeforeAReroute() throws Exception {
+        new TimelineTimersTest().checkStored("failures-before-a-reroute");
+    }
+
+    @Test
     void anOpenOutageWaitsForALongDnsCache() throws Exception {
         String scenario = """
                 dsqlsim: 1

@@ -101,7 +101,9 @@ class EngineAgreementTest {
         } else {
             // One command reduces the load during a long outage earlier than the other, so the first request after it
             // differs.
-            assertThat(shownRto(cell)).as(subject).isCloseTo(compared.rto(), Offset.offset(0.05 * compared.rto() + 0.01));
+            assertThat(shownRto(cell))
+                    .as(subject)
+                    .isCloseTo(compared.rto(), Offset.offset(0.05 * compared.rto() + 0.01));
         }
         if (effect.rpo() != null && compared.findings().exposure() != null) {
             assertThat(effect.rpo())
