@@ -154,9 +154,8 @@ public final class CloseCalls {
                         stated.metric().equals("rto") && stated.arguments().isEmpty())
                 .mapToDouble(each -> ranges.downtime(each).least())
                 .reduce(0, Math::max);
-        return open.stream().noneMatch(this::staysOpen)
-                && (isClose(MeasuredRange.atLeast(least), stated, found)
-                        || open.stream().anyMatch(each -> doubt(each, Verdict.MISSED, stated.value()) != null));
+        return (open.stream().noneMatch(this::staysOpen) && isClose(MeasuredRange.atLeast(least), stated, found))
+                || open.stream().anyMatch(each -> doubt(each, Verdict.MISSED, stated.value()) != null);
     }
 
     private boolean holds(Verdict verdict, Function<Trial.Judgements, Verdict> read) {
@@ -182,7 +181,9 @@ public final class CloseCalls {
             return null;
         }
         if (verdict == Verdict.MISSED) {
-            if (requestSeconds(fault) <= limit && LongestOutage.downtimeSeconds(fault) > limit) {
+            double requests = requestSeconds(fault);
+            if (MetricRanges.downtime(requests, 0).least() <= limit
+                    && LongestOutage.downtimeSeconds(fault) > Math.max(limit, requests)) {
                 return BY_CHANCE;
             }
             boolean overloaded = limits.poolUse() > MetricRanges.STEADY_ERROR;

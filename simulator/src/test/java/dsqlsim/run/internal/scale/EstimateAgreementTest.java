@@ -176,6 +176,37 @@ class EstimateAgreementTest {
         assertThat(estimate.expectations().get(1).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
+    /** The exact run has an RTO of 4.44 s. Only the smaller pool of the estimate keeps asking for connections beyond the quota. */
+    @Test
+    @Tag("long")
+    void refusedConnectionsOfACopyMissNoExpectation() throws Exception {
+        String text = """
+                dsqlsim: 1
+                seed: 371
+                duration: 36s
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
+                settings: {router.max-connections: 204}
+                workload:
+                  - name: api
+                    region: us-east-1
+                    arrivals: 2146/s
+                    transactions: [{name: order, weight: 3, reads: 1, writes: 1, work: 10ms}, {name: lookup, weight: 1, reads: 1}]
+                    keys: {space: 1000000}
+                    timeout: 1s
+                    retry: {attempts: 3}
+                    connections: {pool: 737}
+                    routing: {failover: [us-east-2]}
+                faults: [{at: 8s, partition: {isolate: [us-east-2]}}]
+                objectives: {rto: 12s, rpo: 0s}
+                expect:
+                  - rto < 4.5s
+                """;
+        RunResult estimate = run(text, "", List.of(Scenario.ESTIMATE + "=on", BUDGET + "=2500000"));
+
+        assertThat(estimate.faults().get(0).downtime().seconds()).isGreaterThan(20);
+        assertThat(estimate.expectations().get(0).verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+
     /** The outage of the exact run ends after 104 s. That of the estimate is still open after 113 s. */
     @Test
     @Tag("long")
