@@ -40,6 +40,9 @@ final class FaultExposures {
     /** The injection that the last operator action responded to; null if none was active. */
     private Occurrence answered;
 
+    /** The widest injection that was active when the last failover or switchover was ordered; null if none was. */
+    private Occurrence activeAtOrder;
+
     /** The time for which a running primary has been cut off from its replicas, up to the last change before a takeover. */
     private long backlogNanos;
 
@@ -72,6 +75,8 @@ final class FaultExposures {
             ofFailover = cause == null
                     ? new RpoExposure(current.seconds(), RpoExposure.REPLICATION_LAG, current.setting())
                     : ofFailover;
+            // A repair does not stop a failover that is under way.
+            cause = cause == null ? activeAtOrder : cause;
         }
         if (cause != null && (takenOver || unsafe.lostIf() == LossCondition.ALWAYS)) {
             charge(unsafe, now);
@@ -85,6 +90,11 @@ final class FaultExposures {
             charge(current, now);
         }
         update(current);
+    }
+
+    /** Must be called before a failover or switchover is ordered, whether by a fault, an operation or a monitor. */
+    void beforePromotion() {
+        activeAtOrder = widestSince(0);
     }
 
     void began(Occurrence injection) {

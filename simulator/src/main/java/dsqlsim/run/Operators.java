@@ -28,6 +28,9 @@ final class Operators {
     /** Whether each failover or switchover so far named the region of the primary, if that was known. */
     final Map<GivenOrder, Boolean> stayed = new LinkedHashMap<>();
 
+    /** Runs just before a failover or switchover is ordered. */
+    Runnable beforePromotion = () -> {};
+
     /** An order with the time at which it was given. */
     record GivenOrder(Order order, long atNanos) {}
 
@@ -45,6 +48,7 @@ final class Operators {
     Optional<String> act(Order order) {
         String action = order.action();
         if (OrderTypes.PROMOTIONS.contains(action)) {
+            beforePromotion.run();
             deployment
                     .primaryRegion()
                     .ifPresent(primary -> stayed.put(

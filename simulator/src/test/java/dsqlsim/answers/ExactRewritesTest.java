@@ -1,6 +1,7 @@
 package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.answers.OrdinarySystem.Fault;
 import dsqlsim.answers.OrdinarySystem.Load;
@@ -29,6 +30,34 @@ class ExactRewritesTest {
         return OrdinarySystems.sequence(Integer.getInteger("dsqlsim.rewrites", Campaign.size(2, 60, 600))).stream()
                 .map(OrdinarySystem::seed)
                 .toList();
+    }
+
+    /** The region returns before, during or after the failover. */
+    @ParameterizedTest
+    @CsvSource({"3", "8", "12", "30"})
+    void anOperationRisksTheSameCommitsAsItsFault(int outageSeconds) throws InvalidScenario {
+        String system = """
+                dsqlsim: 1
+                seed: 748
+                duration: 70s
+                topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+                workload: [{name: app, region: us-east-1, arrivals: 5/s, transactions: {writes: 1}, timeout: 2s}]
+                faults:
+                  - {at: 17s, for: %ds, region-outage: us-east-1}
+                """.formatted(outageSeconds);
+
+        for (String order : List.of(
+                "  - {at: 19s, failover: {to: us-east-2, decision-time: 0s}}",
+                "operations: [{at: 19s, failover: {to: us-east-2}}]")) {
+            assertThat(new LoggedRun(system + order)
+                            .result
+                            .faults()
+                            .get(0)
+                            .dataLoss()
+                            .seconds())
+                    .as(order)
+                    .isCloseTo(0.4, within(0.001));
+        }
     }
 
     @ParameterizedTest
