@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /** Completes the events of a finished run with the settings that they waited for, and lists the steps that were still pending. */
@@ -168,6 +169,10 @@ final class EventTimers {
         due.sort(Comparator.comparingLong(StartedTimer::dueNanos));
         List<SystemEvent> all = new ArrayList<>();
         int next = 0;
+        Set<Double> repairs = events.stream() // Looked up, never iterated.
+                .filter(this::isStatedRepair)
+                .map(SystemEvent::at)
+                .collect(Collectors.toSet());
         for (SystemEvent event : events) {
             long at = Math.round(event.at() * 1e9);
             String detail = event.detail();
@@ -179,7 +184,12 @@ final class EventTimers {
                 parameter(DnsCache.SETTING);
             } else if (EventPhrases.isShown(event) && !event.type().equals(EventTypes.DEAD_CONNECTION_CLOSED)) {
                 // Clients log no timers, so one that expires with a client's event belongs to another event.
-                for (; next < due.size() && due.get(next).dueNanos() <= at; next++) {
+                // An event at the instant of a repair follows from that repair, even if a timer expires then too.
+                for (;
+                        !repairs.contains(event.at())
+                                && next < due.size()
+                                && due.get(next).dueNanos() <= at;
+                        next++) {
                     StartedTimer timer = due.get(next);
                     long gapMax = !ofOutages.contains(timer.setting().id())
                             ? 0
@@ -206,6 +216,12 @@ final class EventTimers {
                     List.copyOf(named)));
         }
         return all;
+    }
+
+    private boolean isStatedRepair(SystemEvent event) {
+        return event.type().equals(EventTypes.FAULT_HEALED)
+                && run.scenario.faults().stream()
+                        .anyMatch(each -> each.id().equals(event.fault()) && each.forNanos() > 0);
     }
 
     /** Returns the chosen targets by the type, the fault and the time of their events. */

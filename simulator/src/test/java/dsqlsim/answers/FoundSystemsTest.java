@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.internal.matrix.CellMeasurement;
 import dsqlsim.cli.CommandAnswer;
+import dsqlsim.event.EventTypes;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.Outages;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -356,6 +358,24 @@ class FoundSystemsTest {
     @Tag("long")
     void theTimelineNamesTheSettingOfFailuresBeforeAReroute() throws Exception {
         new TimelineTimersTest().checkStored("failures-before-a-reroute");
+    }
+
+    @Test
+    void anEventAtARepairNamesNoTimerThatExpiresThenToo() throws Exception {
+        String scenario = """
+                dsqlsim: 1
+                duration: 60s
+                topology: {architecture: self-managed, regions: [us-east-1]}
+                settings: {self-managed.detect: 10s, self-managed.decide: 5s, self-managed.check-every: 1s}
+                workload: [{name: app, arrivals: 5/s, transactions: {writes: 1}, timeout: 2s, application: {standby: none}}]
+                faults: [{at: 10s, for: %ds, region-outage: us-east-1}]
+                """;
+        for (int seconds : List.of(10, 15)) {
+            assertThat(new LoggedRun(scenario.formatted(seconds)).result.events())
+                    .filteredOn(each -> each.type().equals(EventTypes.APPLICATION_UP))
+                    .singleElement()
+                    .satisfies(each -> assertThat(each.timers()).isEmpty());
+        }
     }
 
     @Test
