@@ -84,7 +84,7 @@ public final class AssessmentSections {
                         reproduction(),
                         notTested())
                 .forEach(each -> sections.add(each.collapsed()));
-        return new ComposedReport(head(DatabaseName.inFull(result)), sections);
+        return new ComposedReport(head(DatabaseName.inFull(result), true), sections);
     }
 
     /** Returns the summary for a terminal. Its lists are shortened until it fits, apart from the input lines. */
@@ -99,7 +99,7 @@ public final class AssessmentSections {
         CellStates.normalAborts(result.column(result.own().name())).ifPresent(each -> end.add(0, new ReportText(each)));
         end.add(new CommandToRepeat(result.reproduce()));
         ComposedReport report = new ComposedReport(
-                head(DatabaseName.of(result.own())),
+                head(DatabaseName.of(result.own()), room > 1),
                 List.of(
                         first.changes(),
                         DrillSections.measured(result),
@@ -120,7 +120,7 @@ public final class AssessmentSections {
                 .count();
     }
 
-    private ReportHead head(String architecture) {
+    private ReportHead head(String architecture, boolean namesOmitted) {
         PassStatus status = PassStatus.of(result.own().verdict());
         return new ReportHead(
                 DrillSections.verdict(result).orElseGet(() -> AssessmentWords.verdict(result)),
@@ -132,7 +132,7 @@ public final class AssessmentSections {
                                 : "Partial assessment of ")
                         + result.scenario().name() + " on " + architecture + " (simulated)",
                 "",
-                (AssessmentWords.missing(result) + " " + DrillSections.contradictions(result)).strip());
+                (AssessmentWords.missing(result, namesOmitted) + " " + DrillSections.contradictions(result)).strip());
     }
 
     private record FactOfSystem(String system, DecidingFact fact) {}

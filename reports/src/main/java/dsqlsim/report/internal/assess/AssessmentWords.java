@@ -141,9 +141,18 @@ public final class AssessmentWords {
 
     /** Returns sentences on the rows and stages that an assessment lacks; empty if it is complete. */
     public static String missing(AssessmentResult result) {
-        String rows = omitted(result).isEmpty()
+        return missing(result, true);
+    }
+
+    /** Without {@code named}, several omitted rows are only counted. */
+    static String missing(AssessmentResult result, boolean named) {
+        List<String> omitted = omitted(result);
+        String rows = omitted.isEmpty()
                 ? ""
-                : "This assessment is partial: it leaves out " + FailureTitles.quoted(result, omitted(result))
+                : "This assessment is partial: it leaves out "
+                        + (named || omitted.size() == 1
+                                ? FailureTitles.quoted(result, omitted)
+                                : omitted.size() + " failures")
                         + ". The verdict and any options cover only the assessed failures. ";
         String stages = switch (result.stage()) {
             case MATRIX ->
