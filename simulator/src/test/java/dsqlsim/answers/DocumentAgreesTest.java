@@ -12,6 +12,7 @@ import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.EffectDetail.RunExtremes;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Gist;
 import dsqlsim.report.ResultJson;
@@ -36,6 +37,26 @@ class DocumentAgreesTest implements AnswerProperty {
             settings: {aurora.driver: proxy, aurora.dns-update: 8s, application.health-check: "uniform(20s, 60s)"}
             """;
 
+    private static AnswerProperty advice(AssessmentStage stage) {
+        return system -> AdviceChecks.check(
+                system.withoutFaults()
+                        + UserSystem.objectives(system.choices.any("rto: 20s, rpo: 0s", "rto: 5m, rpo: 5s")),
+                List.of(system.choices.any("zone", "region", "endpoint", "migration")),
+                stage);
+    }
+
+    @Test
+    @Tag("long")
+    void aLongSummaryOfAPartialAssessmentFits() throws Exception {
+        advice(AssessmentStage.END).checkStored("long-partial-summary");
+    }
+
+    @Test
+    @Tag("long")
+    void aGrowingLossIsALowerBound() throws Exception {
+        checkStored("growing-loss");
+    }
+
     @Test
     @Tag("campaign")
     void holds() throws Exception {
@@ -45,12 +66,8 @@ class DocumentAgreesTest implements AnswerProperty {
     @Test
     @Tag("campaign")
     void theAdviceHolds() throws Exception {
-        AnswerProperty advice = system -> AdviceChecks.check(
-                system.withoutFaults()
-                        + UserSystem.objectives(system.choices.any("rto: 20s, rpo: 0s", "rto: 5m, rpo: 5s")),
-                List.of(system.choices.any("zone", "region", "endpoint", "migration")),
-                Campaign.isFull() ? AssessmentStage.END : AssessmentStage.ADVICE);
-        advice.checkAll(UserSystem.sequence(Campaign.size(1, 6, 60)));
+        advice(Campaign.isFull() ? AssessmentStage.END : AssessmentStage.ADVICE)
+                .checkAll(UserSystem.sequence(Campaign.size(1, 6, 60)));
     }
 
     @Test
@@ -98,7 +115,8 @@ class DocumentAgreesTest implements AnswerProperty {
                         .as("phases of %s", name)
                         .isCloseTo(run.rto(), within(0.01));
             }
-            if (run.rpo() != null) {
+            // A loss that still grows is a lower bound, and the report says so.
+            if (run.rpo() != null && !run.dataLoss().is(ExtentKind.AT_LEAST)) {
                 assertThat(run.rpo())
                         .as("data at risk is the run's length in %s", name)
                         .isNotCloseTo(run.observed(), within(0.01));
