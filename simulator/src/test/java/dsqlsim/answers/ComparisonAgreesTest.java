@@ -130,6 +130,12 @@ class ComparisonAgreesTest {
     /** A row repeats the summary, or names other runs. */
     private static void checkRows(Comparison comparison, int column) {
         WorstCase design = comparison.worst().get(column);
+        // Outside an outage, a failed transaction weighs more in its own region than among the transactions of all
+        // regions.
+        long regions = comparison.table().stream()
+                .filter(each -> each.name().startsWith("availability-time"))
+                .count();
+        double tolerance = regions > 1 ? 0.005 : 1e-9;
         double longest = 0;
         for (ComparisonRow row : comparison.table()) {
             Double value = row.cells().get(column).value();
@@ -142,7 +148,7 @@ class ComparisonAgreesTest {
                 case "rpo" -> assertThat(value).isEqualTo(design.rpo());
                 case "rto" -> longest = Math.max(longest, value);
                 case "availability-time" ->
-                    assertThat(value).isGreaterThan(design.detail().availabilityTime() - 1e-9);
+                    assertThat(value).isGreaterThan(design.detail().availabilityTime() - tolerance);
                 default -> assertThat(row.basis()).as(row.name()).contains("run");
             }
         }

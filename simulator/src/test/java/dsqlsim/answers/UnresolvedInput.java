@@ -14,9 +14,9 @@ import java.util.stream.Stream;
  * A scenario file that shows a known fault. Its comments state the fault:
  *
  * <ul>
- *   <li>{@code kind} is its row in {@code docs/LIMITATIONS.md}.
- *   <li>Each {@code check} is a command with its options, an {@link AnswerProperty}, or {@code CauseOracle}.
- *   <li>Each {@code symptom} is a part of the output or the failure of the check above it.
+ *   <li>{@code # kind:} is its row in {@code docs/LIMITATIONS.md}.
+ *   <li>Each {@code # check:} is a command with its options, an {@link AnswerProperty}, or {@code CauseOracle}.
+ *   <li>Each {@code # symptom:} is a part of the output or the failure of the check above it.
  * </ul>
  */
 record UnresolvedInput(String name, String text, String kind, List<Check> checks) {
