@@ -1,5 +1,5 @@
 # Later connection attempts move the end of this outage by 40 ms, so an objective between the two figures gets either verdict.
-# kind: A longer run reverses a verdict, as rare timeouts can.
+# kind: A longer run reverses a verdict, for example through rare timeouts.
 # check: run --set objectives.rto=4550ms
 # symptom: FAIL
 # symptom: unavailable for 4.57 s
