@@ -181,9 +181,7 @@ public final class CloseCalls {
             return null;
         }
         if (verdict == Verdict.MISSED) {
-            double requests = requestSeconds(fault);
-            if (MetricRanges.downtime(requests, 0).least() <= limit
-                    && LongestOutage.downtimeSeconds(fault) > Math.max(limit, requests)) {
+            if (requestSeconds(fault) <= limit && LongestOutage.downtimeSeconds(fault) > limit) {
                 return BY_CHANCE;
             }
             boolean overloaded = limits.poolUse() > MetricRanges.STEADY_ERROR;
