@@ -4,7 +4,7 @@
   <parent><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-parent</artifactId><version>${revision}</version><relativePath>../../../pom.xml</relativePath></parent>
   <artifactId>dsqlsim-lab-platform</artifactId>
   <name>dsqlsim lab platform</name>
-  <description>Classes of the JDK that TeaVM lacks, by the names under which it looks for them.</description>
+  <description>Classes of the JDK that TeaVM lacks or gets wrong, by the names under which it looks for them.</description>
   <properties>
     <api.packages>org.teavm.classlib.java.util.THexFormat,org.teavm.classlib.java.util.TFormatter,org.teavm.classlib.java.security.TMessageDigest</api.packages>
   </properties>

@@ -219,7 +219,7 @@ final class Composition {
 
     /** Returns the fingerprint of the load, up to the first fault if any run was shortened. Null if the architectures' loads differed. */
     private String fingerprint(List<DesignRun> runs, List<DesignRuns> designs, List<String> warnings) {
-        Set<String> all = new LinkedHashSet<>(); // TeaVM's distinct() does not work after a flatMap.
+        Set<String> all = new LinkedHashSet<>();
         boolean anyFull = runs.stream().anyMatch(each -> each.task().request().isFullSize());
         if (runs.stream().anyMatch(DesignRun::shortened)) {
             runs.stream()

@@ -110,7 +110,6 @@ public final class TimerMargins {
         if (system.is(Family.DSQL) && trial.measured().evidence().leaderChanged()) {
             ids.add("adjudicator.lease");
         }
-        // A set, because TeaVM's distinct() keeps duplicates after flatMap().
         Set<Assumption> timers = ids.stream()
                 .filter(id -> isOfDatabase(id, system))
                 .flatMap(id -> Ledger.find(Variation.coupled(id).get(0)).stream())
