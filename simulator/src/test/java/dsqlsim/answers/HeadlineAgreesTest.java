@@ -26,6 +26,7 @@ class HeadlineAgreesTest implements AnswerProperty {
     private static final Pattern SHARE =
             Pattern.compile("(\\d+) % of (read|write)s in \\S+ \\(workload (app|jobs)\\) failed for");
     private static final Pattern INTO_OUTAGE = Pattern.compile("ended ([0-9.]+) s into the outage");
+    private static final Pattern WRONG_OPERATION = Pattern.compile("Reads: [^(:]*% of writes|Writes: [^(:]*% of reads");
 
     private static final String ISOLATED = """
             dsqlsim: 1
@@ -63,6 +64,26 @@ class HeadlineAgreesTest implements AnswerProperty {
         requireLongestOpenOutage(result);
     }
 
+    @Test
+    void theSentenceOnReadsDescribesReads() throws Exception {
+        RunResult result = new LoggedRun("""
+                dsqlsim: 1
+                duration: 80s
+                topology: {architecture: dsql-multi-region, regions: [eu-west-1, eu-west-2], witness: eu-west-3}
+                workload:
+                  - name: api
+                    arrivals: 100/s
+                    transactions: [{name: save, weight: 1, reads: 1, writes: 1}, {name: get, weight: 4, reads: 2}]
+                    keys: {space: 1000000}
+                    timeout: 2s
+                    routing: {failover: [eu-west-2]}
+                faults: [{at: 10s, for: 200s, region-outage: eu-west-1}]
+                settings: {router.connect-rate: 0.15/s, router.connect-burst: 2}
+                """).result;
+
+        assertThat(Gist.of(result)).contains("% of reads").doesNotContainPattern(WRONG_OPERATION);
+    }
+
     /** The outage in which a run is said to have ended is not shorter than any that is still open. */
     private static void requireLongestOpenOutage(RunResult result) {
         for (FaultResult fault : result.faults()) {
@@ -90,6 +111,7 @@ class HeadlineAgreesTest implements AnswerProperty {
         requireLongestOpenOutage(run.result);
         String gist = Gist.of(run.result);
         String context = added + gist;
+        assertThat(gist).as(added).doesNotContainPattern(WRONG_OPERATION);
         double least = LogBoundsRtoTest.longestStop(run);
         double most = LogBoundsRtoTest.mostDowntime(run);
         boolean known = run.result.faults().stream().allMatch(each -> each.rtoUnknown() == null);

@@ -279,7 +279,7 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
     }
 
     private String beside(WorstOutage other, String requests) {
-        if (degraded().isEmpty() && other.degraded().isPresent()) {
+        if (degraded().isEmpty() && other.isDegradedInOwnOperation()) {
             return requests + ": " + other.sentence();
         }
         boolean same = degraded().isEmpty()
@@ -289,6 +289,13 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
         return same
                 ? "the same holds for " + requests + "."
                 : other.share() + requests + " in " + other.time.region() + " " + other.course() + ".";
+    }
+
+    /** {@link #degraded()} returns the worst degradation of the fault, which can be that of another operation. */
+    private boolean isDegradedInOwnOperation() {
+        return degraded()
+                .filter(each -> each.degradation().operation().equals(time.operation()))
+                .isPresent();
     }
 
     /** Returns the part of this outage in which the database ran but was behind, if that is most of it; else 0. */
