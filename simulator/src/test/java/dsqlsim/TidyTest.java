@@ -44,8 +44,8 @@ class TidyTest {
             .map(name -> "(?<![\\w-])(" + name + "(?![\\w-]|\\.[a-z])|" + name.replaceFirst("-.*", "-") + "\")")
             .collect(Collectors.joining("|")));
 
-    /** The words of the field that would read as vague. */
-    private static final List<String> NAMES_ALLOWED = List.of("ChartData.java");
+    /** Names that would read as vague, but come from the field or are required by a library. */
+    private static final List<String> NAMES_ALLOWED = List.of("ChartData.java", "TDistinctStreamImpl.java");
 
     /** Released type names that were restored for compatibility, and so exist twice. */
     private static final List<String> RESTORED = List.of("Outcome");

@@ -8,6 +8,6 @@ import java.util.HashSet;
  */
 final class TDistinctStreamImpl<T> extends TFilteringStreamImpl<T> {
     TDistinctStreamImpl(TSimpleStreamImpl<T> source) {
-        super(source, new HashSet<T>()::add);
+        super(source, new HashSet<T>()::add); // Looked up, never iterated.
     }
 }
