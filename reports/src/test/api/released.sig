@@ -63,6 +63,7 @@ fld public final static java.lang.String DNS_CACHE_EXPIRED = "dns-cache-expired"
 fld public final static java.lang.String ELECTED = "elected"
 fld public final static java.lang.String ENDPOINT_HEALTHY = "endpoint-healthy"
 fld public final static java.lang.String ENDPOINT_PUT_BACK = "endpoint-put-back"
+fld public final static java.lang.String ENDPOINT_SWITCHED = "endpoint-switched"
 fld public final static java.lang.String ENDPOINT_TAKEN_OUT = "endpoint-taken-out"
 fld public final static java.lang.String ENDPOINT_UNHEALTHY = "endpoint-unhealthy"
 fld public final static java.lang.String EVICTION_DECIDED = "eviction-decided"
@@ -934,7 +935,7 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String text()
 supr java.lang.Record
-hfds text
+hfds label,text
 
 CLSS public final static dsqlsim.report.ComposedReport$FileLines
  outer dsqlsim.report.ComposedReport
@@ -1390,7 +1391,8 @@ hfds attempts,causes,outcome,seconds
 CLSS public final dsqlsim.report.DiffReport
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Diff)
 supr java.lang.Object
-hfds METRICS_NAMED,METRICS_SHOWN,MIXED,TRANSACTIONS_SHOWN,diff,outcome,runs,summaries
+hfds EXPECTATION,METRICS_NAMED,METRICS_SHOWN,MIXED,TRANSACTIONS_SHOWN,diff,outcome,runs,summaries
+hcls SummaryRow
 
 CLSS public final dsqlsim.report.Downtime
 cons public init(java.lang.String,int,double,double,double,double,int,int,java.util.List<java.lang.String>,java.util.Map<java.lang.String,java.lang.String>)
@@ -1685,12 +1687,13 @@ meth public dsqlsim.report.SettledState settled()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.Double plannedEnd()
 meth public java.lang.String notCompleted()
 meth public java.lang.String whyUnverified()
 meth public java.lang.String whyUnverifiedBriefly()
 meth public java.util.Map<java.lang.String,java.lang.String> detector()
 supr java.lang.Record
-hfds application,dataLoss,detector,downtime,exposure,failingLoad,notCompleted,open,settled
+hfds application,dataLoss,detector,downtime,exposure,failingLoad,notCompleted,observed,open,plannedEnd,settled
 
 CLSS public final static dsqlsim.report.FaultDetail$FailingLoad
  outer dsqlsim.report.FaultDetail
@@ -2271,7 +2274,7 @@ meth public java.lang.String phase()
 meth public java.lang.String setting()
 meth public java.lang.String value()
 supr java.lang.Record
-hfds condition,phase,setting,value
+hfds condition,phase,replays,setting,value
 
 CLSS public final dsqlsim.report.OutageParts
 meth public static java.lang.String label(java.lang.String)
@@ -2500,7 +2503,6 @@ meth public java.util.List<dsqlsim.report.ReportTable$TableColumn> columns()
 meth public java.util.List<java.util.List<dsqlsim.report.ComposedReport$ReportText>> rows()
 supr java.lang.Record
 hfds alike,columns,importance,most,records,rows,title
-hcls TableOf
 
 CLSS public final static !enum dsqlsim.report.ReportTable$CellKind
  outer dsqlsim.report.ReportTable
@@ -2582,7 +2584,7 @@ hfds INTERVAL_STYLE,report,result
 CLSS public final dsqlsim.report.RiskReport
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.RiskResult,java.util.List<java.lang.Double>)
 supr java.lang.Object
-hfds CAUSES_SHOWN,LEAST_MINUTES,NOT_SEEN,SECONDS,SIX_NINES,longerThan,ran,result
+hfds ASSUMED,CAUSES_SHOWN,NOT_SEEN,longerThan,ran,result
 hcls CauseOfDesign,ChangeOfDesign,FailuresOfDesign,ObjectiveOfDesign
 
 CLSS public final dsqlsim.report.RiskResult
@@ -2854,7 +2856,7 @@ CLSS public final dsqlsim.report.RunReport
 meth public static dsqlsim.report.ComposedReport brief(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
 supr java.lang.Object
-hfds BY_TIME,EVENTS_MAX,EVIDENCE_SHOWN,EXPECTATIONS_SHOWN,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,result,summary
+hfds BY_TIME,EVENTS_MAX,EVIDENCE_SHOWN,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,result,summary
 
 CLSS public final dsqlsim.report.RunResult
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<dsqlsim.report.RunResult$HotKey>,java.util.List<dsqlsim.report.RunResult$PhaseResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.RunResult$FailoverGap>,java.util.List<dsqlsim.report.RunResult$SystemEvent>,java.util.List<dsqlsim.report.SafetyResult>,java.util.List<dsqlsim.report.ExpectationResult>,dsqlsim.report.Timeline,dsqlsim.report.CostEstimate,java.util.List<dsqlsim.report.RunResult$AssumptionUse>,dsqlsim.report.Replications,dsqlsim.report.Diff,java.util.List<java.lang.String>)
@@ -3139,7 +3141,7 @@ meth public java.util.List<java.lang.String> evidence()
 meth public java.util.Map<java.lang.String,java.lang.Long> anomalies()
 meth public long examined()
 supr java.lang.Record
-hfds anomalies,check,effect,evidence,examined,expected,meaning,verdict
+hfds anomalies,check,effect,evidence,examined,expected,first,meaning,verdict
 
 CLSS public final static !enum dsqlsim.report.SafetyResult$SafetyVerdict
  outer dsqlsim.report.SafetyResult
@@ -3347,7 +3349,7 @@ meth public int abortTrend()
 meth public java.lang.Integer pool()
 meth public java.lang.String workload()
 supr java.lang.Record
-hfds after,before,pool,workload
+hfds after,before,commitMean,pool,workload
 
 CLSS public final static dsqlsim.report.SettledState$StateFigures
  outer dsqlsim.report.SettledState
@@ -3403,7 +3405,7 @@ meth public static java.util.Optional<java.lang.String> leaders(dsqlsim.report.R
 meth public static java.util.Optional<java.lang.String> why(dsqlsim.report.RunResult,dsqlsim.report.FaultResult)
 meth public static long expectations(dsqlsim.report.RunResult,dsqlsim.report.Verdict)
 supr java.lang.Object
-hfds FAILED_WHILE_SLOW,LATER_SECONDS,MAINTENANCE,OPERATIONS,SAME_LENGTH,STILL_DEGRADED
+hfds MAINTENANCE
 
 CLSS public final dsqlsim.report.StudyPlan
 cons public init(int,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,int,boolean,int)
@@ -3578,6 +3580,7 @@ fld public final static java.lang.String AVAILABILITY_TIME = "availability-time"
 fld public final static java.lang.String CLOCK_BOUND = "clock-bound"
 fld public final static java.lang.String COMMITTED = "committed"
 fld public final static java.lang.String FAILED = "failed"
+fld public final static java.lang.String GAVE_UP = "gave-up"
 fld public final static java.lang.String LATE = "late"
 fld public final static java.lang.String LATENCY_P50 = "latency-p50"
 fld public final static java.lang.String LATENCY_P90 = "latency-p90"

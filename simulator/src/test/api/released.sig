@@ -227,6 +227,7 @@ cons public init(long,int,int,int,int,dsqlsim.architecture.Client)
 fld public boolean established
 fld public boolean exceededRate
 fld public boolean keptWhenReadOnly
+fld public boolean longLived
 fld public boolean ofProxy
 fld public boolean refusedWrite
 fld public boolean retired
@@ -248,10 +249,12 @@ fld public java.lang.Object server
 fld public java.util.List<java.lang.String> failoverRegions
 fld public java.util.function.BooleanSupplier reachesHost
 fld public java.util.function.IntToDoubleFunction offeredRate
+fld public long appliedDeadAfterNanos
 fld public long deadAfterNanos
 fld public long handshakeNanos
 fld public long initialUntilNanos
 fld public long openedAt
+fld public long serverMaxAgeNanos
 meth public long silenceLimit(long)
 supr java.lang.Object
 
@@ -1218,6 +1221,7 @@ fld public final static java.lang.String DNS_CACHE_EXPIRED = "dns-cache-expired"
 fld public final static java.lang.String ELECTED = "elected"
 fld public final static java.lang.String ENDPOINT_HEALTHY = "endpoint-healthy"
 fld public final static java.lang.String ENDPOINT_PUT_BACK = "endpoint-put-back"
+fld public final static java.lang.String ENDPOINT_SWITCHED = "endpoint-switched"
 fld public final static java.lang.String ENDPOINT_TAKEN_OUT = "endpoint-taken-out"
 fld public final static java.lang.String ENDPOINT_UNHEALTHY = "endpoint-unhealthy"
 fld public final static java.lang.String EVICTION_DECIDED = "eviction-decided"
@@ -1925,6 +1929,21 @@ meth public static java.util.Optional<dsqlsim.fault.FaultKind> find(java.lang.St
 supr java.lang.Object
 hfds ALL
 
+CLSS public final dsqlsim.fault.HeldClockBound
+cons public init(java.util.List<dsqlsim.fault.Target>,long)
+intf dsqlsim.fault.Action
+meth public dsqlsim.fault.Action moved(java.util.function.UnaryOperator<dsqlsim.fault.Target>)
+meth public dsqlsim.fault.Action$Healing begin(dsqlsim.fault.RunningSystem)
+meth public dsqlsim.fault.Disruption disruption()
+meth public final boolean equals(java.lang.Object)
+meth public final int hashCode()
+meth public final java.lang.String toString()
+meth public java.lang.String describe()
+meth public java.util.List<dsqlsim.fault.Target> targets()
+meth public long boundNanos()
+supr java.lang.Record
+hfds boundNanos,targets
+
 CLSS public final dsqlsim.fault.HotKeys
 cons public init(java.lang.String,double,int)
 cons public init(java.lang.String,double,int,java.lang.String)
@@ -2188,7 +2207,7 @@ meth public java.util.List<dsqlsim.fault.Target> targets()
 meth public long downNanos()
 meth public long gapNanos()
 supr java.lang.Record
-hfds GROWING_ROLES,KIND,downNanos,gapNanos,includesAddedNodes,nodes,target
+hfds EFFECT,EFFECT_ON_DSQL,GROWING_ROLES,KIND,downNanos,gapNanos,includesAddedNodes,nodes,target
 
 CLSS public final dsqlsim.fault.RunningSystem
 cons public init(dsqlsim.world.World,dsqlsim.architecture.Deployment,dsqlsim.workload.Clients,dsqlsim.fault.RunningSystem$Orders,java.util.function.BiFunction<java.lang.String,java.util.List<dsqlsim.fault.Target>,java.lang.Runnable>)
@@ -2201,7 +2220,7 @@ meth public void beginOf(java.lang.String,long,long)
 meth public void recoverWith(dsqlsim.fault.RunningSystem$DataRecovery)
 meth public void shareFirstEndpoint()
 supr java.lang.Object
-hfds aimed,clients,deployment,draws,endsAt,faultId,hit,impairing,initialNodes,key,names,oneEndpoint,orders,power,recovery,world
+hfds aimed,beforeStrike,clients,deployment,draws,endsAt,faultId,hit,impairing,initialNodes,key,names,oneEndpoint,orders,power,recovery,world
 
 CLSS public abstract interface static dsqlsim.fault.RunningSystem$DataRecovery
  outer dsqlsim.fault.RunningSystem
@@ -3131,7 +3150,7 @@ meth public long stillUnavailable()
 meth public void tell(java.util.function.LongConsumer)
 meth public void watch(dsqlsim.txn.RestoredCluster)
 supr java.lang.Object
-hfds STEPS,acknowledged,blockedSince,byFault,charged,current,examined,journals,lasts,listener,previous,previousInjection,recovering,rollbacks,survivors,unexplained
+hfds STEPS,acknowledged,blockedSince,byFault,charged,current,examined,journals,lastWithCopy,lasts,listener,previous,previousInjection,recovering,rollbacks,survivors,unexplained
 hcls AcknowledgedCommits,Audited
 
 CLSS public final static dsqlsim.measure.DurabilityAudit$AuditAlone
@@ -4532,7 +4551,7 @@ meth public final int hashCode()
 meth public final java.lang.String toString()
 meth public java.lang.String text()
 supr java.lang.Record
-hfds text
+hfds label,text
 
 CLSS public final static dsqlsim.report.ComposedReport$FileLines
  outer dsqlsim.report.ComposedReport
@@ -4988,7 +5007,8 @@ hfds attempts,causes,outcome,seconds
 CLSS public final dsqlsim.report.DiffReport
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.Diff)
 supr java.lang.Object
-hfds METRICS_NAMED,METRICS_SHOWN,MIXED,TRANSACTIONS_SHOWN,diff,outcome,runs,summaries
+hfds EXPECTATION,METRICS_NAMED,METRICS_SHOWN,MIXED,TRANSACTIONS_SHOWN,diff,outcome,runs,summaries
+hcls SummaryRow
 
 CLSS public final dsqlsim.report.Downtime
 cons public init(java.lang.String,int,double,double,double,double,int,int,java.util.List<java.lang.String>,java.util.Map<java.lang.String,java.lang.String>)
@@ -5283,12 +5303,13 @@ meth public dsqlsim.report.SettledState settled()
 meth public final boolean equals(java.lang.Object)
 meth public final int hashCode()
 meth public final java.lang.String toString()
+meth public java.lang.Double plannedEnd()
 meth public java.lang.String notCompleted()
 meth public java.lang.String whyUnverified()
 meth public java.lang.String whyUnverifiedBriefly()
 meth public java.util.Map<java.lang.String,java.lang.String> detector()
 supr java.lang.Record
-hfds application,dataLoss,detector,downtime,exposure,failingLoad,notCompleted,open,settled
+hfds application,dataLoss,detector,downtime,exposure,failingLoad,notCompleted,observed,open,plannedEnd,settled
 
 CLSS public final static dsqlsim.report.FaultDetail$FailingLoad
  outer dsqlsim.report.FaultDetail
@@ -5869,7 +5890,7 @@ meth public java.lang.String phase()
 meth public java.lang.String setting()
 meth public java.lang.String value()
 supr java.lang.Record
-hfds condition,phase,setting,value
+hfds condition,phase,replays,setting,value
 
 CLSS public final dsqlsim.report.OutageParts
 meth public static java.lang.String label(java.lang.String)
@@ -6098,7 +6119,6 @@ meth public java.util.List<dsqlsim.report.ReportTable$TableColumn> columns()
 meth public java.util.List<java.util.List<dsqlsim.report.ComposedReport$ReportText>> rows()
 supr java.lang.Record
 hfds alike,columns,importance,most,records,rows,title
-hcls TableOf
 
 CLSS public final static !enum dsqlsim.report.ReportTable$CellKind
  outer dsqlsim.report.ReportTable
@@ -6180,7 +6200,7 @@ hfds INTERVAL_STYLE,report,result
 CLSS public final dsqlsim.report.RiskReport
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.RiskResult,java.util.List<java.lang.Double>)
 supr java.lang.Object
-hfds CAUSES_SHOWN,LEAST_MINUTES,NOT_SEEN,SECONDS,SIX_NINES,longerThan,ran,result
+hfds ASSUMED,CAUSES_SHOWN,NOT_SEEN,longerThan,ran,result
 hcls CauseOfDesign,ChangeOfDesign,FailuresOfDesign,ObjectiveOfDesign
 
 CLSS public final dsqlsim.report.RiskResult
@@ -6452,7 +6472,7 @@ CLSS public final dsqlsim.report.RunReport
 meth public static dsqlsim.report.ComposedReport brief(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
 meth public static dsqlsim.report.ComposedReport of(dsqlsim.report.RunResult,java.util.List<dsqlsim.report.Requirement>)
 supr java.lang.Object
-hfds BY_TIME,EVENTS_MAX,EVIDENCE_SHOWN,EXPECTATIONS_SHOWN,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,result,summary
+hfds BY_TIME,EVENTS_MAX,EVIDENCE_SHOWN,FAULTS_SHOWN,HIGHLIGHTS_MAX,REPLICATED_SHOWN,result,summary
 
 CLSS public final dsqlsim.report.RunResult
 cons public init(int,dsqlsim.report.RunResult$ScenarioSource,dsqlsim.report.RunResult$RunSummary,dsqlsim.report.RunResult$RunVerdict,java.util.Map<java.lang.String,java.lang.Double>,java.util.List<dsqlsim.report.WorkloadResult>,java.util.List<dsqlsim.report.RunResult$RegionResult>,java.util.Map<java.lang.String,dsqlsim.report.WorkloadResult$LatencyStats>,java.util.Map<java.lang.String,java.lang.Long>,java.util.List<dsqlsim.report.RunResult$HotKey>,java.util.List<dsqlsim.report.RunResult$PhaseResult>,java.util.List<dsqlsim.report.FaultResult>,java.util.List<dsqlsim.report.RunResult$FailoverGap>,java.util.List<dsqlsim.report.RunResult$SystemEvent>,java.util.List<dsqlsim.report.SafetyResult>,java.util.List<dsqlsim.report.ExpectationResult>,dsqlsim.report.Timeline,dsqlsim.report.CostEstimate,java.util.List<dsqlsim.report.RunResult$AssumptionUse>,dsqlsim.report.Replications,dsqlsim.report.Diff,java.util.List<java.lang.String>)
@@ -6737,7 +6757,7 @@ meth public java.util.List<java.lang.String> evidence()
 meth public java.util.Map<java.lang.String,java.lang.Long> anomalies()
 meth public long examined()
 supr java.lang.Record
-hfds anomalies,check,effect,evidence,examined,expected,meaning,verdict
+hfds anomalies,check,effect,evidence,examined,expected,first,meaning,verdict
 
 CLSS public final static !enum dsqlsim.report.SafetyResult$SafetyVerdict
  outer dsqlsim.report.SafetyResult
@@ -6945,7 +6965,7 @@ meth public int abortTrend()
 meth public java.lang.Integer pool()
 meth public java.lang.String workload()
 supr java.lang.Record
-hfds after,before,pool,workload
+hfds after,before,commitMean,pool,workload
 
 CLSS public final static dsqlsim.report.SettledState$StateFigures
  outer dsqlsim.report.SettledState
@@ -7001,7 +7021,7 @@ meth public static java.util.Optional<java.lang.String> leaders(dsqlsim.report.R
 meth public static java.util.Optional<java.lang.String> why(dsqlsim.report.RunResult,dsqlsim.report.FaultResult)
 meth public static long expectations(dsqlsim.report.RunResult,dsqlsim.report.Verdict)
 supr java.lang.Object
-hfds FAILED_WHILE_SLOW,LATER_SECONDS,MAINTENANCE,OPERATIONS,SAME_LENGTH,STILL_DEGRADED
+hfds MAINTENANCE
 
 CLSS public final dsqlsim.report.StudyPlan
 cons public init(int,java.lang.String,java.lang.String,java.lang.String,java.lang.String,java.util.List<java.lang.String>,long,java.util.Map<java.lang.String,java.util.List<java.lang.String>>,dsqlsim.report.SweepResult$StudyDesign,int,java.util.Map<java.lang.String,java.lang.Double>,int,boolean,int)
@@ -7176,6 +7196,7 @@ fld public final static java.lang.String AVAILABILITY_TIME = "availability-time"
 fld public final static java.lang.String CLOCK_BOUND = "clock-bound"
 fld public final static java.lang.String COMMITTED = "committed"
 fld public final static java.lang.String FAILED = "failed"
+fld public final static java.lang.String GAVE_UP = "gave-up"
 fld public final static java.lang.String LATE = "late"
 fld public final static java.lang.String LATENCY_P50 = "latency-p50"
 fld public final static java.lang.String LATENCY_P90 = "latency-p90"
@@ -8072,7 +8093,7 @@ meth public static java.lang.String quoted(java.lang.String)
 meth public static java.lang.String repeated(java.lang.String,java.util.List<java.lang.String>)
 meth public static java.util.Optional<java.lang.String> bundledName(dsqlsim.scenario.Scenario)
 supr java.lang.Object
-hfds AGAIN,PLAIN,PROGRAM,STANDARD_INPUT
+hfds AGAIN,ESTIMATE,PLAIN,PROGRAM,STANDARD_INPUT
 
 CLSS public final dsqlsim.run.RunSize
 meth public static double steps(dsqlsim.scenario.Scenario)
@@ -9258,6 +9279,7 @@ fld public boolean gotBrokenConnection
 fld public boolean overCapacity
 fld public boolean refusedAsReadOnly
 fld public boolean validation
+fld public boolean validationTimedOut
 fld public boolean waitedForReader
 fld public boolean wrongData
 fld public dsqlsim.txn.Outcome outcome
@@ -9282,6 +9304,7 @@ fld public long connection
 fld public long endedAt
 fld public long sequence
 fld public long start
+fld public long timedOutAt
 fld public long winner
 meth public boolean isReadOnlyError(dsqlsim.txn.Outcome)
 meth public boolean wasRead(int)
@@ -9492,6 +9515,7 @@ innr public final static !enum Found
 meth public abstract boolean retains(int,long)
 meth public abstract dsqlsim.txn.Survivors$Found find(long,int,long,long)
 meth public java.util.List<dsqlsim.txn.Survivors$Copy> copies()
+meth public java.util.Optional<java.lang.Boolean> hasWorkingCopy()
 meth public void diverged(java.util.function.LongConsumer)
 
 CLSS public abstract interface static dsqlsim.txn.Survivors$Copy
@@ -10267,7 +10291,7 @@ meth public void regainSync()
 meth public void step(long)
 meth public void undisrupt()
 supr java.lang.Object
-hfds bound,disruptHolds,disruption,extraDriftFrom,extraDriftOffset,extraDriftPpm,frozenSync,lie,lostAt,lostHolds,offset,phase,readAt,setting,simulation,stepAt,stepOffset,synchronizedAt
+hfds bound,disruptHolds,disruption,extraDriftFrom,extraDriftOffset,extraDriftPpm,frozenSync,heldBound,heldBounds,lie,lostAt,lostHolds,offset,phase,readAt,setting,simulation,stepAt,stepOffset,synchronizedAt
 
 CLSS public final static dsqlsim.world.Clock$ClockSetting
  outer dsqlsim.world.Clock

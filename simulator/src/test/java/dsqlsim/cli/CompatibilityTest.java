@@ -74,6 +74,9 @@ class CompatibilityTest {
     /** {@link Release0100Test} does the same for this sample, which adds no setting. */
     private static Release v0100;
 
+    /** {@link Release0110Test} does the same for this sample, which adds no flag and no setting. */
+    private static Release v0110;
+
     @BeforeAll
     static void unpack() throws IOException {
         session = new CommandSession();
@@ -91,6 +94,7 @@ class CompatibilityTest {
         v080 = new Release(Release.V0_8_0, folder);
         v090 = new Release(Release.V0_9_0, folder);
         v0100 = new Release(Release.V0_10_0, folder);
+        v0110 = new Release(Release.V0_11_0, folder);
         for (Release each : releases()) {
             assertThat(each.file("scenario.yaml")).hasSameBinaryContentAs(v040.file("scenario.yaml"));
         }
@@ -156,6 +160,7 @@ class CompatibilityTest {
             keysAddedToResultsAreOptional(release);
         }
         keysAddedToResultsAreOptional(v0100);
+        keysAddedToResultsAreOptional(v0110);
     }
 
     /** Each line names a command and its flags. */
@@ -287,7 +292,7 @@ class CompatibilityTest {
             })
     void schemasKeepEveryListedValue(String format) throws IOException {
         String file = "schemas/" + format + ".schema.json";
-        Release latest = Stream.of(v0100, v090, v080, v070, v060, v050)
+        Release latest = Stream.of(v0110, v0100, v090, v080, v070, v060, v050)
                 .filter(each -> Files.exists(each.file(file)))
                 .findFirst()
                 .orElseThrow();

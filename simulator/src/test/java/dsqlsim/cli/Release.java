@@ -25,6 +25,7 @@ final class Release {
     static final String V0_8_0 = "cec05510";
     static final String V0_9_0 = "5bb822ec";
     static final String V0_10_0 = "0dad6a92";
+    static final String V0_11_0 = "609b8b89";
 
     private final String commit;
     private final Path folder;
