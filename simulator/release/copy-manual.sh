@@ -9,12 +9,12 @@ mkdir -p "$1"
 manual="$(cd "$1" && pwd)"
 cd "$(dirname "$0")/../.."
 tar -cf - README.md CHANGELOG.md CONTRIBUTING.md docs scenarios/README.md scenarios/*.yaml | tar -xf - -C "$manual"
-(cd simulator && tar -cf - --exclude=target --exclude=build --exclude=node_modules --exclude=package-lock.json --exclude=.jqwik-database \
-    example example-node example-property) | tar -xf - -C "$manual"
+(cd simulator/examples && tar -cf - --transform='s,^application,example,;s,^\(node\|property\),example-\1,' --exclude=target --exclude=build --exclude=node_modules --exclude=package-lock.json --exclude=.jqwik-database \
+    application node property) | tar -xf - -C "$manual"
 
 for page in "$manual"/**/*.md; do
     # The examples are at the top of an archive.
-    text="$(sed -E 's,(\]\((\.\./)*)simulator/example,\1example,g; s,\[`simulator/example,[`example,g' "$page")"
+    text="$(sed -E 's,simulator/examples/application,example,g; s,simulator/examples/,example-,g' "$page")"
     while IFS= read -r link; do
         target="${link#*](}"
         target="${target%%[#)]*}"

@@ -50,7 +50,7 @@ class VersionTest {
                                     .toString()
                                     .replace('\\', '/')
                                     .matches(
-                                            "(?!.*/target/|.*VALIDATION)(README.md|CONTRIBUTING.md|docs/.*\\.md|simulator/example.*/pom.xml)"))
+                                            "(?!.*/target/|.*VALIDATION)(README.md|CONTRIBUTING.md|docs/.*\\.md|simulator/examples/.*/pom.xml)"))
                     .sorted()
                     .toList();
         }

@@ -80,7 +80,10 @@ class LabServerTest {
         assertThat(run.subList(0, run.size() - 1))
                 .allSatisfy(line -> assertThat(line.get("progress").asDouble()).isBetween(0.0, 1.0));
         assertThat(run.get(run.size() - 1).at("/answer/report").asText()).startsWith("<!doctype html>");
-        assertThat(ask("run", TEXT + "x: 1\n").get(0).get("error").asText()).contains("a.yaml:6:1: unknown field 'x'");
+        // Heartbeats can precede the answer.
+        assertThat(ask("run", TEXT + "x: 1\n"))
+                .last()
+                .satisfies(line -> assertThat(line.path("error").asText()).contains("a.yaml:6:1: unknown field 'x'"));
     }
 
     @Test
