@@ -51,8 +51,10 @@ class ManualLinksTest {
     private static List<Path> pages() throws IOException {
         try (Stream<Path> top = Files.list(ROOT);
                 Stream<Path> scenarios = Files.list(ROOT.resolve("scenarios"));
+                Stream<Path> simulator = Files.list(ROOT.resolve("simulator"));
                 Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-            return Stream.concat(top, Stream.concat(scenarios, docs))
+            return Stream.of(top, scenarios, simulator, docs)
+                    .flatMap(files -> files)
                     .filter(each -> each.toString().endsWith(".md"))
                     .sorted()
                     .toList();
