@@ -32,7 +32,8 @@ class ManualLinksTest {
         Path readme = ROOT.resolve("README.md");
         assertThat(Files.readString(readme)).hasSizeLessThan(6_000);
         List<Path> linked = new ArrayList<>(List.of(readme));
-        for (Path index : List.of(readme, ROOT.resolve("docs/README.md"), ROOT.resolve("docs/reference/README.md"))) {
+        for (String name : List.of("README", "docs/README", "docs/reference/README", "docs/reference/upgrading")) {
+            Path index = ROOT.resolve(name + ".md");
             assertThat(linked).contains(index);
             links(index)
                     .forEach(each -> linked.add(

@@ -32,7 +32,7 @@ final class DocumentedPage {
         List<DocumentedPage> all = new ArrayList<>(List.of(new DocumentedPage(root.resolve("README.md"))));
         try (Stream<Path> files = Files.walk(root.resolve("docs"))) {
             for (Path each : files.filter(file -> file.toString().endsWith(".md"))
-                    .filter(file -> !file.getParent().endsWith("reference"))
+                    .filter(file -> !file.startsWith(root.resolve("docs/reference")))
                     .sorted()
                     .toList()) {
                 all.add(new DocumentedPage(each));
