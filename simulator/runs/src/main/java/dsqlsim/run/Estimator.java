@@ -111,8 +111,8 @@ final class Estimator {
     }
 
     private double pilot() {
-        Experiment run = new Experiment(
-                small.apply(calm, RunFidelity.SCALED), architecture, 0, Options.STANDARD.withoutChecks());
+        Experiment run =
+                Experiment.of(small.apply(calm, RunFidelity.SCALED), architecture, 0, Options.STANDARD.withoutChecks());
         run.playUntil(
                 () -> run.simulation.now() >= (run.simulation.fired() < PILOT_EVENTS ? PILOT_NANOS : PILOT_NANOS / 4),
                 () -> {});
@@ -199,7 +199,7 @@ final class Estimator {
     private boolean isUnsteady() {
         Scenario copy = small.apply(calm.answered(List.of()), RunFidelity.SCALED);
         ClientWatch watch = new ClientWatch(copy, LatencyMargin.strictestNanos(scenario));
-        Experiment run = new Experiment(
+        Experiment run = Experiment.of(
                 copy, architecture, 0, Options.STANDARD.withoutChecks().observing(watch));
         run.playUntil(
                 () -> run.simulation.now() >= ShortRun.QUIET_NANOS || run.simulation.fired() > budget / 10,
@@ -212,7 +212,7 @@ final class Estimator {
         Scenario copy = ScaleModel.forEstimate(scenario, architecture, Double.POSITIVE_INFINITY)
                 .apply(scenario.exact(), RunFidelity.SCALED);
         ClientWatch watch = new ClientWatch(copy, LatencyMargin.strictestNanos(copy));
-        Experiment run = new Experiment(
+        Experiment run = Experiment.of(
                 copy, architecture, 0, Options.STANDARD.withoutChecks().observing(watch));
         SettleDetector detector = new SettleDetector(run, watch, scenario, Shortening.SAMPLED, ShortRun.QUIET_NANOS);
         detector.maxRate = ScaleModel.SCALED_RATE;
@@ -283,7 +283,7 @@ final class Estimator {
             return Experiment.played(copy, architecture, seed, options);
         }
         ClientWatch watch = new ClientWatch(copy, LatencyMargin.strictestNanos(copy));
-        Experiment run = new Experiment(
+        Experiment run = Experiment.of(
                 copy,
                 architecture,
                 seed,

@@ -4,41 +4,32 @@ import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Deployment.Waiting;
 import dsqlsim.architecture.Guarantees;
-import dsqlsim.fault.RunningSystem;
 import dsqlsim.kernel.Randomness;
 import dsqlsim.kernel.Simulation;
 import dsqlsim.kernel.internal.LoadScale;
-import dsqlsim.ledger.PlantedBug;
 import dsqlsim.measure.MeasurePlan;
-import dsqlsim.measure.internal.BlockerLog;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.restore.Restores;
-import dsqlsim.run.internal.NormalScenario;
-import dsqlsim.run.internal.ScenarioTimers;
+import dsqlsim.run.ExperimentSteps.ObservedWorld;
+import dsqlsim.run.ExperimentSteps.ResolvedInputs;
+import dsqlsim.run.ExperimentSteps.RunParts;
+import dsqlsim.run.ExperimentSteps.RunStop;
+import dsqlsim.run.ExperimentSteps.ScheduledFaults;
 import dsqlsim.run.internal.scale.EstimatedRun;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.trace.Tracer.Labels;
-import dsqlsim.trace.Tracer.Tracers;
-import dsqlsim.txn.Observer;
-import dsqlsim.txn.internal.OpenWaits.WaitSource;
-import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.Clients;
-import dsqlsim.workload.Ids;
 import dsqlsim.workload.Keyspace;
-import dsqlsim.world.Geography;
 import dsqlsim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * One run of one scenario on one architecture. The constructor builds the world, deploys the architecture, starts the clients and
- * schedules the faults. The run then advances in slices of simulated time.
+ * One run of one scenario on one architecture. {@link ExperimentSteps} builds it. The run then advances in slices of simulated time.
  */
 public final class Experiment {
     /** A run has at least this many slices. Progress, audits and early ends are evaluated between slices. */
@@ -83,9 +74,9 @@ public final class Experiment {
     final PlaceStates places;
     final Blockers blockers;
     final PendingChanges pending;
-    final Obstacles obstacles = new Obstacles(this);
+    final Obstacles obstacles;
     private final Architecture.Setup setup;
-    private boolean stopped;
+    private final RunStop stop;
 
     /** True if a driver advanced the run. Its database can be a real one, whose deadlines are not known. */
     boolean driven;
@@ -96,147 +87,57 @@ public final class Experiment {
     /** Null unless the result is reported as an estimate. */
     EstimatedRun estimate;
 
-    Experiment(Scenario given, Architecture architecture, long seed, Options options) {
-        this(given, architecture, seed, options, null);
+    Experiment(Scenario scenario, Architecture architecture, long seed, Options options, MeasurePlan plan) {
+        this(ExperimentSteps.build(scenario, architecture, seed, options, plan), true);
     }
 
-    Experiment(Scenario written, Architecture architecture, long seed, Options options, MeasurePlan fixed) {
-        rehearsal = new OrderRehearsal(written, architecture, seed, fixed == null && options.measured());
-        Scenario given = rehearsal.applyTo(written);
-        scenario = given.forOneRun();
-        this.architecture = architecture;
-        this.options = options;
-        simulation = new Simulation(seed);
-        simulation.poll(Experiment::checkInterruption);
-        if (options.listener() != null) {
-            simulation.onEvent(options.listener());
-        }
-        ScenarioFacts facts = new ScenarioFacts(scenario);
-        Geography geography = facts.geography;
-        keyspace = Keyspace.of(scenario.workloads());
-        NodeClocks clocks = new NodeClocks(geography, scenario.settings(), scenario.clocks());
-        LinkLatency latency = new LinkLatency(geography, scenario.settings(), scenario.network(), architecture);
-        plan = fixed == null ? facts.plan(architecture, rehearsal.types) : fixed;
-        listeners =
-                new Listeners(options, plan, Listeners.limits(scenario, architecture), facts.checksReads(architecture));
-        if (listeners.checkers != null) {
-            listeners.checkers.timeBy(simulation::now);
-        }
-        runbook = new Runbook(scenario.around().operations(), listeners.recorder);
-        Observer observer = runbook.addTo(listeners.observer());
-        world = new World(simulation, geography, latency, clocks::of, observer);
-        trace(facts);
-        setup = facts.setup();
-        deployment = architecture.deploy(world, setup);
-        operators = new Operators(world, deployment);
-        listeners.ask(deployment.survivors());
-        surroundings = new SurroundingServices(this, runbook);
-        restores = RestoreSetup.of(this, surroundings.gateway());
-        clients = Clients.start(
-                simulation,
-                restores == null ? surroundings.gateway() : restores.gateway(),
-                surroundings.heard(observer),
-                scenario.workloads(),
-                keyspace,
-                geography,
-                setup::shardOf,
-                (index, spec) -> surroundings.name(spec),
-                surroundings.application::hosting,
-                PlantedBug.of(scenario.settings().text("faults.planted-bug")));
-        scale();
-        surroundings.begin();
-        if (scenario.stopAttempts() > 0) {
-            clients.whenAttempts(scenario.stopAttempts(), scenario.warmupNanos(), this::stop);
-        }
-        RunningSystem system = new RunningSystem(
-                world, deployment, clients, operators::actAfter, surroundings.hasNames() ? surroundings::dns : null);
-        system.recoverWith(restores);
-        if (!architecture.span().several()) {
-            system.shareFirstEndpoint();
-        }
-        faults = new FaultTimeline(scenario, architecture, system, deployment);
-        operators.beforePromotion = faults.exposures::beforePromotion;
-        places = new PlaceStates(world, new ClientRoutes(world, scenario.workloads()), faults);
-        blockers = new Blockers(world, architecture.family(), deployment, places.spares);
-        pending = new PendingChanges(this, given);
-        world.onHostReplaced(places::note);
-        faults.schedule(simulation, observer, this::faultsChanged);
-        world.quotas().endStartUpAt(ScenarioTimers.startUpNanos(scenario));
-        if (listeners.recorder != null) {
-            listeners.recorder.blameOn(new WorkloadSubjects(scenario.workloads(), keyspace, clients, deployment));
-            if (architecture.family() == Architecture.Family.DSQL) {
-                listeners.recorder.watchSize(facts.initialSize());
-            }
-            if (!scenario.settings().scale().brief()) {
-                listeners.recorder.clocks(places::clockBound);
-                if (!scenario.faults().isEmpty()) {
-                    listeners.recorder.watchReplicaLag(places::replicaLag);
-                }
-            }
-            faults.beforeRepair = obstacles::record;
-            listeners.recorder.watchWaits(
-                    clients::reportWaits, deployment instanceof WaitSource source ? source : waits -> {});
-            listeners.recorder.billAt(Bill.statedLoad(scenario));
-            listeners.recorder.onCommit(places.routes::committed);
-            listeners.recorder.onAttempt(places.routes::ended);
-            listeners.recorder.places(node -> world.node(node).region);
-            listeners.recorder.explainWith(facts.traits(keyspace, architecture, world.timers()));
-            listeners.recorder.watchBlockers(new BlockerLog(blockers));
-            if (options.settledPhases()
-                    || scenario.expectations().stream()
-                            .anyMatch(each -> each.phase().startsWith("settled "))) {
-                listeners.recorder.measureSettledPhases();
-            }
-            if ((!given.objectives().isEmpty()
-                            || (options.controlRuns() && !given.faults().isEmpty()))
-                    && given.workloads().stream().noneMatch(each -> each.arrivals() instanceof ArrivalsSpec.Schedule)) {
-                listeners.recorder.compareWith(new RunWithoutFaults(this, NormalScenario.of(given)));
-            }
-            if (options.controlRuns()) {
-                listeners.recorder.controlWith(new ScenarioControls(this, given));
-            }
+    private Experiment(RunParts parts, boolean attached) {
+        this(parts);
+        if (attached) {
+            ExperimentSteps.attach(this, parts.inputs());
         }
     }
 
-    /** Tells servers, pools and measures the real load behind a scale model. */
-    private void scale() {
-        LoadScale scale = scenario.settings().scale();
-        if (scale.isReal()) {
-            return;
-        }
-        int workloads = scale.workloads().size();
-        if (scale.loadsServers()) {
-            world.weighAttempts(attempt -> Ids.workloadOf(attempt) < workloads
-                    ? scale.weight(Ids.workloadOf(attempt), clients.kindOf(attempt))
-                    : 1);
-        }
-        for (int i = 0; i < workloads; i++) {
-            clients.scalePools(i, scale.workloads().get(i).connections());
-        }
-        if (listeners.recorder != null) {
-            listeners.recorder.weighWith(scale);
-        }
+    private Experiment(RunParts parts) {
+        ResolvedInputs inputs = parts.inputs();
+        ObservedWorld observed = parts.observed();
+        DeployedSystem system = parts.system();
+        ScheduledFaults scheduled = parts.faults();
+        scenario = inputs.scenario();
+        architecture = inputs.architecture();
+        options = inputs.options();
+        rehearsal = inputs.rehearsal();
+        keyspace = inputs.keyspace();
+        world = observed.world();
+        simulation = world.simulation();
+        plan = observed.plan();
+        listeners = observed.listeners();
+        runbook = observed.runbook();
+        stop = observed.stop();
+        setup = system.setup();
+        deployment = system.deployment();
+        operators = system.operators();
+        surroundings = system.surroundings();
+        restores = system.restores();
+        clients = parts.clients();
+        faults = scheduled.timeline();
+        places = scheduled.places();
+        blockers = scheduled.blockers();
+        pending = scheduled.pending();
+        obstacles = scheduled.obstacles();
     }
 
-    private void faultsChanged() {
-        pending.faultsChanged();
-        places.note();
-        surroundings.application.faultsChanged();
-        clients.adaptPools(new DegradedZones(world)::in);
-        if (listeners.recorder != null) {
-            listeners.recorder.faultsChanged(simulation.now());
-        }
-        if (restores != null) {
-            restores.faultsChanged();
-        }
+    /** Builds a run that has not started. If it needs an {@link OrderRehearsal}, that is played first. */
+    static Experiment of(Scenario scenario, Architecture architecture, long seed, Options options) {
+        return of(scenario, architecture, seed, options, null);
     }
 
-    private void trace(ScenarioFacts facts) {
-        if (!options.tracers().isEmpty()) {
-            Labels labels = facts.labels(keyspace);
-            options.tracers().forEach(each -> each.attach(world, labels));
-            world.watch(options.tracers().size() == 1 ? options.tracers().get(0) : new Tracers(options.tracers()));
-        }
+    /** Builds a run that is measured by the plan of another run. */
+    static Experiment of(Scenario scenario, Architecture architecture, long seed, Options options, MeasurePlan plan) {
+        RunParts parts = ExperimentSteps.build(scenario, architecture, seed, options, plan);
+        Experiment run = new Experiment(parts);
+        ExperimentSteps.attach(run, parts.inputs());
+        return run;
     }
 
     /** Runs a scenario once. */
@@ -256,7 +157,7 @@ public final class Experiment {
 
     /** Returns an exact run that has reached its end. */
     static Experiment played(Scenario scenario, Architecture architecture, long seed, Options options) {
-        Experiment run = new Experiment(scenario, architecture, seed, options);
+        Experiment run = Experiment.of(scenario, architecture, seed, options);
         run.play(EarlyEnd.NEVER);
         return run;
     }
@@ -279,7 +180,7 @@ public final class Experiment {
             long seed,
             Options options,
             BiConsumer<Simulation, Clients> driver) {
-        Experiment experiment = new Experiment(scenario, architecture, seed, options);
+        Experiment experiment = Experiment.of(scenario, architecture, seed, options);
         if (experiment.listeners.recorder != null) {
             // A driven architecture can be a real database, which must get no load from a second run.
             experiment.listeners.recorder.compareWith(null);
@@ -298,14 +199,14 @@ public final class Experiment {
     /** Runs a scenario once with the safety checks and without measurements, until its end or an early end. */
     public static SafetyRun check(
             Scenario scenario, Architecture architecture, long seed, Options options, EarlyEnd end) {
-        Experiment experiment = new Experiment(scenario, architecture, seed, options.unmeasured());
+        Experiment experiment = Experiment.of(scenario, architecture, seed, options.unmeasured());
         experiment.play(end);
         return new SafetyRun(
                 experiment.safety(),
                 experiment.simulation.fired(),
                 hex(experiment.listeners.fingerprint.value()),
                 experiment.deployment.waiting(),
-                experiment.stopped);
+                experiment.stop.requested);
     }
 
     /** Derives the non-negative seed of a replication. The first replication uses the scenario's seed. */
@@ -321,23 +222,11 @@ public final class Experiment {
 
     // ---- running
 
-    /** Ends a run whose thread was interrupted. The event loop polls by event count, so a run stops promptly at any arrival rate. */
-    private static void checkInterruption() {
-        if (Thread.currentThread().isInterrupted()) {
-            throw new CancellationException("the run was interrupted");
-        }
-    }
-
-    private void stop() {
-        stopped = true;
-        simulation.stop();
-    }
-
     void play(EarlyEnd end) {
         PeriodicChecks checks = new PeriodicChecks(this);
         playUntil(() -> false, () -> {
             checks.runDue();
-            stopped |= end.isReached(simulation.now(), deployment::waiting);
+            stop.requested |= end.isReached(simulation.now(), deployment::waiting);
         });
         listeners.finish(simulation.now());
     }
@@ -350,7 +239,7 @@ public final class Experiment {
         long endNanos = scenario.durationNanos();
         long sliceNanos = Math.max(1, Math.min(MAX_SLICE_NANOS, endNanos / SLICES));
         scenario.settings().unasked(() -> {
-            while (simulation.now() < endNanos && !stopped && !done.getAsBoolean()) {
+            while (simulation.now() < endNanos && !stop.requested && !done.getAsBoolean()) {
                 simulation.runUntil(Math.min(endNanos, simulation.now() + sliceNanos));
                 simulation.resume();
                 afterSlice.run();

@@ -55,7 +55,7 @@ public final class LiveRun {
     /** Deploys a scenario. The observer hears what the system does, and of acknowledged commits that were lost. */
     public LiveRun(Scenario scenario, Observer observer) {
         Options options = Options.STANDARD.withoutChecks().unmeasured().observing(observer);
-        run = new Experiment(bare(scenario), scenario.topology().design(), scenario.seed(), options);
+        run = Experiment.of(bare(scenario), scenario.topology().design(), scenario.seed(), options);
         clock = new ClientClock(run.simulation, EVENT_KIND);
         system = new RunningSystem(run.world, run.deployment, run.clients, run.operators::actAfter, null);
         gateway = new DrillGate(run.world, run.deployment);

@@ -20,18 +20,18 @@ final class Obstacles {
     /** The obstacle of each region just before a repair. */
     private record ObstacleState(double seconds, List<Optional<String>> byRegion) {}
 
-    private final Experiment run;
+    private final DeployedSystem system;
     private final List<ObstacleState> states = new ArrayList<>();
 
-    Obstacles(Experiment run) {
-        this.run = run;
+    Obstacles(DeployedSystem system) {
+        this.system = system;
     }
 
     void record() {
         if (states.size() < KEPT_MAX) {
             states.add(new ObstacleState(
-                    run.simulation.now() / 1e9,
-                    IntStream.range(0, run.world.geography().fullRegions())
+                    system.world().now() / 1e9,
+                    IntStream.range(0, system.world().geography().fullRegions())
                             .mapToObj(this::now)
                             .toList()));
         }
@@ -49,24 +49,24 @@ final class Obstacles {
     }
 
     private Optional<String> now(int region) {
-        World world = run.world;
+        World world = system.world();
         String name = world.geography().regionName(region);
-        List<String> roles = Roles.known(run.architecture).stream()
+        List<String> roles = Roles.known(system.architecture()).stream()
                 .filter(each -> !Roles.AROUND.contains(each))
                 .toList();
         List<Node> own = world.nodes().stream()
                 .filter(node -> node.region == region
                         && !node.isSpare()
-                        && roles.stream().anyMatch(role -> run.deployment.plays(node, role)))
+                        && roles.stream().anyMatch(role -> system.deployment().plays(node, role)))
                 .toList();
         Optional<String> all = defect(own).map(each -> "every database node in " + name + each);
         if (all.isPresent()) {
             return all;
         }
-        if (run.deployment.injections().rejectsCommits()) {
+        if (system.deployment().injections().rejectsCommits()) {
             return Optional.of("the fault rejects commits as conflicts");
         }
-        if (run.deployment.injections().refusedShare(region) > 0) {
+        if (system.deployment().injections().refusedShare(region) > 0) {
             return Optional.of("the endpoint in " + name + " refuses connections");
         }
         if (world.nodes().stream()
@@ -78,7 +78,7 @@ final class Obstacles {
         }
         for (String role : roles) {
             List<Node> players = own.stream()
-                    .filter(each -> run.deployment.plays(each, role))
+                    .filter(each -> system.deployment().plays(each, role))
                     .toList();
             for (Node one : players) {
                 List<Node> group =
@@ -90,7 +90,7 @@ final class Obstacles {
                 }
             }
         }
-        return run.architecture.family() == Family.DSQL ? Optional.empty() : singleNode(own);
+        return system.architecture().family() == Family.DSQL ? Optional.empty() : singleNode(own);
     }
 
     /** Only DSQL has a detector for nodes that half work. Elsewhere, one such node can hold clients. */
@@ -105,8 +105,9 @@ final class Obstacles {
             }
         }
         return servers.stream()
-                .filter(from -> run.world.nodes().stream()
-                        .anyMatch(to -> run.world.hasLinkFault(from, to) || run.world.hasLinkFault(to, from)))
+                .filter(from -> system.world().nodes().stream()
+                        .anyMatch(to -> system.world().hasLinkFault(from, to)
+                                || system.world().hasLinkFault(to, from)))
                 .findFirst()
                 .map(each -> "links of " + each.name + " are cut or impaired");
     }
@@ -118,11 +119,11 @@ final class Obstacles {
             if (!each.up() || each.paused()) {
                 states.add(each.up() ? " is paused" : " is down");
             } else if (List.of("router", Roles.QUERY_PROCESSOR).contains(each.role)
-                    && isCutFromClients(run.world, each)) {
+                    && isCutFromClients(system.world(), each)) {
                 states.add(" is cut off from clients");
             } else if (each.diskStalled()) {
                 states.add(" has a stalled disk");
-            } else if (run.architecture.family() == Family.DSQL && !each.clock.usable()) {
+            } else if (system.architecture().family() == Family.DSQL && !each.clock.usable()) {
                 states.add(" has a clock without an error bound");
             } else {
                 return Optional.empty();

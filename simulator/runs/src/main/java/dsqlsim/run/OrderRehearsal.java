@@ -67,7 +67,7 @@ final class OrderRehearsal {
     }
 
     private Experiment play(Scenario scenario, Architecture architecture, long seed) {
-        Experiment run = new Experiment(
+        Experiment run = Experiment.of(
                 scenario, architecture, seed, Options.STANDARD.withoutChecks().unmeasured());
         run.playUntil(() -> hasGivenAll(run) || run.clients.offered() > EXACT_TRANSACTIONS, () -> {});
         run.clients.throttle(LIGHT_PER_SECOND);

@@ -16,6 +16,7 @@ import dsqlsim.txn.internal.Deadline;
 import dsqlsim.txn.internal.Deadline.DeadlineKind;
 import dsqlsim.txn.internal.Deadline.DeadlineSource;
 import dsqlsim.txn.internal.Deadline.Threat;
+import dsqlsim.workload.Clients;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
@@ -36,7 +37,9 @@ final class PendingChanges {
     private static final List<String> RECOVERY_STEPS =
             List.of(EventTypes.TRAFFIC_SWITCHED, EventTypes.SCALED_UP, EventTypes.ZONE_REMOVED, EventTypes.REROUTED);
 
-    private final Experiment run;
+    private final DeployedSystem system;
+    private final Clients clients;
+    private final FaultTimeline faults;
 
     /** The scenario as it was given. Reading its parameters does not add them to the run's assumptions. */
     private final Scenario scenario;
@@ -46,33 +49,38 @@ final class PendingChanges {
 
     private long changedAtNanos;
 
-    PendingChanges(Experiment run, Scenario scenario) {
-        this.run = run;
+    PendingChanges(Scenario scenario, DeployedSystem system, Clients clients, FaultTimeline faults) {
         this.scenario = scenario;
+        this.system = system;
+        this.clients = clients;
+        this.faults = faults;
     }
 
     void faultsChanged() {
-        changedAtNanos = run.simulation.now();
+        changedAtNanos = system.world().now();
         ofScenario = null;
     }
 
     /** Returns true if the database may not have noticed the last fault change yet. */
     boolean changedRecently() {
-        return run.simulation.now() - changedAtNanos < 3 * NOTICE_NANOS;
+        return system.world().now() - changedAtNanos < 3 * NOTICE_NANOS;
     }
 
     /** Returns the steps of the database, the application and the operators. A run does not end early while one is pending. */
     List<Deadline> steps(Outlook database) {
         List<Deadline> all = new ArrayList<>();
         step(all, DeadlineKind.RECOVERY, database.deadlineNanos());
-        step(all, DeadlineKind.APPLICATION, run.surroundings.application.deadlineNanos());
-        step(all, DeadlineKind.OPERATION, run.surroundings.runbook.deadlineNanos());
-        step(all, DeadlineKind.RESTORE, run.restores == null ? Outlook.NONE : run.restores.deadlineNanos());
+        step(all, DeadlineKind.APPLICATION, system.surroundings().application.deadlineNanos());
+        step(all, DeadlineKind.OPERATION, system.surroundings().runbook.deadlineNanos());
+        step(
+                all,
+                DeadlineKind.RESTORE,
+                system.restores() == null ? Outlook.NONE : system.restores().deadlineNanos());
         if (ofScenario == null) {
             ofScenario = scheduled();
         }
         for (Deadline each : ofScenario) {
-            if (each.dueNanos() > run.simulation.now()) {
+            if (each.dueNanos() > system.world().now()) {
                 all.add(each);
             }
         }
@@ -117,8 +125,8 @@ final class PendingChanges {
 
     /** Returns everything that is pending at the end of the run, the earliest first. */
     List<Deadline> all(List<SystemEvent> events) {
-        List<Deadline> all = steps(run.deployment.outlook(changedAtNanos));
-        if (run.deployment instanceof DeadlineSource database) {
+        List<Deadline> all = steps(system.deployment().outlook(changedAtNanos));
+        if (system.deployment() instanceof DeadlineSource database) {
             database.addDeadlines(all);
             all.removeIf(each -> each.kind() == DeadlineKind.DRAIN);
         }
@@ -127,9 +135,9 @@ final class PendingChanges {
                         each -> each.kind() == DeadlineKind.RECOVERY_STEP || each.kind() == DeadlineKind.READMISSION)) {
             all.removeIf(each -> each.kind() == DeadlineKind.RECOVERY);
         }
-        run.surroundings.application.addDeadlines(all);
-        new ServiceThreats(run, scenario, changedAtNanos).addDeadlines(all);
-        for (Occurrence each : run.faults.active()) {
+        system.surroundings().application.addDeadlines(all);
+        new ServiceThreats(scenario, system, clients, faults, changedAtNanos).addDeadlines(all);
+        for (Occurrence each : faults.active()) {
             if (each.until != Occurrence.NEVER) {
                 all.add(Deadline.at(
                         DeadlineKind.REPAIR, scenario.faults().get(each.fault).id(), null, each.until));
@@ -139,7 +147,7 @@ final class PendingChanges {
         }
         addClientTimers(all, events);
         all.removeIf(each -> each.dueNanos()
-                < run.simulation.now() - (each.threatens() ? ServiceThreats.EFFECT_NANOS : NOTICE_NANOS));
+                < system.world().now() - (each.threatens() ? ServiceThreats.EFFECT_NANOS : NOTICE_NANOS));
         all.sort(Comparator.comparingLong(Deadline::dueNanos));
         return all;
     }
@@ -147,7 +155,7 @@ final class PendingChanges {
     /** Returns the pending ends of drains. A drain ends at once if service needs its part, so no run or verdict waits for these. */
     List<Deadline> drainEnds() {
         List<Deadline> all = new ArrayList<>();
-        if (run.deployment instanceof DeadlineSource database) {
+        if (system.deployment() instanceof DeadlineSource database) {
             database.addDeadlines(all);
         }
         all.removeIf(each -> each.kind() != DeadlineKind.DRAIN);
@@ -155,8 +163,9 @@ final class PendingChanges {
     }
 
     private void addClientTimers(List<Deadline> all, List<SystemEvent> events) {
-        long ttl =
-                run.architecture.family() == Family.AURORA ? scenario.settings().nanos("aurora.dns-ttl") : 0;
+        long ttl = system.architecture().family() == Family.AURORA
+                ? scenario.settings().nanos("aurora.dns-ttl")
+                : 0;
         long stepAt = events.stream()
                 .filter(each -> RECOVERY_STEPS.contains(each.type()))
                 .mapToLong(each -> (long) (each.at() * 1e9) + (ttl < ShortRun.MAX_RECOVERY_NANOS ? ttl : 0))
@@ -179,8 +188,8 @@ final class PendingChanges {
                     each.name(),
                     Math.max(changedAtNanos, stepAt),
                     each.connections().maxAgeNanos() + 2.0 * STEP_NANOS);
-            long now = run.simulation.now();
-            long brokenUntil = Math.min(run.clients.brokenUntilNanos(each.name()), now + ShortRun.MAX_RECOVERY_NANOS);
+            long now = system.world().now();
+            long brokenUntil = Math.min(clients.brokenUntilNanos(each.name()), now + ShortRun.MAX_RECOVERY_NANOS);
             if (brokenUntil > 0) {
                 all.add(new Deadline(
                         DeadlineKind.BROKEN_CONNECTION,
@@ -190,9 +199,12 @@ final class PendingChanges {
                         brokenUntil,
                         Threat.DESPITE_REPAIR));
             }
-            if (run.clients.hangs(each.name())) {
+            if (clients.hangs(each.name())) {
                 all.add(Deadline.at(
-                        DeadlineKind.DEAD_CONNECTION, each.name(), "connections.dead-after", run.simulation.now()));
+                        DeadlineKind.DEAD_CONNECTION,
+                        each.name(),
+                        "connections.dead-after",
+                        system.world().now()));
             }
         }
     }

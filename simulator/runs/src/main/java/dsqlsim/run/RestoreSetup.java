@@ -1,10 +1,12 @@
 package dsqlsim.run;
 
 import dsqlsim.architecture.Architecture;
-import dsqlsim.architecture.Gateway;
+import dsqlsim.architecture.Deployment;
 import dsqlsim.fault.Restore;
 import dsqlsim.fault.internal.FaultTrait;
 import dsqlsim.restore.Restores;
+import dsqlsim.run.ExperimentSteps.ObservedWorld;
+import dsqlsim.run.ExperimentSteps.ResolvedInputs;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.internal.OrderTypes;
 import dsqlsim.scenario.internal.RdsInstance;
@@ -15,28 +17,31 @@ import java.util.Optional;
 final class RestoreSetup {
     private RestoreSetup() {}
 
-    /** Returns null if the scenario needs none. The run's deployment and operators must exist. */
-    static Restores of(Experiment run, Gateway database) {
-        Scenario scenario = run.scenario;
-        Restores restores = isNeeded(scenario, run.architecture)
-                ? new Restores(
-                        run.world,
-                        scenario.settings(),
-                        run.architecture,
-                        run.deployment,
-                        database,
-                        run.keyspace,
-                        scenario.faults())
-                : null;
-        if (restores != null) {
-            run.listeners.audit.watch(restores);
-            restores.watch(new ActiveRegionalFaults(run));
-            if (run.architecture.family() == Architecture.Family.DSQL) {
-                restores.failBackupsWhileIdle(run.surroundings::idleSinceNanos);
-            }
+    /** Returns null if the scenario needs none. */
+    static Restores of(
+            ResolvedInputs inputs, ObservedWorld observed, Deployment deployment, SurroundingServices surroundings) {
+        Scenario scenario = inputs.scenario();
+        if (!isNeeded(scenario, inputs.architecture())) {
+            return null;
         }
-        run.operators.add(Restore.NAME, order -> restore(run, restores, order));
+        Restores restores = new Restores(
+                observed.world(),
+                scenario.settings(),
+                inputs.architecture(),
+                deployment,
+                surroundings.gateway(),
+                inputs.keyspace(),
+                scenario.faults());
+        observed.listeners().audit.watch(restores);
+        if (inputs.architecture().family() == Architecture.Family.DSQL) {
+            restores.failBackupsWhileIdle(surroundings::idleSinceNanos);
+        }
         return restores;
+    }
+
+    /** Lets the operators of a system order a restore. */
+    static void acceptOrders(DeployedSystem system) {
+        system.operators().add(Restore.NAME, order -> restore(system, order));
     }
 
     private static boolean isNeeded(Scenario scenario, Architecture architecture) {
@@ -52,20 +57,21 @@ final class RestoreSetup {
     }
 
     /** Without a mistake or a source, the order is the architecture's own: self-managed PostgreSQL replaces a failed primary. */
-    private static Optional<String> restore(Experiment run, Restores restores, Order order) {
+    private static Optional<String> restore(DeployedSystem system, Order order) {
+        Restores restores = system.restores();
         if (restores != null
                 && (restores.isDamaged()
-                        || run.deployment.volumeLostAtNanos().isPresent()
+                        || system.deployment().volumeLostAtNanos().isPresent()
                         || Restores.namesData(order.parameters())
                         || restores.movesRegion(order.parameters()))) {
             return restores.order(order.parameters());
         }
-        Optional<String> rejection = run.deployment.operate(order.action(), order.parameters());
-        return run.architecture.selfOperated()
+        Optional<String> rejection = system.deployment().operate(order.action(), order.parameters());
+        return system.architecture().selfOperated()
                 ? rejection
                 : rejection.map(reason -> "there is no bad write or dropped table to undo; set 'from' or 'point'"
                         + (order.parameters().containsKey(Restore.TO)
-                                        && !run.architecture.span().several()
+                                        && !system.architecture().span().several()
                                 ? ". A restore into another region needs backup.copy-to"
                                 : ""));
     }

@@ -16,12 +16,15 @@ import dsqlsim.txn.internal.Deadline;
 import dsqlsim.txn.internal.Deadline.DeadlineKind;
 import dsqlsim.txn.internal.Deadline.DeadlineSource;
 import dsqlsim.txn.internal.Deadline.Threat;
+import dsqlsim.workload.Clients;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 
 /** Finds the deadlines outside the database that can stop service, and the faults that answer for each such deadline. */
-record ServiceThreats(Experiment run, Scenario scenario, long changedAtNanos) implements DeadlineSource {
+record ServiceThreats(
+        Scenario scenario, DeployedSystem system, Clients clients, FaultTimeline faults, long changedAtNanos)
+        implements DeadlineSource {
     /** A run must continue for this long after a deadline to show its effect. */
     static final long EFFECT_NANOS = 10_000_000_000L;
 
@@ -30,20 +33,24 @@ record ServiceThreats(Experiment run, Scenario scenario, long changedAtNanos) im
 
     @Override
     public void addDeadlines(List<Deadline> all) {
-        for (Occurrence each : run.faults.active()) {
-            if (each.action instanceof Operate order && each.at + order.decisionNanos() >= run.simulation.now()) {
+        for (Occurrence each : faults.active()) {
+            if (each.action instanceof Operate order
+                    && each.at + order.decisionNanos() >= system.world().now()) {
                 all.add(Deadline.at(DeadlineKind.OPERATION, "", "decision-time", each.at + order.decisionNanos())
                         .threatening(Threat.DESPITE_REPAIR));
             }
         }
         for (int i = 0; i < scenario.around().monitors().size(); i++) {
-            addAlarm(all, scenario.around().monitors().get(i), run.surroundings.monitors.get(i));
+            addAlarm(
+                    all,
+                    scenario.around().monitors().get(i),
+                    system.surroundings().monitors.get(i));
         }
         scenario.workloads().forEach(each -> addLifetime(all, each));
-        if (run.surroundings.runbook.waiting().anyMatch(this::interrupts)) {
+        if (system.surroundings().runbook.waiting().anyMatch(this::interrupts)) {
             long next = Math.min(
-                    run.surroundings.runbook.deadlineNanos(),
-                    run.deployment.outlook(changedAtNanos).deadlineNanos());
+                    system.surroundings().runbook.deadlineNanos(),
+                    system.deployment().outlook(changedAtNanos).deadlineNanos());
             if (next != Outlook.NONE) {
                 all.add(Deadline.at(DeadlineKind.OPERATION, "", null, next).threatening(Threat.DESPITE_REPAIR));
             }
@@ -57,10 +64,10 @@ record ServiceThreats(Experiment run, Scenario scenario, long changedAtNanos) im
         boolean harmful = interrupts(spec.order());
         String path = "monitoring." + scenario.around().monitors().indexOf(spec);
         double alarmAt = changedAtNanos + ScenarioTimers.alarmNanos(spec);
-        if (monitor.actsAtNanos() >= run.simulation.now()) {
+        if (monitor.actsAtNanos() >= system.world().now()) {
             all.add(Deadline.at(DeadlineKind.ALARM_ACTION, spec.name(), path + ".reaction", monitor.actsAtNanos())
                     .threatening(harmful ? Threat.DESPITE_REPAIR : Threat.NONE));
-        } else if (alarmAt > run.simulation.now() && monitor.approachesAlarm(refuses(spec.watches()))) {
+        } else if (alarmAt > system.world().now() && monitor.approachesAlarm(refuses(spec.watches()))) {
             long earliest = changedAtNanos
                     + (spec.alarm().breaching() - 1) * spec.alarm().periodNanos();
             all.add(new Deadline(
@@ -75,12 +82,13 @@ record ServiceThreats(Experiment run, Scenario scenario, long changedAtNanos) im
 
     /** Returns false for an order that was already given, that the architecture lacks, or that moves only clients of the database. */
     private boolean interrupts(Order order) {
-        Family family = run.architecture.family();
-        return !run.operators.hasGiven(order)
+        Family family = system.architecture().family();
+        return !system.operators().hasGiven(order)
                 && switch (order.action()) {
                     case "take-out" ->
-                        run.surroundings.application.hasStandby()
-                                && new ActiveRegionalFaults(run).hasPower(order.region());
+                        system.surroundings().application.hasStandby()
+                                && ActiveRegionalFaults.hasPower(
+                                        faults, system.world().geography(), order.region());
                     case "restore", "delete" -> true;
                     default ->
                         MeasuredOperations.canInterrupt(order)
@@ -90,9 +98,9 @@ record ServiceThreats(Experiment run, Scenario scenario, long changedAtNanos) im
 
     /** Open connections hide an endpoint that accepts no new ones, until they expire. */
     private void addLifetime(List<Deadline> all, WorkloadSpec workload) {
-        List<String> regions = run.world.geography().fullRegionNames();
+        List<String> regions = system.world().geography().fullRegionNames();
         List<String> refusing = regions.stream().filter(this::refuses).toList();
-        LongSummaryStatistics opened = run.clients.openConnections(workload.name()).stream()
+        LongSummaryStatistics opened = clients.openConnections(workload.name()).stream()
                 .filter(each -> refusing.contains(regions.get(each.endpoint))
                         && each.openedAt <= changedAtNanos
                         && !each.silent)
@@ -101,11 +109,11 @@ record ServiceThreats(Experiment run, Scenario scenario, long changedAtNanos) im
         if (opened.getCount() == 0) {
             return;
         }
-        for (Occurrence each : run.faults.active()) {
+        for (Occurrence each : faults.active()) {
             if (each.action instanceof ConnectionFailure failure
                     && failure.isDrill()
                     && failure.share() == 1
-                    && each.at + failure.onsetNanos() > run.simulation.now() - EFFECT_NANOS) {
+                    && each.at + failure.onsetNanos() > system.world().now() - EFFECT_NANOS) {
                 all.add(Deadline.at(
                                 DeadlineKind.CONNECTION_LIFETIME,
                                 workload.name(),
@@ -134,7 +142,7 @@ record ServiceThreats(Experiment run, Scenario scenario, long changedAtNanos) im
                     Threat.UNTIL_REPAIR));
         }
         long own = workload.connections().maxAgeNanos();
-        long age = run.architecture.family() == Family.DSQL
+        long age = system.architecture().family() == Family.DSQL
                 ? Math.min(own, scenario.settings().nanos("router.connection-max-age"))
                 : own;
         if (age < ShortRun.MAX_RECOVERY_NANOS) {
@@ -151,12 +159,12 @@ record ServiceThreats(Experiment run, Scenario scenario, long changedAtNanos) im
     }
 
     private boolean refuses(String region) {
-        int endpoint = run.world.geography().regionIndex(region);
-        return run.deployment.injections().refusedShare(endpoint) >= BLOCKING_SHARE
-                || run.world.nodes().stream()
+        int endpoint = system.world().geography().regionIndex(region);
+        return system.deployment().injections().refusedShare(endpoint) >= BLOCKING_SHARE
+                || system.world().nodes().stream()
                         .anyMatch(each -> each.region == endpoint
                                 && each.role.equals("router")
-                                && (!each.up() || each.paused() || Obstacles.isCutFromClients(run.world, each)));
+                                && (!each.up() || each.paused() || Obstacles.isCutFromClients(system.world(), each)));
     }
 
     /** Returns true if an active injection can have started a deadline, and is not repaired before it. */

@@ -102,7 +102,7 @@ public record ShortRun(
             Shortening shortening,
             long quietNanos) {
         ClientWatch watch = new ClientWatch(scenario, LatencyMargin.strictestNanos(scenario));
-        Experiment experiment = new Experiment(scenario, architecture, seed, options.observing(watch));
+        Experiment experiment = Experiment.of(scenario, architecture, seed, options.observing(watch));
         long[] load = new long[1];
         watch.onFirstFault(() -> load[0] = experiment.clients.fingerprint());
         SettleDetector detector = new SettleDetector(experiment, watch, scenario, shortening, quietNanos);
@@ -147,8 +147,8 @@ public record ShortRun(
     private static Recorder control(
             Scenario scenario, Experiment main, Options options, Shortening shortening, long quietNanos) {
         ClientWatch watch = new ClientWatch(scenario, LatencyMargin.strictestNanos(scenario));
-        Experiment experiment = new Experiment(
-                scenario, main.architecture, main.simulation.seed(), options.observing(watch), main.plan);
+        Experiment experiment =
+                Experiment.of(scenario, main.architecture, main.simulation.seed(), options.observing(watch), main.plan);
         experiment.knownChanges = main.knownChanges;
         SettleDetector detector = new SettleDetector(experiment, watch, scenario, shortening, quietNanos);
         // A run settles only after a fault. An open-ended control run with operations alone ends with the main run.
@@ -173,7 +173,7 @@ public record ShortRun(
         Fault atOnce = new Fault(
                 fault.id(), fault.kind(), 1, Fault.LASTS, 0, 1, fault.disruption(), fault.action(), fault.line());
         Scenario probe = scenario.without(List.of()).facing(List.of(atOnce)).lasting(2);
-        Experiment experiment = new Experiment(probe, architecture, 0, Options.STANDARD.withoutChecks());
+        Experiment experiment = Experiment.of(probe, architecture, 0, Options.STANDARD.withoutChecks());
         experiment.playUntil(() -> false, () -> {});
         return !experiment.faults.idle().isEmpty();
     }

@@ -135,7 +135,7 @@ public final class SteppedRun {
                 .tracing(List.of(tracer))
                 .reporting(progress);
         Scenario whole = new FollowedRun(scenario.exact(), architecture, scenario.seed()).withFinalDuration();
-        return new Experiment(whole, architecture, scenario.seed(), options);
+        return Experiment.of(whole, architecture, scenario.seed(), options);
     }
 
     // ---- what is seen

@@ -2,6 +2,7 @@ package dsqlsim.run;
 
 import dsqlsim.application.internal.ApplicationTier;
 import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.Gateway;
 import dsqlsim.fault.Target;
 import dsqlsim.scenario.Scenario;
@@ -50,14 +51,19 @@ final class SurroundingServices {
     private CacheGate cache;
     final ApplicationTier application;
 
-    SurroundingServices(Experiment run, Runbook runbook) {
-        Architecture.RegionSpan span = run.architecture.span();
+    SurroundingServices(
+            Scenario scenario,
+            Architecture.RegionSpan span,
+            World world,
+            Deployment deployment,
+            Operators operators,
+            Runbook runbook) {
         this.runbook = runbook;
-        this.scenario = run.scenario;
-        this.world = run.world;
-        this.operators = run.operators;
+        this.scenario = scenario;
+        this.world = world;
+        this.operators = operators;
         this.regions = world.geography().fullRegions();
-        this.gateway = DrillGate.ifNeeded(scenario, world, run.deployment);
+        this.gateway = DrillGate.ifNeeded(scenario, world, deployment);
         if (clustersMatter()) {
             addClusters(span.witness());
         }

@@ -2,8 +2,8 @@
  * Runs one scenario on one architecture. This is the only package that knows all components.
  *
  * <ol>
- *   <li><b>Build.</b> {@code Experiment} creates the world, the deployment and the clients. {@code FaultTimeline} schedules the faults, and
- *       {@code SurroundingServices} adds DNS, monitors and operators.
+ *   <li><b>Build.</b> {@code ExperimentSteps} creates the world, the deployment and the clients of an {@code Experiment}.
+ *       {@code FaultTimeline} schedules the faults, and {@code SurroundingServices} adds DNS, monitors and operators.
  *   <li><b>Observe.</b> {@code Listeners} attaches the recorder, the checks and the {@code Fingerprint}. {@code Blockers} tells the
  *       recorder what keeps the database from committing. {@code ScenarioControls} makes the control runs that attribute an outage.
  *   <li><b>Collect.</b> {@code ResultOfRun} builds the {@code Trial}, with the cost from {@code Bill}. {@code Repetition} merges

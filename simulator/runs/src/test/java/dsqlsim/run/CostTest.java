@@ -34,7 +34,7 @@ class CostTest {
                     keys: {space: 10000}
                     connections: {pool: 1000}
                 """.formatted(SECONDS, PER_SECOND), List.of());
-        Experiment experiment = new Experiment(scenario, scenario.topology().design(), 1, Options.STANDARD);
+        Experiment experiment = Experiment.of(scenario, scenario.topology().design(), 1, Options.STANDARD);
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
         experiment.play(Experiment.EarlyEnd.NEVER);

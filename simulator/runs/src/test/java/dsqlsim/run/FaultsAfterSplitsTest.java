@@ -32,7 +32,7 @@ class FaultsAfterSplitsTest {
     /** Returns the nodes that are down in the middle of each 100 ms slot from 1 s on, without the name of the region. */
     private static List<String> downBySlot(int slots, String... overrides) throws InvalidScenario {
         Scenario scenario = ScenarioReader.read("test.yaml", TEXT, List.of(overrides));
-        Experiment run = new Experiment(scenario, scenario.topology().design(), 1, Options.STANDARD);
+        Experiment run = Experiment.of(scenario, scenario.topology().design(), 1, Options.STANDARD);
         List<String> down = new ArrayList<>();
         for (int slot = 0; slot < slots; slot++) {
             run.simulation.runUntil((1_025 + 100L * slot) * MILLISECOND);

@@ -26,8 +26,8 @@ class MemoryTest {
                 "workload.orders.arrivals=30/s",
                 "workload.orders.keys={space: 50}",
                 SETTINGS);
-        Experiment experiment = new Experiment(
-                scenario, Architectures.find("dsql-single-region").orElseThrow(), 1, Options.STANDARD);
+        Experiment experiment =
+                Experiment.of(scenario, Architectures.find("dsql-single-region").orElseThrow(), 1, Options.STANDARD);
         experiment.play(Experiment.EarlyEnd.NEVER);
         return Reachable.from(experiment);
     }

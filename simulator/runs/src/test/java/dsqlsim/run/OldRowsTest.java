@@ -37,9 +37,9 @@ class OldRowsTest {
     void forgettingThemChangesNoResult() throws InvalidScenario {
         Scenario scenario = ScenarioReader.read(
                 "old-rows", SCENARIO, Campaign.isFull() ? List.of() : List.of("adjudicator.promise-interval=200ms"));
-        Experiment forgets = new Experiment(scenario, scenario.topology().design(), 1, Options.STANDARD);
-        Experiment keeps = new Experiment(
-                scenario, scenario.topology().design(), 1, Options.STANDARD.observing(new Observer() {}));
+        Experiment forgets = Experiment.of(scenario, scenario.topology().design(), 1, Options.STANDARD);
+        Experiment keeps =
+                Experiment.of(scenario, scenario.topology().design(), 1, Options.STANDARD.observing(new Observer() {}));
 
         forgets.play(Experiment.EarlyEnd.NEVER);
         keeps.play(Experiment.EarlyEnd.NEVER);

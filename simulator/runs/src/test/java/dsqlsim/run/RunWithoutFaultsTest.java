@@ -42,7 +42,7 @@ class RunWithoutFaultsTest {
     }
 
     private static List<Object> inputs(Scenario scenario) {
-        Experiment run = new Experiment(scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD);
+        Experiment run = Experiment.of(scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD);
         return new RunWithoutFaults(run, NormalScenario.of(scenario)).inputs();
     }
 
