@@ -254,6 +254,26 @@ public final class ComparisonReport {
                 .toList();
     }
 
+    /** Names the runs behind the value of each expectation. Their number can differ between architectures. */
+    private String runsOfExpectations() {
+        List<ExpectationResult> counted = ranked().stream()
+                .flatMap(each -> expectations(each).stream())
+                .filter(each -> each.runs() != null)
+                .toList();
+        if (counted.stream().allMatch(each -> each.runs().judged() == comparison.repeat())) {
+            return (repeated ? "the worst of " : "") + comparison.firstRuns();
+        }
+        List<String> clauses = new ArrayList<>();
+        for (String text : RunRows.texts(ranked(), this::expectations)) {
+            String runs = RunRows.range(
+                    counted.stream().filter(each -> each.text().equals(text)).map(each ->
+                            (double) each.runs().judged()),
+                    each -> Figures.count(each.longValue()));
+            clauses.add(runs + (runs.equals("1") ? " run" : " runs") + " for '" + text + "'");
+        }
+        return "the worst of the runs that can decide them: " + String.join("; ", clauses);
+    }
+
     private Section summary() {
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(new ReportText(summary.title() + "."));
@@ -269,7 +289,7 @@ public final class ComparisonReport {
                 Integer.MAX_VALUE));
         boolean expects = !RunRows.texts(ranked(), this::expectations).isEmpty();
         if ((repeated && !rows.isEmpty()) || !columns.shares().isEmpty()) {
-            blocks.addAll(rows.basis(expects ? (repeated ? "the worst of " : "") + comparison.firstRuns() : null));
+            blocks.addAll(rows.basis(expects ? runsOfExpectations() : null));
         }
         if (comparison.failedRegions().size() > 1 && expects) {
             blocks.add(

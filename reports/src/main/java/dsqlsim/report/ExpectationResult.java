@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dsqlsim.report.internal.DecidingRuns;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +17,9 @@ import java.util.Objects;
  * @param unit {@code s}, {@code share}, {@code 1/s} or {@code count}; null when unknown
  * @param found what was found where that is no number, such as {@code violated}; else null and left out
  * @param worst of several replications the value farthest on the wrong side, beside their median; of one null, and left out
+ * @param runs in a comparison, the runs that could decide it; otherwise null, and left out
  */
+@SuppressWarnings("InvalidBlockTag")
 public record ExpectationResult(
         @JsonProperty(required = true) String text,
         @JsonProperty(required = true) Double value,
@@ -24,11 +27,27 @@ public record ExpectationResult(
         @JsonProperty(required = true) int line,
         @JsonInclude(JsonInclude.Include.NON_NULL) String unit,
         @JsonInclude(JsonInclude.Include.NON_NULL) String found,
-        @JsonInclude(JsonInclude.Include.NON_NULL) Double worst) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) Double worst,
+        @JsonInclude(JsonInclude.Include.NON_NULL) DecidingRuns runs) {
+
+    /** Creates a result that is not part of a comparison. */
+    public ExpectationResult(
+            String text, Double value, Verdict verdict, int line, String unit, String found, Double worst) {
+        this(text, value, verdict, line, unit, found, worst, null);
+    }
 
     /** Of a single run. */
     public ExpectationResult(String text, Double value, Verdict verdict, int line, String unit, String found) {
         this(text, value, verdict, line, unit, found, null);
+    }
+
+    /**
+     * Returns this result with the runs behind it.
+     *
+     * @hidden
+     */
+    public ExpectationResult decidedBy(DecidingRuns counted) {
+        return new ExpectationResult(text, value, verdict, line, unit, found, worst, counted);
     }
 
     /** One expectation over all replications, which miss it if any does. */

@@ -8,6 +8,7 @@ import dsqlsim.report.FaultResult.Slower;
 import dsqlsim.report.RunResult.FailoverGap;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
+import dsqlsim.report.internal.DecidingRuns;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.facts.DataLoss;
@@ -322,10 +323,13 @@ public final class Story {
         if (expectation.value() == null) {
             return "no samples";
         }
-        return worst == null
-                ? Figures.value(expectation.value(), expectation.unit())
-                : Figures.value(worst, expectation.unit()) + " (worst of "
-                        + result.replications().count() + " runs)";
+        if (worst == null) {
+            return Figures.value(expectation.value(), expectation.unit());
+        }
+        DecidingRuns runs = expectation.runs();
+        return Figures.value(worst, expectation.unit()) + " (worst of "
+                + (runs == null ? result.replications().count() : runs.judged()) + " runs"
+                + (runs == null || runs.missed() == 0 ? "" : ", of which " + runs.missed() + " missed") + ")";
     }
 
     /** The longest recovery whose parts are known. */

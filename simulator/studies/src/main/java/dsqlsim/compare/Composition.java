@@ -157,8 +157,13 @@ final class Composition {
                 List<DesignRun> same = runs.stream()
                         .filter(each -> each.task().strike().failsSameRegion(strike))
                         .toList();
-                RunResult result = strike.in(
-                        Repetition.merged(same.stream().map(DesignRun::kept).toList()));
+                List<DesignRun> added = verdicts.stream()
+                        .filter(each -> each.first().strike().failsSameRegion(strike))
+                        .flatMap(each -> each.added().stream())
+                        .toList();
+                RunResult merged =
+                        Repetition.merged(same.stream().map(DesignRun::kept).toList());
+                RunResult result = strike.in(ComparedExpectations.judged(merged, same, added));
                 List<String> warnings = new ArrayList<>(result.warnings());
                 warnings.removeAll(new UnusedSettings(fit.scenario()).warnings());
                 if (same.stream().anyMatch(each -> !each.task().request().isFullSize())) {

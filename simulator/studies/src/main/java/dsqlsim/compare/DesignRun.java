@@ -4,6 +4,7 @@ import dsqlsim.failure.internal.FailureOutcome;
 import dsqlsim.failure.internal.FailureRun;
 import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.failure.internal.ShareTest.RunSample;
+import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.internal.RunAccount;
 import dsqlsim.run.Experiment;
@@ -13,6 +14,7 @@ import dsqlsim.run.ShortRun;
 import dsqlsim.run.Trial;
 import dsqlsim.scenario.Scenario;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -33,6 +35,7 @@ record DesignRun(
         String loadBeforeFault,
         RunSample sample,
         RunAccount account,
+        List<ExpectationResult> expectations,
         Throwable failure) {
 
     static final String AVAILABILITY_TIME = "availability-time";
@@ -59,7 +62,7 @@ record DesignRun(
         } catch (OutOfMemoryError e) {
             throw e;
         } catch (RuntimeException | Error e) {
-            return new DesignRun(task, null, null, null, false, null, null, null, e);
+            return new DesignRun(task, null, null, null, false, null, null, null, List.of(), e);
         }
     }
 
@@ -83,6 +86,7 @@ record DesignRun(
                 run.loadBeforeFault(),
                 outcome.sample(),
                 ComparedRun.account(task, outcome),
+                result.expectations(),
                 null);
     }
 
@@ -100,7 +104,8 @@ record DesignRun(
 
     /** Returns the run without its full result, which only the scenario's own replications need. */
     DesignRun figuresOnly() {
-        return new DesignRun(task, null, scalars, figures, shortened, loadBeforeFault, sample, account, failure);
+        return new DesignRun(
+                task, null, scalars, figures, shortened, loadBeforeFault, sample, account, expectations, failure);
     }
 
     boolean failed() {

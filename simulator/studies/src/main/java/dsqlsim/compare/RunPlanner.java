@@ -7,16 +7,12 @@ import dsqlsim.report.WorstCase;
 import dsqlsim.run.ShortRun;
 import dsqlsim.run.internal.scale.ScaleModel;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.Scenario.Expectation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
 /** Decides which runs of one architecture a comparison needs, and which of them may end early. */
 final class RunPlanner {
-    /** Expectations on these metrics have the same verdict in a shortened run. */
-    private static final List<String> SETTLED_METRICS = List.of("rto", "rpo", "lost", "violations");
-
     private final Fit fit;
     private final List<StruckScenario> strikes;
     private final Depth depth;
@@ -93,7 +89,7 @@ final class RunPlanner {
                 || !strike.notes().isEmpty();
         boolean shorten = depth != Depth.FULL
                 && !(depth == Depth.WORST_IN_FULL && shown)
-                && strike.scenario().expectations().stream().allMatch(RunPlanner::holdsWhenShortened);
+                && strike.scenario().expectations().stream().allMatch(ComparedExpectations::holdsWhenShortened);
         RunRequest request = RunRequest.report(model);
         return new Task(fit, strike, shorten ? request : request.whole());
     }
@@ -121,10 +117,5 @@ final class RunPlanner {
                 && !run.figures().extended()
                 && run.figures().headline(true).allUnavailable()
                 && run.task().strike().scenario().faults().stream().allMatch(each -> each.lasts());
-    }
-
-    private static boolean holdsWhenShortened(Expectation expectation) {
-        return SETTLED_METRICS.contains(expectation.metric())
-                || expectation.phase().equals("before");
     }
 }

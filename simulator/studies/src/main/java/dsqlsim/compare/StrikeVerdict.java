@@ -28,14 +28,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The verdict on one architecture and one failed region, by the share of its runs that meet the objectives.
  *
  * @param first the task of its first replication
+ * @param added the further runs, as the expectations count them
  * @param failed a further run whose simulation failed, or null
  */
-record StrikeVerdict(Task first, ShareVerdict<DesignRun> tested, DesignRun failed) {
+record StrikeVerdict(Task first, ShareVerdict<DesignRun> tested, List<DesignRun> added, DesignRun failed) {
     private static final RunSample FAILED =
             new RunSample(Verdict.UNKNOWN, 0, CauseKind.OTHER, true, false, "a run failed");
 
@@ -55,10 +57,15 @@ record StrikeVerdict(Task first, ShareVerdict<DesignRun> tested, DesignRun faile
         ShareVerdict<DesignRun> tested = new FidelityLadder(
                         RunPurpose.VERDICT, start, ShareTest.required(scenario.settings()), made.size())
                 .run(Tasks.IN_TURN, execute, each -> each.failed() ? FAILED : each.sample(), raise);
+        List<DesignRun> added = ComparedExpectations.added(made, tested.runs(), execute);
         return new StrikeVerdict(
                 first,
                 tested,
-                tested.runs().stream().filter(DesignRun::failed).findFirst().orElse(null));
+                added,
+                Stream.concat(tested.runs().stream(), added.stream())
+                        .filter(DesignRun::failed)
+                        .findFirst()
+                        .orElse(null));
     }
 
     private static Optional<DesignRun> reusable(List<DesignRun> made, RunRequest request) {

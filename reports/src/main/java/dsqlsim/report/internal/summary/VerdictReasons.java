@@ -146,8 +146,13 @@ public final class VerdictReasons {
                     : "";
             if (run.verdict() == RunVerdict.MISSED) {
                 // A pass tolerates a few runs that miss their objectives.
-                (bySummary || design.verdict() == Verdict.MET ? expectations(run) : ofRow(run))
-                        .forEach(each -> reasons.add(design.architecture() + where + runs + ": " + each));
+                List<String> expected = expectations(run);
+                boolean beyondReplications = run.expectations().stream()
+                        .anyMatch(each -> each.runs() != null && each.runs().judged() > comparison.repeat());
+                for (String each : bySummary || design.verdict() == Verdict.MET ? expected : ofRow(run)) {
+                    String source = beyondReplications && expected.contains(each) ? "" : runs;
+                    reasons.add(design.architecture() + where + source + ": " + each);
+                }
             }
         }
         if (bySummary || reasons.isEmpty()) {
