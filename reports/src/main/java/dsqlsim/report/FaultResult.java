@@ -682,7 +682,7 @@ public record FaultResult(
                     .map(each -> Words.settingName(each.getKey()) + " = " + each.getValue())
                     .toList();
             return text()
-                    + (values.isEmpty() ? "" : " (slow end mostly from " + Words.listed(values) + ")")
+                    + (values.isEmpty() ? "" : " (the slowest run has " + Words.listed(values) + ")")
                     + against(objectiveSeconds);
         }
 

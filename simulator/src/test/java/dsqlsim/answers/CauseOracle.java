@@ -27,7 +27,9 @@ record CauseOracle(LoggedRun run, WorstOutage outage) {
     private static final Pattern RANDOM_REPAIR = Pattern.compile("mttr: (\\d+s)");
 
     enum Grade {
-        /** A quarter of the time saves a tenth of the RTO. A tripled repair must also add a tenth. */
+        /**
+         * A quarter of the time saves a tenth of the RTO. A repair that comes so early can prevent the outage. It must therefore save that tenth at 80 % of its time, or also add a tenth if it is tripled.
+         */
         RIGHT,
         /** Only tripling the time moves the RTO. */
         NO_GAIN,
@@ -76,6 +78,9 @@ record CauseOracle(LoggedRun run, WorstOutage outage) {
         }
         if (RecoveryPhase.DEAD_CONNECTION.is(cause.phase()) && cause.setting() == null) {
             return Grade.WRONG; // No timer of the clients fired, so something else ended their wait.
+        }
+        if (RecoveryPhase.FAULT.is(cause.phase()) && change(scaled(cause, 0.8)) <= -0.1) {
+            return Grade.RIGHT;
         }
         String capacity = Outages.subject(outage.time(), RecoveryPhase.SATURATION) + ".capacity";
         boolean saturated = RecoveryPhase.SATURATION.is(cause.phase())

@@ -280,7 +280,7 @@ class FoundSystemsTest {
     @Test
     void steadySlownessIsNoOutageOfARareTransactionType() throws Exception {
         LoggedRun run = new LoggedRun(
-                StoredSystem.read("unresolved/rare-recurrence").system().withFault());
+                StoredSystem.read("limitations/rare-recurrence").system().withFault());
         assertThat(run.result.faults().get(0).downtime().seconds()).isZero();
     }
 
@@ -307,9 +307,9 @@ class FoundSystemsTest {
 
     @Test
     void aClosedLoopHasOneFigureForTheConnectionsNeeded() throws Exception {
-        String scenario = Files.readString(StoredSystem.FOLDER.resolve("unresolved/baseline-of-one-second.yaml"));
+        String scenario = Files.readString(StoredSystem.FOLDER.resolve("corrected/baseline-of-one-second.yaml"));
         assertThat(CommandAnswer.of(scenario, "run", "--no-checks").text().replaceAll("\\s+", " "))
-                .contains("Connections needed: 2 of 1", "The pool serves 30 clients")
+                .contains("Connections needed: about 2 of 1", "The pool serves 30 clients")
                 .doesNotContain("needs 30");
     }
 
@@ -341,7 +341,7 @@ class FoundSystemsTest {
 
     @Test
     void laterAttemptsCompleteTheWindowOfAConnectionOutage() throws Exception {
-        new LongerRunTest().checkStored("unresolved/end-of-a-connection-outage");
+        new LongerRunTest().checkStored("limitations/end-of-a-connection-outage");
     }
 
     @Test

@@ -104,7 +104,7 @@ class RangeEndsTest implements AnswerProperty {
     void theSlowEndNamesItsOwnParameter() throws Exception {
         assertThat(ranges(DRILL.replace(", connections: {max-age: 0s}", "")
                         + "settings: {rds.multi-az-instance: on}\nobjectives: {rto: 20s}"))
-                .contains("(slow end mostly from network.connection-timeout = 925s)", "which includes the objective");
+                .contains("(the slowest run has network.connection-timeout = 925s)", "which includes the objective");
     }
 
     private static String ranges(String scenario) throws Exception {

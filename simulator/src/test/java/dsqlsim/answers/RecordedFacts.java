@@ -21,6 +21,7 @@ import dsqlsim.report.internal.Summary;
 import dsqlsim.report.internal.summary.Summarizer;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
+import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.List;
 import java.util.Map;
@@ -273,11 +274,21 @@ final class RecordedFacts {
                                 0, Math.min(row.to(), each.endedAt / 1e9) - Math.max(from, each.beganAt / 1e9)))
                         .sum();
                 double mean = held / (row.to() - from);
+                // The figure covers only a part of the row, which can have one burst more or fewer.
+                double burst = burstSeconds(workload, held / row.requests()) / (row.to() - from);
                 count("connections");
                 assertThat(row.connections())
                         .as("connections from %s", row.from())
-                        .isCloseTo(mean, within(0.1 * mean + 0.05));
+                        .isCloseTo(mean, within(0.1 * mean + 0.05 + burst));
             }
         }
+    }
+
+    /** Returns the time on connections that one request of each client needs, if the clients send in step; otherwise 0. */
+    private double burstSeconds(int workload, double secondsPerRequest) {
+        return run.scenario.workloads().get(workload).arrivals() instanceof ArrivalsSpec.Closed loop
+                        && loop.think().quantile(0.01) == loop.think().quantile(0.99)
+                ? loop.count() * secondsPerRequest
+                : 0;
     }
 }

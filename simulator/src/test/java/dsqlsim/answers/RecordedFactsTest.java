@@ -155,7 +155,7 @@ class RecordedFactsTest implements AnswerProperty {
                         PEERS,
                         "arrivals: 105/s, transactions: {reads: 2, writes: 2}, connections: {pool: " + pool + "}",
                         "faults: [{at: 5s, for: 4s, region-outage: us-east-2}]"))
-                .contains("Connections needed: 8 of " + pool);
+                .contains("Connections needed: about 8 of " + pool);
     }
 
     @Test

@@ -41,8 +41,8 @@ class StoredSystemTest {
                 String text = Files.readString(file);
                 long seed =
                         ScenarioReader.read(file.toString(), text, List.of()).seed();
-                // An unresolved input for a command has no draws of the generator.
-                if (text.contains("# seed:") || !file.getParent().endsWith("unresolved")) {
+                // An input for a command, in a subfolder, has no draws of the generator.
+                if (text.contains("# seed:") || file.getParent().equals(StoredSystem.FOLDER)) {
                     assertThat(seed).isEqualTo(StoredSystem.parse(text).seed());
                 }
             }

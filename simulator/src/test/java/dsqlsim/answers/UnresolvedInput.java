@@ -11,16 +11,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A scenario file that shows a known fault. Its comments state the fault:
+ * A scenario file that shows a known fault or a documented limitation. Its comments state it:
  *
  * <ul>
- *   <li>{@code # kind:} is its row in {@code docs/LIMITATIONS.md}.
+ *   <li>{@code # kind:} is its row in {@code docs/LIMITATIONS.md}, or its sentence in the limitations of the reference.
  *   <li>Each {@code # check:} is a command with its options, an {@link AnswerProperty}, or {@code CauseOracle}.
  *   <li>Each {@code # symptom:} is a part of the output or the failure of the check above it.
  * </ul>
  */
 record UnresolvedInput(String name, String text, String kind, List<Check> checks) {
-    static final Path FOLDER = StoredSystem.FOLDER.resolve("unresolved");
+    static final Path FAULTS = StoredSystem.FOLDER.resolve("unresolved");
+    static final Path LIMITATIONS = StoredSystem.FOLDER.resolve("limitations");
 
     private static final String ORACLE = CauseOracle.class.getSimpleName();
 
@@ -39,8 +40,12 @@ record UnresolvedInput(String name, String text, String kind, List<Check> checks
     }
 
     static List<UnresolvedInput> all() throws IOException {
+        return Stream.concat(in(FAULTS).stream(), in(LIMITATIONS).stream()).toList();
+    }
+
+    static List<UnresolvedInput> in(Path folder) throws IOException {
         List<UnresolvedInput> all = new ArrayList<>();
-        try (Stream<Path> files = Files.list(FOLDER)) {
+        try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.sorted().toList()) {
                 all.add(parse(file.getFileName().toString().replace(".yaml", ""), Files.readString(file)));
             }
@@ -105,10 +110,7 @@ record UnresolvedInput(String name, String text, String kind, List<Check> checks
             CauseOracle oracle = CauseOracle.of(text).orElseThrow();
             return oracle.grade(oracle.inferred()) + ": " + oracle.inferred().phase();
         }
-        List<String> words = Splitter.on(' ')
-                .splitToStream(check.command())
-                .map(each -> each.endsWith(".yaml") ? FOLDER.resolve(each).toString() : each)
-                .toList();
+        List<String> words = Splitter.on(' ').splitToList(check.command());
         return oneLine(CommandAnswer.of(
                         text, words.get(0), words.subList(1, words.size()).toArray(String[]::new))
                 .text());

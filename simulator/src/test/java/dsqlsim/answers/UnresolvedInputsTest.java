@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Known faults are strict expected failures. Each {@link UnresolvedInput} must keep its symptom, and have a row in the manual. */
+/** Known faults are strict expected failures. Each {@link UnresolvedInput} must keep its symptom, and be listed in the manual. */
 class UnresolvedInputsTest {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| ([^|]+) \\|.*unresolved/([\\w-]+)\\.yaml\\).*\\|$");
 
@@ -47,7 +47,7 @@ class UnresolvedInputsTest {
 
     @Test
     void theManualHasOneRowForEachKind() throws IOException {
-        List<UnresolvedInput> inputs = UnresolvedInput.all();
+        List<UnresolvedInput> inputs = UnresolvedInput.in(UnresolvedInput.FAULTS);
         String section = Files.readString(Path.of("../docs/LIMITATIONS.md"))
                 .replaceFirst("(?s).*## Known faults\n(.*?)\n## .*", "$1");
         List<String> rows =
@@ -65,6 +65,16 @@ class UnresolvedInputsTest {
         assertThat(rows.stream().map(each -> ROW.matcher(each).replaceFirst("$1")))
                 .containsExactlyInAnyOrderElementsOf(
                         inputs.stream().map(UnresolvedInput::kind).distinct().toList());
+    }
+
+    @Test
+    void theReferenceStatesEachLimitation() throws IOException {
+        String page = Files.readString(Path.of("../docs/reference/results.md"));
+
+        assertThat(page.substring(page.indexOf("## Limitations")))
+                .contains(UnresolvedInput.in(UnresolvedInput.LIMITATIONS).stream()
+                        .map(UnresolvedInput::kind)
+                        .toList());
     }
 
     @Test

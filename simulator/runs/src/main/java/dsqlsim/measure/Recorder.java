@@ -504,7 +504,7 @@ public final class Recorder implements Observer {
             if (ordered >= 0) {
                 phases.ordered(ordered, now);
                 windows.injected(ordered, now);
-                router.injected(now);
+                router.injected(now, normal);
                 audit.injected(ordered, now);
                 clients.slices.faultsChanged(now);
             }
@@ -523,7 +523,7 @@ public final class Recorder implements Observer {
         phases.injected(fault, now);
         actions.injected(fault, now);
         marks.injected(fault, now);
-        router.injected(now);
+        router.injected(now, normal);
         if (!windows.answers(fault)) {
             audit.injected(fault, now);
             audit.loss(fault).withSkipped = weights.withSkippedCommits();

@@ -66,7 +66,8 @@ final class Blockers implements BlockerLog.BlockerProbe {
             if (instance) {
                 instances.add(each);
             }
-            if (each instanceof QuorumReplica || (aurora ? instance : each.role.equals("adjudicator"))) {
+            if ((each instanceof QuorumReplica replica && !replica.isRetired())
+                    || (aurora ? instance : each.role.equals("adjudicator"))) {
                 groups.computeIfAbsent(aurora ? each.region : each.shard, key -> new ArrayList<>())
                         .add(each);
             }

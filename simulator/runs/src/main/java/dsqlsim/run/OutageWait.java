@@ -2,7 +2,9 @@ package dsqlsim.run;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.event.EventTypes;
+import dsqlsim.kernel.internal.TimerLog;
 import dsqlsim.kernel.internal.TimerLog.StartedTimer;
+import dsqlsim.kernel.internal.TimerLog.StepWait;
 import dsqlsim.ledger.internal.DnsCache;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds what one outage waited for. Its phases list what happened in order, but some of them ran at the same time. */
@@ -40,6 +43,9 @@ final class OutageWait {
 
     /** Clients notice an expired DNS answer with their next connection, which can follow the outage by this long. */
     private static final double NEXT_LOOKUP_SECONDS = 3;
+
+    /** A wait spans an outage if their ends differ by at most this time in total. It allows for a new connection and a retry. */
+    private static final double NEAR_SECONDS = 1;
 
     private final Experiment run;
     private final RecoveryTime time;
@@ -167,7 +173,7 @@ final class OutageWait {
                 evidence.without(),
                 ended ? null : RecoveryPhase.longest(parts).id(),
                 ended ? Map.of() : parts,
-                named ? describe(main, timers) : null,
+                named ? spanningWait(main, parts).orElseGet(() -> describe(main, timers)) : null,
                 named ? evidence.spread() : List.of(),
                 named ? waits(parts, timers, next.isPresent() ? current : null) : null);
         return new RecoveryTime(
@@ -183,6 +189,32 @@ final class OutageWait {
                         time.workload(),
                         time.downtime())
                 .explainedBy(found);
+    }
+
+    /**
+     * Returns the time limit for which one request waited from the start of an outage to its end. It ran beside all phases. A client's limit
+     * counts if its server was dead, and a limit of the database if no step explains the outage. A repair would have ended either wait.
+     */
+    private Optional<DecidingWait> spanningWait(RecoveryPhase main, Map<String, Double> parts) {
+        if (open || time.downtime().longest() != null || saw(EventTypes.FAULT_HEALED)) {
+            return Optional.empty();
+        }
+        double seconds = time.seconds() - RecoveryPhase.CATCH_UP.secondsIn(parts);
+        long from = (long) (time.from() * 1e9);
+        long to = from + (long) (seconds * 1e9);
+        long nearNanos = (long) (Math.min(NEAR_SECONDS, seconds / 3) * 1e9);
+        Predicate<StepWait> spans = each -> each.shard() == TimerLog.REQUEST
+                && Math.abs(each.fromNanos() - from) + Math.abs(each.toNanos() - to) <= nearNanos;
+        RecoveryPhase ofClient =
+                RecoveryPhase.REROUTE.isIn(parts) ? RecoveryPhase.REROUTE : RecoveryPhase.DEAD_CONNECTION;
+        return Stream.concat(
+                        run.clients.firedTimers(workload.name()).waitsForDeadServers(from, to).stream()
+                                .filter(spans)
+                                .map(each -> settings().named(ofClient, null, each.setting())),
+                        run.world.timers().waitsIn(from, to).stream()
+                                .filter(each -> isBlocked(main) && spans.test(each))
+                                .map(each -> settings().named(RecoveryPhase.RESUME, null, each.setting())))
+                .findFirst();
     }
 
     /** Returns the wait for the fault if the outage only paused in it, and a step is still pending. */

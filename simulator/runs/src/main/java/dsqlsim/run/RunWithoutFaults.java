@@ -4,6 +4,7 @@ import dsqlsim.measure.Recorder;
 import dsqlsim.measure.internal.NormalRun;
 import dsqlsim.run.internal.NormalScenario;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.workload.ArrivalsSpec;
 import java.util.List;
 
 /** Runs the {@link NormalScenario} of an experiment. The recorder receives a dummy fault, so that it applies the usual outage rules. */
@@ -24,6 +25,14 @@ record RunWithoutFaults(Experiment main, Scenario normal) implements NormalRun {
                 system,
                 normal.settings().all(),
                 normal.settings().scale());
+    }
+
+    @Override
+    public boolean mayBeFilling(long nowNanos) {
+        return nowNanos - normal.warmupNanos() < (normal.durationNanos() - normal.warmupNanos()) / PARTS
+                && normal.workloads().stream()
+                        .anyMatch(each -> each.arrivals() instanceof ArrivalsSpec.Closed loop
+                                && loop.count() > each.connections().pool());
     }
 
     @Override

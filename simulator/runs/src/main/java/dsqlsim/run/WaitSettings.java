@@ -63,6 +63,11 @@ record WaitSettings(
             case DECIDE -> timer == null ? operatorTimer() : timer;
             default -> timer;
         };
+        return named(phase, condition, setting);
+    }
+
+    /** Returns a wait for a setting, which may be null. */
+    DecidingWait named(RecoveryPhase phase, String condition, String setting) {
         if (setting == null) {
             return new DecidingWait(phase.id(), condition, null, null);
         }

@@ -568,6 +568,8 @@ final class Pool {
         at.timers()
                 .fired(
                         limit < spec.connectTimeoutNanos() ? FiredTimers.TIMEOUT : FiredTimers.CONNECT_TIMEOUT,
+                        slot.connection.reachesHost != null && !slot.connection.reachesHost.getAsBoolean(),
+                        slot.firstAskedAt,
                         at.now());
         region.handshakeTimedOut |= handshake > spec.connectTimeoutNanos() / 2;
         at.gateway().close(slot.connection);

@@ -363,7 +363,7 @@ final class Transaction extends Chain.ChainLink<Transaction> {
     }
 
     void recordTimeout(String setting) {
-        at.timers().fired(setting, at.now());
+        at.timers().fired(setting, slot.connection.silent, slot.grantedAt, at.now());
         attempt.timedOutAt = at.now();
     }
 

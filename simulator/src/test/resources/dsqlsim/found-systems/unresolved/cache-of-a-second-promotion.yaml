@@ -1,5 +1,5 @@
 # Cause names the DNS cache, but a second promotion ends the outage. With --ranges, a replay refutes the cause.
-# kind: An inferred Cause is wrong or missing.
+# kind: An inferred Cause can be wrong.
 # check: run
 # symptom: Clients follow stale DNS answers
 # check: CauseOracle

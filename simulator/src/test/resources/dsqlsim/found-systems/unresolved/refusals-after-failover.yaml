@@ -1,5 +1,5 @@
 # Cause says that clients have not followed the failover, but the connection limit refuses them.
-# kind: An inferred Cause is wrong or missing.
+# kind: An inferred Cause can be wrong.
 # check: run --estimate
 # symptom: clients have not followed the failover
 dsqlsim: 1

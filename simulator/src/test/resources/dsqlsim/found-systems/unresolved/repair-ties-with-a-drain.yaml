@@ -1,5 +1,5 @@
 # Cause names the repair, but a drain would end the outage at the same time.
-# kind: An inferred Cause is wrong or missing.
+# kind: An inferred Cause can be wrong.
 # check: run
 # symptom: Longest phase: waiting for the fault to end, 8.61 s of 8.8 s
 dsqlsim: 1

@@ -1,5 +1,5 @@
 # The seed decides whether the RTO is 0 s or 11 s, and a single run does not say so.
-# kind: The seed decides a partial outage near 10 s, or a sum of brief ones.
+# kind: The seed decides whether a slow link causes an outage.
 # check: run --repeat 5
 # symptom: Runs: 3 FAIL and 2 PASS.
 dsqlsim: 1

@@ -173,7 +173,7 @@ public final class Regressions {
         }
         directed &= !name.startsWith(COMMIT_WAIT) || reachesClients(name) || reachesClients(COMMIT_WAIT + "mean");
         boolean byChance = backlog.explains(name);
-        int trend = byChance ? 0 : test.trend(name);
+        int trend = byChance || followsLength(metric) ? 0 : test.trend(name);
         boolean open = a.isOpen(name) || b.isOpen(name);
         double slack = List.of("s", "share").contains(metric.unit().symbol()) ? 0.001 : 1;
         double tolerated = metric.topic() == Topic.LOSS ? 0 : Math.max(slack, tolerance * Math.abs(a.mean(name)));
@@ -187,6 +187,15 @@ public final class Regressions {
         if (a.mean(name) != b.mean(name) || !a.text(name).equals(b.text(name))) {
             changes.add(new JudgedChange(name, a.text(name), b.text(name), change, directed && large, open));
         }
+    }
+
+    /** Returns true for a whole-run figure of two runs that were stopped at different times, each during an outage. */
+    private boolean followsLength(Metric metric) {
+        return test.a().isOpen("rto")
+                && test.b().isOpen("rto")
+                && before.run().simulated() != now.run().simulated()
+                && metric.topic() != Topic.LOSS
+                && metric.topic() != Topic.RECOVERY;
     }
 
     /** Returns true if the commit latency shows half of a change in the commit wait. A faster journal only starts that wait earlier. */

@@ -31,17 +31,21 @@ public final class VerdictDoubt {
         return luck + assumed(result);
     }
 
-    /** Returns a sentence if the timers that ran give the other verdict in more than one run of twenty. */
+    /** Returns a sentence if the timers that ran give the other verdict in more than one run of twenty, or if a few requests decide it. */
     private static String luck(RunResult result) {
         List<FaultResult> missed = result.faults().stream()
                 .filter(each -> each.objective() != null && each.objective().verdict() == Verdict.MISSED)
                 .toList();
         boolean certain = missed.stream()
-                .anyMatch(each -> each.objective().rpoVerdict() == Verdict.MISSED || otherVerdicts(each) == 0);
+                .anyMatch(each -> each.objective().rpoVerdict() == Verdict.MISSED
+                        || (otherVerdicts(each) == 0 && !MarginalShare.decides(result, each)));
         for (FaultResult fault : missed.isEmpty() ? result.faults() : missed) {
-            if (otherVerdicts(fault) > 0 && !certain) {
+            boolean timers = otherVerdicts(fault) > 0;
+            if ((timers || MarginalShare.decides(result, fault)) && !certain) {
                 return " This run may have been " + (missed.isEmpty() ? "lucky" : "unlucky")
-                        + ": its recovery timers are random, and their spread includes the RTO objective"
+                        + (timers
+                                ? ": its recovery timers are random, and their spread includes the RTO objective"
+                                : ": a few unserved requests more or fewer can change the verdict on the RTO")
                         + (result.faults().stream()
                                                 .filter(each -> each.objective() != null)
                                                 .count()

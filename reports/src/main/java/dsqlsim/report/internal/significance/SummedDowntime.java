@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The time for which a run had any outage. The RTO covers only the worst fault, so it does not show a second outage.
@@ -50,8 +51,10 @@ public record SummedDowntime(double seconds, boolean open, boolean exceedsRto) {
         double rto = 0;
         for (FaultResult fault : ObservedOutages.of(run.faults())) {
             List<OutageSpan> own = fault.rto().stream()
-                    .filter(each -> each.downtime() != null)
-                    .flatMap(each -> each.downtime().outages().stream())
+                    .filter(each -> each.downtime() != null || (each.from() != null && !each.recovered()))
+                    .flatMap(each -> each.downtime() != null
+                            ? each.downtime().outages().stream()
+                            : Stream.of(new OutageSpan(each.from(), run.run().simulated() - each.from(), true)))
                     .toList();
             if (own.isEmpty() && fault.downtime().seconds() > 0) {
                 return Optional.empty();

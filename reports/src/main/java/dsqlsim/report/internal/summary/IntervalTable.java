@@ -314,9 +314,10 @@ public final class IntervalTable {
         ConnectionNeed most = needs.stream()
                 .max(Comparator.comparingLong(ConnectionNeed::count))
                 .orElseThrow();
-        String text = "Connections needed" + (result.workloads().size() > 1 ? " by " + states.workload() : "") + ": "
-                + Figures.count(most.count)
-                + (states.pool() == null ? "" : " of " + Figures.count(states.pool())) + " in a steady state";
+        String text =
+                "Connections needed" + (result.workloads().size() > 1 ? " by " + states.workload() : "") + ": about "
+                        + Figures.count(most.count)
+                        + (states.pool() == null ? "" : " of " + Figures.count(states.pool())) + " in a steady state";
         if (most.count > before.count && before.count > 0) {
             text += " (" + most.state + "); " + Figures.count(before.count) + " " + before.state;
         }

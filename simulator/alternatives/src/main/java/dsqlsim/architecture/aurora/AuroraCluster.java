@@ -1,8 +1,12 @@
 package dsqlsim.architecture.aurora;
 
+import dsqlsim.report.internal.RdsDeployment;
 import dsqlsim.world.Geography;
 import dsqlsim.world.World;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
 /** A region's part of a design: storage, instances and a control plane. */
@@ -43,9 +47,8 @@ final class AuroraCluster {
         volume = new Volume(world, region);
         Geography places = world.geography();
         for (int i = 0; i < AuroraConfig.COPIES; i++) {
-            int zone = i % places.zones(region);
-            volume.copies[i] = new StorageCopy(
-                    world, config, volume, "storage-" + i + "." + places.zoneName(region, zone), zone, i);
+            volume.copies[i] =
+                    new StorageCopy(world, config, volume, hasZonalVolume() ? 0 : i % places.zones(region), i);
         }
         control = new AuroraControlPlane(world, this, "control-plane." + places.regionName(region), endpoints, primary);
         int count = primary ? 1 + config.readers : config.headless ? 0 : 1;
@@ -65,6 +68,22 @@ final class AuroraCluster {
                     writes || i >= count ? 0 : config.tier(reader),
                     writes || i >= count ? config.writerCapacity : config.capacity(reader),
                     state));
+        }
+    }
+
+    private boolean hasZonalVolume() {
+        return config.deployment == RdsDeployment.SINGLE_AZ;
+    }
+
+    /** Prepares the volume for a new writer. A Single-AZ instance in another zone gets a new volume there. */
+    void attachVolume(DbInstance writer) {
+        if (hasZonalVolume() && volume.copies[0].zone != writer.zone) {
+            StorageCopy newest = Collections.max(
+                    List.of(volume.copies),
+                    Comparator.comparing(StorageCopy::whole)
+                            .thenComparingLong(StorageCopy::epoch)
+                            .thenComparingLong(StorageCopy::last));
+            Arrays.setAll(volume.copies, i -> newest.copiedTo(writer.zone, i));
         }
     }
 

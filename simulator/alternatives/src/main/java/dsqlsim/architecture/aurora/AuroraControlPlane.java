@@ -225,6 +225,7 @@ final class AuroraControlPlane extends Node {
     }
 
     private void promote(DbInstance target) {
+        cluster.attachVolume(target);
         promoting = target;
         promotingSince = world.now();
         happened(EventTypes.FAILOVER_STARTED, target);
@@ -265,11 +266,6 @@ final class AuroraControlPlane extends Node {
     /** True if the writer has failed, no reader can replace it, and its zone cannot host a new one. */
     boolean stranded() {
         return up() && creating && writerZoneIsDown() && !hasReader();
-    }
-
-    /** True if the writer has no power and no reader can replace it. Unlike {@link #stranded}, it needs no detection. */
-    boolean onlyInstanceLostPower() {
-        return writer != null && !writer.up() && writer.lostPower() && !hasReader();
     }
 
     long writerHeardAtNanos() {

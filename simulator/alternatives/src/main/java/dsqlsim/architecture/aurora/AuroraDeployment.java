@@ -194,7 +194,7 @@ final class AuroraDeployment implements Deployment, WaitSource, DeadlineSource, 
         boolean later = false;
         for (AuroraCluster each : clusters) {
             if (each.volume.holds(sequence, false)) {
-                return volumeLostAtNanos().isPresent() ? Found.UNAVAILABLE : Found.PRESENT;
+                return Found.PRESENT;
             }
             later |= each.volume.holds(sequence, true);
         }
@@ -207,9 +207,7 @@ final class AuroraDeployment implements Deployment, WaitSource, DeadlineSource, 
         for (AuroraCluster each : clusters) {
             readable |= each.volume.holds(0, false);
         }
-        boolean zoneLost = config.deployment == RdsDeployment.SINGLE_AZ
-                && primary().control.onlyInstanceLostPower();
-        return Optional.of(readable && !zoneLost && volumeLostAtNanos().isEmpty());
+        return Optional.of(readable);
     }
 
     /** Until every region has it, it can still get lost. */
@@ -270,7 +268,7 @@ final class AuroraDeployment implements Deployment, WaitSource, DeadlineSource, 
                 default -> false;
             };
         }
-        return node.role.equals(role);
+        return node.role.equals(role) && !(node instanceof StorageCopy copy && copy.isRetired());
     }
 
     @Override

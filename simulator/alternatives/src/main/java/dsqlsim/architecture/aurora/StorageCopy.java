@@ -55,8 +55,14 @@ final class StorageCopy extends Node implements QuorumReplica {
 
     private long replacedAtNanos;
 
-    StorageCopy(World world, AuroraConfig config, Volume volume, String name, int zone, int number) {
-        super(world, "storage", name, volume.region, zone, -1);
+    StorageCopy(World world, AuroraConfig config, Volume volume, int zone, int number) {
+        super(
+                world,
+                "storage",
+                "storage-" + number + "." + world.geography().zoneName(volume.region, zone),
+                volume.region,
+                zone,
+                -1);
         this.config = config;
         this.volume = volume;
         this.number = number;
@@ -72,6 +78,11 @@ final class StorageCopy extends Node implements QuorumReplica {
     @Override
     public boolean votes() {
         return whole();
+    }
+
+    @Override
+    public boolean isRetired() {
+        return volume.copies[number] != this;
     }
 
     long granted() {
@@ -144,6 +155,9 @@ final class StorageCopy extends Node implements QuorumReplica {
     // ---- peers
 
     private void askPeer() {
+        if (isRetired()) {
+            return;
+        }
         for (int i = 1; i < volume.copies.length; i++) {
             asked = (asked + 1) % volume.copies.length;
             StorageCopy peer = volume.copies[asked];
@@ -199,7 +213,7 @@ final class StorageCopy extends Node implements QuorumReplica {
 
     @Override
     protected void onHoldsChanged() {
-        if (!isReplaceable()) {
+        if (!isReplaceable() || isRetired()) {
             world.simulation().cancel(replacement);
         } else if (!replacement.pending()) {
             scheduleReplacement();
@@ -243,6 +257,22 @@ final class StorageCopy extends Node implements QuorumReplica {
     /** Returns the time at which a lost disk or a dead host is replaced, or {@code Long.MAX_VALUE}. */
     long repairDueNanos() {
         return Math.min(repair.dueNanos(), replacementDueNanos());
+    }
+
+    /** Returns the epoch of its log. A copy of a later epoch is newer, even if its log is shorter. */
+    long epoch() {
+        return epochs.epoch();
+    }
+
+    /** Returns a new copy in a zone, with the durable state of this one. */
+    StorageCopy copiedTo(int newZone, int newNumber) {
+        StorageCopy copy = new StorageCopy(world, config, volume, newZone, newNumber);
+        copy.granted = granted;
+        copy.epochs = epochs;
+        copy.last = last;
+        copy.lost = lost;
+        world.admit(copy);
+        return copy;
     }
 
     /** It holds a volume that was copied from elsewhere. */

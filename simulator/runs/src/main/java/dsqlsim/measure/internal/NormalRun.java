@@ -9,6 +9,9 @@ public interface NormalRun {
     /** Returns a value that is equal for all scenarios that have the same such run. */
     List<Object> inputs();
 
+    /** Returns true if the latency before a time can be lower than the usual one, because a queue is still filling. */
+    boolean mayBeFilling(long nowNanos);
+
     /** Runs at least until a time, and returns the recorder after {@link Recorder#finishWithoutFaults}. */
     Recorder simulate(long leastNanos);
 }

@@ -1,7 +1,10 @@
 package dsqlsim.workload.internal;
 
+import dsqlsim.kernel.internal.TimerLog;
+import dsqlsim.kernel.internal.TimerLog.StepWait;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -18,8 +21,20 @@ public final class FiredTimers {
     /** By setting, one bit for each tick in which it fired. This needs no limit on the number of entries. */
     private final Map<String, BitSet> ticks = new LinkedHashMap<>();
 
-    public void fired(String setting, long now) {
+    /** The waits that a limit ended because their server could not answer. Logging a wait does not read the clock. */
+    private final TimerLog onDeadServers = new TimerLog(() -> 0);
+
+    /** Notes that a limit has ended a wait that began at {@code sinceNanos}. */
+    public void fired(String setting, boolean serverIsDead, long sinceNanos, long now) {
+        if (serverIsDead) {
+            onDeadServers.waited(setting, "the wait for a dead server", TimerLog.REQUEST, sinceNanos, now);
+        }
         ticks.computeIfAbsent(setting, any -> new BitSet()).set(tick(now));
+    }
+
+    /** Returns the waits for dead servers that overlap an interval, the longest overlap first. */
+    public List<StepWait> waitsForDeadServers(long fromNanos, long toNanos) {
+        return onDeadServers.waitsIn(fromNanos, toNanos);
     }
 
     /** Returns the settings that fired in an interval. */

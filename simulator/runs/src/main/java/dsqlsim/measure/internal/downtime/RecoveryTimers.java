@@ -186,7 +186,8 @@ record RecoveryTimers(RecoveryParts outage, OutageMarks marks, TimerLog log, Mea
             return phase == RecoveryPhase.REPLAY ? "journal.catch-up-rate" : "engine.connect-cpu";
         }
         for (StepWait each : ended(phase)) {
-            if (each.toNanos() > each.fromNanos()) {
+            // A wait that fills less than a tenth of its phase did not decide it.
+            if (10 * (each.toNanos() - each.fromNanos()) > outage.span(phase).nanos()) {
                 return each.setting();
             }
         }

@@ -9,11 +9,16 @@ import static dsqlsim.measure.internal.counts.OutageRules.RULES;
 public final class LatencyLimits {
     final long withinNanos;
     final long marginNanos;
+    private final long leastNanos;
     private final long[] usual;
     private long longestNanos;
 
-    /** A request may take {@code marginNanos} longer than usual. An outage must outlast {@code withinNanos}. */
-    LatencyLimits(long withinNanos, long marginNanos, Baseline before, int kinds) {
+    /**
+     * A request may take {@code marginNanos} longer than usual, and is never late within {@code leastNanos}. An outage must outlast {@code
+     * withinNanos}.
+     */
+    LatencyLimits(long withinNanos, long marginNanos, long leastNanos, Baseline before, int kinds) {
+        this.leastNanos = leastNanos;
         this.marginNanos = marginNanos;
         this.withinNanos = withinNanos;
         this.usual = new long[kinds];
@@ -59,7 +64,7 @@ public final class LatencyLimits {
     }
 
     long limitOf(long usualNanos) {
-        return limitOf(usualNanos, marginNanos);
+        return Math.max(leastNanos, limitOf(usualNanos, marginNanos));
     }
 
     static long limitOf(long usualNanos, long marginNanos) {

@@ -2,6 +2,7 @@ package dsqlsim.measure.internal.outage;
 
 import static dsqlsim.measure.internal.counts.OutageRules.RULES;
 
+import dsqlsim.measure.MeasurePlan;
 import dsqlsim.measure.internal.NormalRun;
 import dsqlsim.measure.internal.counts.Period;
 import dsqlsim.measure.internal.outage.WaitLog.WaitState;
@@ -9,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.stream.IntStream;
 
 /** Decides whether a run needs the run without faults, and reads that run once for all seeds and faults of a system. */
 final class NormalReading {
@@ -67,15 +67,6 @@ final class NormalReading {
 
     /** Returns the service without faults, by the index of the fault whose rules judge it, and then by series. */
     static List<List<NormalService>> of(NormalRun normal, List<RunOutages> own) {
-        List<List<NormalService>> shared = shared(normal, own);
-        return IntStream.range(0, own.size())
-                .mapToObj(fault -> own.get(fault).series().stream()
-                        .map(each -> shared.get(fault).get(each.id().index()).forRun(each, own.get(fault)))
-                        .toList())
-                .toList();
-    }
-
-    private static List<List<NormalService>> shared(NormalRun normal, List<RunOutages> own) {
         RunOutages main = own.get(0);
         long firstFault = main.injections().get(0).at();
         if (firstFault >= TREND_NANOS
@@ -84,11 +75,24 @@ final class NormalReading {
                                 && each.trend().growsUntil(firstFault))) {
             return read(own, NormalService::ofOverloaded);
         }
-        long leastNanos =
-                Math.max(firstFault, Math.min(main.runEnd(), main.plan().warmupNanos() + TREND_NANOS));
-        List<?> rules =
-                main.plan().faults().stream().map(PlanQueries::servedRules).toList();
-        List<Object> inputs = List.of(normal.inputs(), main.plan().workloads(), rules, leastNanos);
+        return simulated(normal, main.plan(), firstFault, main.runEnd());
+    }
+
+    /**
+     * Returns the service without faults if latency may not have settled by the first fault, and otherwise an empty list. The latency of a
+     * queue that still fills is too low a baseline, because the full queue would look like an outage.
+     */
+    static List<List<NormalService>> settled(NormalRun normal, MeasurePlan plan, long firstFault) {
+        return normal != null && normal.mayBeFilling(firstFault)
+                ? simulated(normal, plan, firstFault, Long.MAX_VALUE)
+                : List.of();
+    }
+
+    private static List<List<NormalService>> simulated(
+            NormalRun normal, MeasurePlan plan, long firstFault, long runEnd) {
+        long leastNanos = Math.max(firstFault, Math.min(runEnd, plan.warmupNanos() + TREND_NANOS));
+        List<?> rules = plan.faults().stream().map(PlanQueries::servedRules).toList();
+        List<Object> inputs = List.of(normal.inputs(), plan.workloads(), rules, leastNanos);
         synchronized (READINGS) {
             if (READINGS.containsKey(inputs)) {
                 return READINGS.get(inputs);

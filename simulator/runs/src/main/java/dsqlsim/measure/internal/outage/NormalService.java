@@ -28,9 +28,6 @@ public record NormalService(
         WaitSlice waits,
         long limitNanos) {
 
-    /** A queue was still filling if the limit of lateness is this many times higher without faults. */
-    private static final int FILLING_RATIO = 2;
-
     /** Reads the requests before the first fault. Failures that ended before the {@code latest} of them belong to the start of the run. */
     static NormalService before(Sample all, Sample latest, double tolerated) {
         boolean lasts = latest.requests() == 0 || latest.share() > tolerated;
@@ -69,20 +66,6 @@ public record NormalService(
                         run.evidence().mainWait(series.waits(), rest),
                         0)
                 : series.normal();
-    }
-
-    /**
-     * Returns this reading for a series of a run with faults. An early fault can begin while a closed loop still fills its queue. The
-     * latency before that fault is then too low a baseline, and the full queue looks like an outage.
-     */
-    NormalService forRun(MeasuredSeries series, RunOutages run) {
-        boolean filling = limitNanos > FILLING_RATIO * series.limitNanos()
-                && series.outages().stream()
-                        .filter(each -> each.to() > run.runEnd() - RULES.lastingNanos())
-                        .map(each -> run.evidence()
-                                .mainWait(series.waits(), each.period().until(run.runEnd())))
-                        .anyMatch(each -> each.state() == WaitState.POOL);
-        return filling ? new NormalService(sample, true, true, burst, conflicts, true, waits, limitNanos) : this;
     }
 
     /** All requests of a workload wait in one queue. */

@@ -101,8 +101,18 @@ final class RecoverySeries {
         log.markQueued(start);
     }
 
-    /** Starts judging requests at the first fault. {@code listener} receives each lapse when it ends. */
-    void follow(MeasurePlan plan, FaultWindows faults, Phases phases, Consumer<ServiceOutage> listener) {
+    /**
+     * Starts judging requests at the first fault.
+     *
+     * @param settled see {@link NormalReading#settled}
+     * @param listener receives each lapse when it ends
+     */
+    void follow(
+            MeasurePlan plan,
+            FaultWindows faults,
+            Phases phases,
+            List<List<NormalService>> settled,
+            Consumer<ServiceOutage> listener) {
         windows = faults;
         before.close();
         if (!before.known() && !id.carriesTransactions()) {
@@ -110,7 +120,12 @@ final class RecoverySeries {
         }
         for (FaultEntry fault : plan.faults()) {
             if (measurement(fault) == null) {
-                RequestJudge outages = outages(plan, fault, listener);
+                long leastLimitNanos = settled.isEmpty()
+                        ? 0
+                        : settled.get(plan.faults().indexOf(fault))
+                                .get(id.index())
+                                .limitNanos();
+                RequestJudge outages = outages(plan, fault, leastLimitNanos, listener);
                 TimesDuringFaults times = new TimesDuringFaults(
                         log, outages, phases, plan.faults().size());
                 measurements.add(new Measurement(fault, outages, times));
@@ -128,7 +143,8 @@ final class RecoverySeries {
         return false;
     }
 
-    private RequestJudge outages(MeasurePlan plan, FaultEntry fault, Consumer<ServiceOutage> listener) {
+    private RequestJudge outages(
+            MeasurePlan plan, FaultEntry fault, long leastLimitNanos, Consumer<ServiceOutage> listener) {
         // A transaction type that hardly ran before the fault has no usual latency.
         boolean lenient = id.transaction() != null && !before.known() && fault.slowIsServed();
         long margin = lenient ? Math.max(fault.withinNanos(), RULES.lastingNanos()) : fault.withinNanos();
@@ -137,7 +153,8 @@ final class RecoverySeries {
             // late.
             margin = Math.max(margin, RULES.windowNanos());
         }
-        LatencyLimits limits = new LatencyLimits(fault.withinNanos(), margin, before, PlanQueries.requestKinds(plan));
+        LatencyLimits limits =
+                new LatencyLimits(fault.withinNanos(), margin, leastLimitNanos, before, PlanQueries.requestKinds(plan));
         // A longer window would hide the few failures of a rare workload.
         long window = id.carriesTransactions()
                 ? Math.min(

@@ -357,12 +357,14 @@ public final class RequestRouter {
 
     // ---- faults
 
-    public void injected(long now) {
+    /** Notes an injection. {@code normal} is the run without faults, or null. */
+    public void injected(long now, NormalRun normal) {
         if (!injected) {
             injected = true;
+            List<List<NormalService>> settled = NormalReading.settled(normal, plan, now);
             for (RecoverySeries each : all) {
                 boolean writes = each.id.index() < origins.length && each.id.index() % SERIES == WRITE;
-                each.follow(plan, windows, phases, writes ? this::writesAreBack : lapse -> {});
+                each.follow(plan, windows, phases, settled, writes ? this::writesAreBack : lapse -> {});
             }
         }
         all.stream().filter(each -> each.id.carriesTransactions()).forEach(each -> each.injected(now));

@@ -1,5 +1,5 @@
 # Brief outages total 2.6 s (UNKNOWN), and 3.7 s (FAIL) beside a harmless fault.
-# kind: The seed decides a partial outage near 10 s, or a sum of brief ones.
+# kind: The verdict can depend on the seed if a partial outage lasts about 10 s, or if brief outages add up.
 # check: HarmlessFaultTest
 # symptom: expected: ["first: RTO UNKNOWN, RPO MET"] but was: ["first: RTO MISSED, RPO MET"]
 # seed: 727004383

@@ -1,5 +1,5 @@
 # Later connection attempts move the end of this outage by 40 ms, so an objective between the two figures gets either verdict.
-# kind: A longer run reverses a verdict, for example through rare timeouts.
+# kind: The intervals between requests limit the resolution of an RTO.
 # check: run --set objectives.rto=4550ms
 # symptom: FAIL
 # symptom: unavailable for 4.57 s

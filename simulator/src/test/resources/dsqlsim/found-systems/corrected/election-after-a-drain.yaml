@@ -1,7 +1,3 @@
-# Cause names the election timeout, although the wait for a drain fills most of the outage.
-# kind: An inferred Cause is wrong or missing.
-# check: run
-# symptom: the detection of a degraded part (adjudicator.election-timeout = 30ms..60ms)
 dsqlsim: 1
 seed: 1672000183
 duration: 49s

@@ -1,5 +1,5 @@
 # One request in 2,000 times out, and counts as a brief outage. An RTO of 11 s passes with this duration, and fails with 50 minutes.
-# kind: A longer run reverses a verdict, for example through rare timeouts.
+# kind: A PASS covers only the simulated time.
 # check: run --set objectives.rto=11s
 # symptom: PASS
 # symptom: There was no outage.

@@ -1,7 +1,3 @@
-# Cause names the detection of the clients' own region, although they fail over after their own timeout.
-# kind: An inferred Cause is wrong or missing.
-# check: CauseOracle
-# symptom: WRONG: detect
 dsqlsim: 1
 seed: 1704000355
 duration: 51s

@@ -1,8 +1,3 @@
-# The clients send in bursts. A row needs 3.1 connections where the log shows 2.6.
-# kind: "Connections needed" is too high for bursts.
-# check: RecordedFactsTest
-# symptom: [connections from 40.0] Expecting actual: 3.1
-# symptom: to be close to: 2.57
 # seed: 727014435
 # features: {"application":"standby","architecture":"dsql-multi-region","fault":"dns","length":"permanent","loop":"crowd","mix":"mixed","pool":"hikaricp","retry":"default","routing":"own","timeout":"none","users":"remote","workloads":"one"}
 # draws: ["  - {id: first, at: 20000ms, for: 21s, region-outage: us-east-1}\n","  - {id: second, at: 40s, for: 20s, zone-outage: us-east-1c}\n"]

@@ -1,10 +1,3 @@
-# The clients send in bursts. A row needs 4.0 connections where the log shows 3.6.
-# kind: "Connections needed" is too high for bursts.
-# check: run
-# symptom: Connections needed by app: 5 of 4
-# check: RecordedFactsTest
-# symptom: [connections from 20.0] Expecting actual: 3.97
-# symptom: to be close to: 3.55
 # seed: 1801004447
 # features: {"application":"standby","architecture":"dsql-multi-region","fault":"load","length":"repeating","loop":"crowd","mix":"writes","pool":"default","retry":"none","routing":"client","timeout":"none","users":"home","workloads":"two"}
 # draws: []

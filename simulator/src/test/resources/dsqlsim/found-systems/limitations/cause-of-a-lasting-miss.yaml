@@ -1,5 +1,5 @@
 # With two objectives, a row of 'assess' misses until the repair. One run blames saturation, and the other the fault.
-# kind: An inferred Cause is wrong or missing.
+# kind: If a slow server fills the pool, either can be named as the cause.
 # check: ObjectiveOnlyJudgesRowTest
 # symptom: expected: "fault" but was: "saturation"
 # seed: 11771

@@ -1,8 +1,3 @@
-# The clients send in bursts. A row needs 2.5 connections where the log shows 1.8.
-# kind: "Connections needed" is too high for bursts.
-# check: RecordedFactsTest
-# symptom: Expecting actual: 2.48
-# symptom: to be close to: 1.81
 # seed: 211013140
 # features: {"application":"external","architecture":"aurora-global","driver":"dns","fault":"partition","forwarding":"session","length":"repeating","loop":"crowd","mix":"mixed","pool":"default","reads":"reader","retry":"default","routing":"dns","timeout":"deadline","users":"remote","workloads":"one"}
 # draws: []

@@ -1,8 +1,3 @@
-# RDS Single-AZ runs in us-east-1a, so it should survive. The model gives it Aurora's storage quorum.
-# kind: RDS Single-AZ fails if both other zones are lost.
-# check: run
-# symptom: FAIL
-# symptom: All data is unavailable: no working copy is left.
 dsqlsim: 1
 duration: 40s
 topology: {architecture: aurora-multi-az, regions: [us-east-1, us-east-2]}

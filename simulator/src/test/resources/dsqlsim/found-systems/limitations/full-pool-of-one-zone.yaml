@@ -1,5 +1,5 @@
 # One zone is down for 5 s, and no cause is named.
-# kind: An inferred Cause is wrong or missing.
+# kind: No cause is named if no recorded event explains an outage.
 # check: run
 # symptom: unavailable for 5.06 s
 # symptom: no recorded event explains it

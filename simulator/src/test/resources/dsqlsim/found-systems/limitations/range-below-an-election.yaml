@@ -1,5 +1,5 @@
 # The range starts at 24.6 s, although every run waits for an election of 31 s.
-# kind: A range has a wrong end.
+# kind: Neither end of a range is a bound.
 # check: RangeEndsTest
 # symptom: Expecting actual: 24.5
 # symptom: to be between: [30.99

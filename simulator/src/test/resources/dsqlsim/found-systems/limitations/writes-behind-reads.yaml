@@ -1,5 +1,5 @@
 # Slow reads fill the pool. With two objectives, a row of 'assess' blames saturation in one run, and the fault in the other.
-# kind: An inferred Cause is wrong or missing.
+# kind: If a slow server fills the pool, either can be named as the cause.
 # check: ObjectiveOnlyJudgesRowTest
 # symptom: expected: "fault" but was: "saturation"
 # seed: 613000025

@@ -1,7 +1,3 @@
-# Cause names the repair, but a later repair does not lengthen the outage.
-# kind: An inferred Cause is wrong or missing.
-# check: CauseOracle
-# symptom: WRONG: fault
 dsqlsim: 1
 seed: 1704000165
 duration: 36s

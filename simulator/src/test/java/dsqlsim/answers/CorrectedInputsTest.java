@@ -1,0 +1,133 @@
+package dsqlsim.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.answers.CauseOracle.Grade;
+import dsqlsim.answers.LoggedRun.LoggedRequest;
+import dsqlsim.cli.CommandAnswer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The inputs of former known faults, in the folder {@code corrected}. */
+@Tag("slow")
+class CorrectedInputsTest {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5, 60})
+    void aHarmlessFaultPassesWhileAQueueFills(int atSeconds) throws IOException {
+        assertThat(answer("baseline-of-one-second", "run", "--no-checks", "--set", "faults.0.at=" + atSeconds + "s"))
+                .startsWith("PASS")
+                .contains("There was no outage.");
+    }
+
+    @Test
+    void anOutageFailsWhileAQueueFills() throws IOException {
+        assertThat(answer(
+                        "baseline-of-one-second",
+                        "run",
+                        "--no-checks",
+                        "--set",
+                        "faults=[{at: 1s, for: 8s, region-outage: us-east-1}]"))
+                .startsWith("FAIL");
+    }
+
+    @Test
+    void singleAzSurvivesTheLossOfBothOtherZones() throws IOException {
+        assertThat(answer("single-az-loses-other-zones", "run"))
+                .startsWith("PASS")
+                .contains("There was no outage.");
+    }
+
+    /** The former zone returns, and fails again. Then the new volume fails. */
+    @Test
+    void aRestoredSingleAzInstanceDependsOnlyOnItsNewVolume() throws Exception {
+        LoggedRun run = new LoggedRun(
+                text("single-az-loses-other-zones"),
+                "duration=130s",
+                "aurora.instance-creation=10s",
+                "backup.restore-time=10s",
+                "backup.repoint=1s",
+                "faults=[{at: 8s, for: 60s, zone-outage: us-east-1a}, {at: 80s, zone-outage: us-east-1a},"
+                        + " {at: 100s, for: 5s, crash: {role: storage, zone: us-east-1b}}]",
+                "operations=[{at: 15s, restore: {point: latest}}]");
+
+        assertThat(run.result.faults())
+                .extracting(each -> each.downtime().seconds() > 4)
+                .containsExactly(true, false, true);
+        assertThat(run.requests())
+                .filteredOn(each -> each.start() > 55 && each.start() < 99)
+                .isNotEmpty()
+                .allMatch(LoggedRequest::isPrompt);
+    }
+
+    static IntStream timeouts() {
+        return IntStream.rangeClosed(1, 8);
+    }
+
+    @ParameterizedTest
+    @MethodSource("timeouts")
+    void clientsLeaveTheirLostRegionAfterTheirOwnTimeout(int number) throws Exception {
+        CauseOracle oracle =
+                CauseOracle.of(text("own-region-and-a-timeout-" + number)).orElseThrow();
+        assertThat(oracle.inferred().setting()).endsWith("timeout");
+        assertThat(oracle.grade(oracle.inferred())).isIn(Grade.RIGHT, Grade.NO_GAIN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"repair-of-an-isolated-zone", "repair-of-a-cut-link", "repair-of-a-lost-zone"})
+    void aRepairIsTheCauseOnlyIfItEndsTheOutage(String name) throws Exception {
+        CauseOracle oracle = CauseOracle.of(text(name)).orElseThrow();
+        assertThat(oracle.inferred().phase().equals("fault")).isEqualTo(!name.contains("isolated"));
+        assertThat(oracle.grade(oracle.inferred())).isEqualTo(Grade.RIGHT);
+    }
+
+    @Test
+    void aBriefTimerIsNotTheCauseOfALongPhase() throws IOException {
+        assertThat(answer("election-after-a-drain", "run", "--no-checks"))
+                .contains("Longest phase: detection of a degraded part")
+                .doesNotContain("(adjudicator.election-timeout");
+    }
+
+    @Test
+    void theEndOfARunMakesAnOpenOutageNeitherBetterNorWorse(@TempDir Path folder) throws IOException {
+        String shorter = text("longer-open-outage");
+        Path longer =
+                Files.writeString(folder.resolve("longer.yaml"), shorter.replace("duration: 200s", "duration: 260s"));
+        assertThat(CommandAnswer.of(shorter, "diff", longer.toString()).text())
+                .contains("differ in length")
+                .doesNotContain("is worse", "is better");
+    }
+
+    @Test
+    void theTotalDowntimeIncludesABriefOpenOutage() throws IOException {
+        assertThat(answer("short-open-second-outage", "diff", "--without", "region-outage-2"))
+                .containsPattern("[Tt]otal downtime at least 1\\d");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bursts-at-a-full-pool", "connections-of-bursts"})
+    void theConnectionsNeededAreWithinOneBurst(String name) throws Exception {
+        new RecordedFacts(new LoggedRun(text(name)), new TreeMap<>()).check();
+    }
+
+    @Test
+    void theConnectionsNeededAreWithinOneBurstAfterAnEviction() throws Exception {
+        new RecordedFactsTest().checkStored("corrected/bursts-after-an-eviction");
+    }
+
+    private static String answer(String name, String command, String... options) throws IOException {
+        return CommandAnswer.of(text(name), command, options).text().replaceAll("\\s+", " ");
+    }
+
+    private static String text(String name) throws IOException {
+        return Files.readString(StoredSystem.FOLDER.resolve("corrected/" + name + ".yaml"));
+    }
+}
