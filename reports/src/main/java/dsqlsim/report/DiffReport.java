@@ -17,7 +17,6 @@ import dsqlsim.report.internal.TableOf;
 import dsqlsim.report.internal.study.PeriodTable;
 import dsqlsim.report.internal.study.RunRows;
 import dsqlsim.report.internal.summary.VerdictReasons;
-import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The composition of a report on the differences between two runs, which it calls a and b. */
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
@@ -56,26 +56,26 @@ public final class DiffReport {
 
     /** The report of a difference. */
     public static ComposedReport of(Diff diff) {
-        return new DiffReport(diff).compose(Importance.DETAIL);
+        return new DiffReport(diff).compose(false);
     }
 
     /**
-     * Returns the report of a control run. No page has it, so the terminal also lists single transactions.
+     * Returns the report of a control run. No page has it, so the terminal also lists single transactions, and their total delay.
      *
      * @hidden
      */
     public static ComposedReport ofControl(Diff diff) {
-        return new DiffReport(diff).compose(Importance.FIRST);
+        return new DiffReport(diff).compose(true);
     }
 
-    private ComposedReport compose(Importance singleTransactions) {
+    private ComposedReport compose(boolean control) {
         List<Section> sections = new ArrayList<>(outcome == null ? List.of() : results());
         boolean older = runs.isEmpty()
                 || summaries.values().stream()
                         .anyMatch(each -> each.worst().states().isEmpty());
         sections.addAll(List.of(
                 metrics(),
-                transactions(singleTransactions),
+                transactions(control),
                 runs.causes(each -> true),
                 runs.inputs(),
                 firstEvent(),
@@ -91,6 +91,24 @@ public final class DiffReport {
         if (outcome == null) {
             return new ReportHead("", Tone.PLAIN, "", subject, "", "");
         }
+        List<JudgedChange> judged = judged();
+        ChangeKind overall = DiffOutcome.overall(judged);
+        List<String> clauses = new ArrayList<>();
+        for (ChangeKind kind : List.of(ChangeKind.WORSE, ChangeKind.BETTER)) {
+            List<String> quotes = decisive(kind).stream().map(this::quote).toList();
+            String more = quotes.size() > METRICS_NAMED ? " and " + (quotes.size() - METRICS_NAMED) + " more" : "";
+            if (!quotes.isEmpty()) {
+                String named = String.join(", ", quotes.subList(0, Math.min(METRICS_NAMED, quotes.size())));
+                clauses.add(kind == overall ? 0 : clauses.size(), kind.label() + " in " + named + more);
+            }
+        }
+        String answer = clauses.isEmpty() ? undecided() : "Run b is " + String.join(". It is ", clauses) + ".";
+        return new ReportHead(
+                answer, overall.tone(), verdict(outcome.a()) + " -> " + verdict(outcome.b()), subject, "", "");
+    }
+
+    /** Returns the changes that the headline judges. */
+    private List<JudgedChange> judged() {
         List<JudgedChange> judged = new ArrayList<>(changes());
         judged.removeIf(this::isMixed);
         judged.addAll(steady());
@@ -104,30 +122,39 @@ public final class DiffReport {
                             .count(),
                     outcome.downtime());
         }
-        ChangeKind overall = DiffOutcome.overall(judged);
-        List<String> clauses = new ArrayList<>();
-        for (ChangeKind kind : List.of(ChangeKind.WORSE, ChangeKind.BETTER)) {
-            List<String> names =
-                    distinct(judged.stream()
-                                    .filter(each -> each.decisive() && each.change() == kind)
-                                    .toList())
-                            .stream()
-                            .map(JudgedChange::name)
-                            .toList();
-            String more = names.size() > METRICS_NAMED ? " and " + (names.size() - METRICS_NAMED) + " more" : "";
-            if (!names.isEmpty()) {
-                String named = String.join(", ", names.subList(0, Math.min(METRICS_NAMED, names.size())));
-                clauses.add(kind == overall ? 0 : clauses.size(), kind.label() + " in " + named + more);
-            }
-        }
-        String answer = clauses.isEmpty()
-                ? "No measurable change exceeds " + Figures.share(outcome.tolerance())
-                        + (changes().stream().anyMatch(JudgedChange::decisive)
-                                ? ", except in figures that depend on the length of the run."
-                                : ".")
-                : "Run b is " + String.join(". It is ", clauses) + ".";
-        return new ReportHead(
-                answer, overall.tone(), verdict(outcome.a()) + " -> " + verdict(outcome.b()), subject, "", "");
+        return judged;
+    }
+
+    private List<JudgedChange> decisive(ChangeKind kind) {
+        return distinct(judged().stream()
+                .filter(each -> each.decisive() && each.change() == kind)
+                .toList());
+    }
+
+    /** Quotes the row of a change. Several runs are judged by their means, so the table of metrics then precedes the summary. */
+    private String quote(JudgedChange change) {
+        boolean byMeans = isRepeated() && changes().contains(change) && isListed(change);
+        return summaryRows().stream()
+                .filter(each -> !byMeans && each.metric().equals(change.name()))
+                .findFirst()
+                .map(SummaryRow::quote)
+                .orElse(quote((byMeans ? "mean " : "") + title(change), change.a(), change.b()));
+    }
+
+    private static String quote(String title, String a, String b) {
+        return title + " (" + a + " in a, " + b + " in b)";
+    }
+
+    /** Returns the headline without a decisive change. It quotes the RTO, or else the cost. */
+    private String undecided() {
+        String metric = summaries.values().stream().anyMatch(each -> each.downtime() != null) ? "rto" : "cost";
+        return summaryRows().stream()
+                .filter(each -> each.metric().equals(metric))
+                .map(each -> "Neither run is shown to be better by more than " + Figures.share(outcome.tolerance())
+                        + ". " + each.title() + ": " + SummaryRow.words(each.a()) + " in a, "
+                        + SummaryRow.words(each.b()) + " in b.")
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Returns true if one side has an outage, and the other no fault. That one has no RTO to compare. */
@@ -178,14 +205,24 @@ public final class DiffReport {
         return List.copyOf(first.values());
     }
 
-    private record SummaryRow(String title, ReportText a, ReportText b, ReportText judgement) {
-        SummaryRow(String title, String a, String b, ReportText judgement) {
-            this(title, new ReportText(a), new ReportText(b), judgement);
+    /** A row of the summary. {@code metric} is the name of its {@link JudgedChange}. */
+    private record SummaryRow(String metric, String title, ReportText a, ReportText b, ReportText judgement) {
+        SummaryRow(String metric, String title, String a, String b, ReportText judgement) {
+            this(metric, title, new ReportText(a), new ReportText(b), judgement);
+        }
+
+        String quote() {
+            return DiffReport.quote(title, words(a), words(b));
+        }
+
+        static String words(ReportText cell) {
+            return String.join(
+                    " ", cell.phrases().stream().map(each -> each.text()).toList());
         }
     }
 
     private SummaryRow row(String title, String metric, Function<StudySummary, String> figure) {
-        return new SummaryRow(title, figure.apply(outcome.a()), figure.apply(outcome.b()), judgement(metric));
+        return new SummaryRow(metric, title, figure.apply(outcome.a()), figure.apply(outcome.b()), judgement(metric));
     }
 
     private static List<ExpectationResult> expectations(StudySummary side) {
@@ -196,16 +233,17 @@ public final class DiffReport {
         return RunRows.texts(List.copyOf(summaries.values()), DiffReport::expectations);
     }
 
-    private List<Section> results() {
+    private List<SummaryRow> summaryRows() {
         List<SummaryRow> rows = new ArrayList<>();
         rows.add(row("Verdict", "verdict", each -> each.verdict() + closeMark(each)));
         if (isRepeated() && summaries.values().stream().anyMatch(DiffReport::isCounted)) {
-            rows.add(new SummaryRow("Runs met", met(outcome.a()), met(outcome.b()), new ReportText("")));
+            rows.add(new SummaryRow("", "Runs met", met(outcome.a()), met(outcome.b()), new ReportText("")));
         }
         rows.add(row("RTO (downtime)", "rto", each -> PeriodTable.text(each.downtime())));
         JudgedChange total = outcome.downtime();
         if (total != null) {
             rows.add(new SummaryRow(
+                    total.name(),
                     "Total downtime" + (isRepeated() ? " in run 1" : ""),
                     total.a(),
                     total.b(),
@@ -214,14 +252,19 @@ public final class DiffReport {
         rows.add(row("RPO (data at risk)", StudySummary.DATA_AT_RISK, each -> PeriodTable.text(each.dataAtRisk())));
         for (String text : expected()) {
             rows.add(new SummaryRow(
+                    EXPECTATION + text,
                     text,
                     RunRows.cell(expectations(outcome.a()), text, true),
                     RunRows.cell(expectations(outcome.b()), text, true),
                     judgement(EXPECTATION + text)));
         }
         rows.add(row("Monthly cost", "cost", each -> Figures.value(each.cost(), "USD")));
+        return rows;
+    }
+
+    private List<Section> results() {
         List<ReportBlock> blocks = new ArrayList<>();
-        blocks.add(new TableOf<>(rows)
+        blocks.add(new TableOf<>(summaryRows())
                 .name(
                         outcome.a().runs() != outcome.b().runs()
                                 ? "Worst run"
@@ -381,22 +424,25 @@ public final class DiffReport {
         String rest = "The change of " + Figures.counted(chance, "metric")
                 + " is not measurable. More runs (--repeat) can show smaller changes.";
         List<JudgedChange> shown = new ArrayList<>(distinct(measurable));
-        changes().stream().filter(each -> isMixed(each) && isAsked(each)).forEach(shown::add);
+        if (shown.size() > METRICS_SHOWN
+                && outcome != null) { // The terminal must show the rows that the headline quotes.
+            shown.sort(Comparator.comparing(
+                    each -> !each.decisive() || decisive(each.change()).indexOf(each) >= METRICS_NAMED));
+        }
+        Stream.concat(
+                        changes().stream().filter(each -> isMixed(each) && isAsked(each)),
+                        distinct(changes().stream()
+                                        .filter(each -> isMixed(each) && each.decisive())
+                                        .sorted(Comparator.comparing(
+                                                each -> !each.name().endsWith(".p99")))
+                                        .toList())
+                                .stream())
+                .distinct()
+                .forEach(shown::add);
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(table(shown, "Measurable changes").asRecords().atMost(METRICS_SHOWN));
         if (chance > 0 || changes().isEmpty()) {
             blocks.add(new ReportText(changes().isEmpty() ? "No metric differs." : rest));
-        }
-        List<String> rejected = distinct(changes().stream()
-                        .filter(each -> isMixed(each) && each.decisive() && each.change() == ChangeKind.WORSE)
-                        .toList())
-                .stream()
-                .map(each -> each.name() + " (" + each.a() + " to " + each.b() + ")")
-                .toList();
-        if (!rejected.isEmpty()) {
-            blocks.add(new ReportText(
-                    "'run --baseline' also judges figures that depend on the length of the run. It would fail b for "
-                            + Words.listed(rejected) + "."));
         }
         blocks.add(table(changes(), "Metrics that differ").only(Importance.FULL));
         return new Section("metrics", "Metrics", blocks);
@@ -405,17 +451,29 @@ public final class DiffReport {
     private ReportTable table(List<JudgedChange> rows, String title) {
         boolean repeated = isRepeated();
         String paired = diff.a().replications() == diff.b().replications() ? "" : " of paired runs";
-        return new TableOf<>(rows.stream()
-                        .filter(each -> !each.name().equals("verdict"))
-                        .filter(each -> expected().stream()
-                                .noneMatch(text -> each.name().equals(EXPECTATION + text)))
-                        .toList())
-                .name(repeated ? "mean of the runs" : "whole run", JudgedChange::name)
+        return new TableOf<>(rows.stream().filter(this::isListed).toList())
+                .name(repeated ? "mean of the runs" : "whole run", DiffReport::title)
                 .figure("a", JudgedChange::a)
                 .figure("b", JudgedChange::b)
                 .figure(repeated ? "b - a" + paired + " (95 %)" : "b - a", this::difference)
-                .column(CellKind.NAME, "", each -> judgement(each.name()))
+                .column(
+                        CellKind.NAME,
+                        "",
+                        each -> isMixed(each)
+                                ? new ReportText(Tone.SOFT, "depends on the run's length")
+                                : judgement(each.name()))
                 .table(title);
+    }
+
+    /** Returns false for the verdict and the expectations, which only the summary shows. */
+    private boolean isListed(JudgedChange change) {
+        return !change.name().equals("verdict")
+                && expected().stream().noneMatch(text -> change.name().equals(EXPECTATION + text));
+    }
+
+    /** Returns the label of a metric. The table of requests calls {@code gave-up} Failed. */
+    private static String title(JudgedChange change) {
+        return change.name().equals("gave-up") ? "Failed" : change.name();
     }
 
     private String difference(JudgedChange change) {
@@ -431,7 +489,7 @@ public final class DiffReport {
 
     // ---- transactions
 
-    private Section transactions(Importance single) {
+    private Section transactions(boolean control) {
         TransactionChanges changes = diff.transactions();
         if (changes == null) {
             return new Section("transactions", "", List.of());
@@ -447,8 +505,8 @@ public final class DiffReport {
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(new ReportText("Of " + Figures.count(changes.matched()) + " transactions offered in both "
                 + (isRepeated() ? "first runs, " : "runs, ")
-                + String.join(", ", parts) + ". Total delay: "
-                + Figures.duration(changes.delaySeconds()) + "."));
+                + String.join(", ", parts) + "."
+                + (control ? " Total delay: " + Figures.duration(changes.delaySeconds()) + "." : "")));
         if (changes.onlyA() + changes.onlyB() > 0) {
             blocks.add(new ReportText(Figures.count(changes.onlyA()) + " transactions were offered only in a, and "
                     + Figures.count(changes.onlyB()) + " only in b."));
@@ -462,7 +520,7 @@ public final class DiffReport {
                 .prose("b", each -> fate(each.b()))
                 .table("Most affected transactions in a")
                 .atMost(TRANSACTIONS_SHOWN)
-                .only(single));
+                .only(control ? Importance.FIRST : Importance.DETAIL));
         return new Section("transactions", "Affected transactions", blocks);
     }
 

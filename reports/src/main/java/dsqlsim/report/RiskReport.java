@@ -85,10 +85,8 @@ public final class RiskReport {
                     each -> PassStatus.of(each.verdict()).text(),
                     each -> PassStatus.of(each.verdict()).tone());
         }
-        table.figure("Annual downtime", RiskFigures::downtime)
-                .figure(
-                        "95 % upper bound",
-                        each -> RiskFigures.minutes(each.minutesAway().high()))
+        table.figure("Annual downtime", RiskFigures.downtime(ran))
+                .figure("95 % upper bound", RiskFigures.upperBound(ran))
                 .figure("Availability", RiskFigures::availability)
                 .figure("Commits lost per year", RiskFigures::lost);
         List<ReportBlock> blocks = new ArrayList<>();
@@ -186,7 +184,7 @@ public final class RiskReport {
     private Section year() {
         TableOf<RiskOfDesign> table = new TableOf<>(ran)
                 .name("architecture", RiskOfDesign::architecture)
-                .figure("downtime", each -> bounded(each.minutesAway(), RiskFigures::minutes))
+                .figure("downtime", downtimes(RiskOfDesign::minutesAway))
                 .figure("commits lost", each -> bounded(each.commitsLost(), RiskFigures::commits))
                 .figure("P(data loss)", each -> bounded(each.anyLost(), RiskReport::share));
         for (double each : longerThan) {
@@ -212,10 +210,22 @@ public final class RiskReport {
         return bounded(new BoundedFigure(away.mean(), away.low(), away.high()), RiskReport::share);
     }
 
+    /** Returns a column of downtimes with their intervals. The upper bounds have their own unit, because they can be far larger. */
+    private Function<RiskOfDesign, String> downtimes(Function<RiskOfDesign, BoundedFigure> of) {
+        Function<Double, String> expected =
+                RiskFigures.time(ran.stream().map(of).map(BoundedFigure::mean));
+        Function<Double, String> high = RiskFigures.time(ran.stream().map(of).map(BoundedFigure::high));
+        return each -> bounded(of.apply(each), expected, high);
+    }
+
     private static String bounded(BoundedFigure figure, Function<Double, String> text) {
+        return bounded(figure, text, text);
+    }
+
+    private static String bounded(BoundedFigure figure, Function<Double, String> text, Function<Double, String> high) {
         return figure.mean() == 0
-                ? NOT_SEEN + text.apply(figure.high())
-                : text.apply(figure.mean()) + " (" + text.apply(figure.low()) + " to " + text.apply(figure.high())
+                ? NOT_SEEN + high.apply(figure.high())
+                : text.apply(figure.mean()) + " (" + text.apply(figure.low()) + " to " + high.apply(figure.high())
                         + ")";
     }
 
@@ -242,13 +252,13 @@ public final class RiskReport {
         for (int i = 0; i < factors.size(); i++) {
             int which = i;
             String title = Figures.digits(factors.get(i)) + " x failure rate";
-            table.figure(title, each -> bounded(each.rates().get(which).minutesAway(), RiskFigures::minutes));
+            table.figure(title, downtimes(each -> each.rates().get(which).minutesAway()));
         }
         return new Section(
                 "rates",
                 "Annual downtime at other failure rates",
                 "",
-                List.of(table.table("Other failure rates").asRecords()));
+                List.of(table.table("Other failure rates").asRecords().only(DETAIL)));
     }
 
     /** Something that costs a design minutes. */
@@ -285,10 +295,11 @@ public final class RiskReport {
     }
 
     private static ReportTable table(String title, List<CauseOfDesign> causes) {
+        Function<Double, String> time = RiskFigures.time(causes.stream().map(each -> each.share.minutes()));
         return new TableOf<>(causes)
                 .name("architecture", CauseOfDesign::design)
                 .name("cause", each -> OutageParts.label(each.share.what()))
-                .figure("per year", each -> RiskFigures.minutes(each.share.minutes()))
+                .figure("per year", each -> time.apply(each.share.minutes()))
                 .figure("share", each -> share(each.share.minutes() / each.all))
                 .table(title);
     }
@@ -301,6 +312,7 @@ public final class RiskReport {
                 .flatMap(design ->
                         design.changes().stream().limit(1).map(each -> new ChangeOfDesign(design.architecture(), each)))
                 .toList();
+        Function<Double, String> time = RiskFigures.time(best.stream().map(each -> each.change.saved()));
         return new Section(
                 "changes",
                 "Most effective parameter change",
@@ -310,7 +322,7 @@ public final class RiskReport {
                         .name("parameter", each -> each.change.setting())
                         .figure("from", each -> each.change.from())
                         .figure("to", each -> each.change.to())
-                        .figure("downtime saved per year", each -> RiskFigures.minutes(each.change.saved()))
+                        .figure("downtime saved per year", each -> time.apply(each.change.saved()))
                         .table("Most effective parameter changes")));
     }
 

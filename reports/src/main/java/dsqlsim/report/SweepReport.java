@@ -36,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -104,6 +105,7 @@ public final class SweepReport {
         if (metrics.contains("rpo") && !metrics.contains(StudySummary.DATA_AT_RISK)) {
             this.metrics.add(metrics.indexOf("rpo"), StudySummary.DATA_AT_RISK); // The RPO objective judges it.
         }
+        quoted().filter(each -> !brief.contains(each)).ifPresent(brief::add);
     }
 
     /**
@@ -192,41 +194,66 @@ public final class SweepReport {
         }
         String path = sweep.vary().keySet().iterator().next();
         List<Point> line = pictures.lines().values().iterator().next();
-        List<String> told = hasFaults && asked.isEmpty()
+        String results = verdicts(path, line) + (hasFaults ? downtimes() + " " : "");
+        return (results + trend(path, line, results.isEmpty())).strip();
+    }
+
+    /** Returns the metrics that the headline may quote, in order of preference. */
+    private List<String> quotable() {
+        return hasFaults && asked.isEmpty()
                 ? List.of()
                 : metrics.stream()
                         .filter(each -> !mixesPeriods(each))
                         .sorted(Comparator.comparing(each -> asked.isEmpty() && !isExpected(each)))
                         .toList();
-        if (told.isEmpty()) {
-            return verdicts(path, line) + downtimes();
+    }
+
+    /** Returns the first metric that changes along the first line of a grid. The headline quotes it, so the terminal lists it. */
+    private Optional<String> quoted() {
+        if (sweep.points().isEmpty() || sweep.design() != null) {
+            return Optional.empty();
         }
-        String others = pictures.lines().keySet().iterator().next();
+        List<Point> line = pictures.lines().values().iterator().next();
+        return quotable().stream()
+                .filter(metric -> line.stream().anyMatch(each -> differs(line.get(0), each, metric)))
+                .findFirst();
+    }
+
+    /** Quotes two cells of a metric. If none changes, it does so only for a requested metric, or if the headline has no other sentence. */
+    private String trend(String path, List<Point> line, boolean alone) {
+        Point first = line.get(0);
         Point last = line.get(line.size() - 1);
-        String ends = path + " goes from " + line.get(0).values().get(path) + " to "
-                + last.values().get(path) + (others.isEmpty() ? "" : " with " + others);
-        List<String> moves = new ArrayList<>();
-        for (String metric : told) {
+        String others = pictures.lines().keySet().iterator().next();
+        String with = others.isEmpty() ? "" : " with " + others;
+        String mean = sweep.repeat() > 1 ? "the mean " : "";
+        Optional<String> changed = quoted();
+        if (changed.isPresent()) {
+            String metric = changed.get();
             // A metric that returns to its first value is described by a point in between.
-            line.stream()
-                    .filter(each -> differs(line.get(0), each, metric))
+            Point other = line.stream()
+                    .filter(each -> differs(first, each, metric))
                     .reduce((earlier, later) -> later)
-                    .ifPresent(each -> moves.add((sweep.repeat() > 1 ? "the mean " : "") + metric
-                            + " goes from "
-                            + shown(line.get(0), metric) + " to " + shown(each, metric)
-                            + (each.equals(last) ? "" : " (at " + each.values().get(path) + ")")));
+                    .orElseThrow();
+            return "As " + path + " goes from " + first.values().get(path) + " to "
+                    + last.values().get(path) + with + ", " + mean + metric + " goes from " + shown(first, metric)
+                    + " to " + shown(other, metric)
+                    + (other.equals(last) ? "" : " (at " + other.values().get(path) + ")") + ".";
         }
-        String none = metrics.stream().allMatch(this::isMissing)
-                ? "No run has the requested metrics."
-                : (asked.isEmpty() ? "No metric" : "No requested metric")
-                        + " changes measurably as " + ends + "."
-                        + (sweep.repeat() == 1 ? " To find small changes, use --repeat." : "");
+        if (!alone && (asked.isEmpty() || quotable().size() < metrics.size())) {
+            return "";
+        }
         if (metrics.stream().anyMatch(this::isCutShort)) {
-            none = "The effect of " + path + " is unknown, because some figures are lower bounds.";
+            return "The effect of " + path + " is unknown, because some figures are lower bounds.";
         }
-        String trend = moves.isEmpty() ? none : "As " + ends + ", " + moves.get(0) + ".";
-        boolean incomplete = moves.isEmpty() && told.size() < metrics.size();
-        return (verdicts(path, line) + (hasFaults ? downtimes() + " " : "") + (incomplete ? "" : trend)).strip();
+        return brief.stream()
+                .filter(each -> !isMissing(each))
+                .findFirst()
+                .map(metric -> "At " + path + " " + first.values().get(path) + with + ", " + mean + metric + " is "
+                        + shown(first, metric) + "."
+                        + (line.size() == 1
+                                ? ""
+                                : " At " + last.values().get(path) + ", it is " + shown(last, metric) + "."))
+                .orElse("No run has the requested metrics.");
     }
 
     /** Returns sentences on the shortest and the longest RTO of the rows, and on the most data at risk. */

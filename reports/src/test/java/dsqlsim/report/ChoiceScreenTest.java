@@ -10,6 +10,7 @@ import dsqlsim.report.RiskResult.NotRun;
 import dsqlsim.report.RiskResult.RiskOfDesign;
 import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.WorstCase.CaseDetail;
+import dsqlsim.report.internal.study.RiskFigures;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -185,7 +186,7 @@ class ChoiceScreenTest {
                 Sample.regionIsolation().scenario(),
                 1,
                 "0.1.0",
-                List.of(),
+                List.of(new RiskResult.FailureSource("zone-outage a", 1, "1h", 3600, true)),
                 List.of(design),
                 List.of(),
                 List.of(),
@@ -194,7 +195,20 @@ class ChoiceScreenTest {
         assertThat(screen(RiskReport.of(risk, List.of())))
                 .startsWith("FAIL ")
                 .contains("99.99 % availability", "99.9 % availability", "32 commits per year", "not counted as lost")
+                .contains("53 min of expected annual downtime", "one FAIL 53 min 8.8 h")
+                .contains("This counts only zone outages, and no instance failures or maintenance.")
                 .contains("one region 130 s 60 s FAIL 0 s 0 s PASS", "zone-outage a with zone-outage b");
         assertThat(RiskPage.render(risk, List.of())).contains("Expected commits lost per year", "class=\"narrow\"");
+    }
+
+    @Test
+    void aColumnOfDowntimesTakesTheUnitOfItsSmallestFigure() {
+        assertThat(column(0.0045, 0.053, 18.0, 6000.0)).containsExactly("0.27 s", "3.2 s", "1,080 s", "6,000 min");
+        assertThat(column(0.0, 1.5, 300.0)).containsExactly("0 min", "1.5 min", "300 min");
+        assertThat(column(90.0, 6000.0)).containsExactly("1.5 h", "100 h");
+    }
+
+    private static List<String> column(Double... minutes) {
+        return Stream.of(minutes).map(RiskFigures.time(Stream.of(minutes))).toList();
     }
 }

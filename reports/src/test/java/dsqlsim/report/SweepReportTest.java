@@ -41,9 +41,7 @@ class SweepReportTest {
                 List.of(),
                 moving.reproduce());
         assertThat(page(still, Map.of("rto", "s"), List.of("rto")))
-                .contains(
-                        "Unchanged: rto.",
-                        "No requested metric changes measurably as membership.detect goes from 1500ms to 3s.")
+                .contains("Unchanged: rto.", "At membership.detect 1500ms, the mean rto is 3 s. At 3s, it is 3.01 s.")
                 .doesNotContain("<svg");
     }
 

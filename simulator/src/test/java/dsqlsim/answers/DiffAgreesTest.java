@@ -76,9 +76,7 @@ class DiffAgreesTest {
                 CommandAnswer.of(text, "run", flags.split(" ", -1)).text());
         Summary plain = Summarizer.summaryOf(run);
         assertThat(screen.lines()).contains(row.command());
-        assertThat(screen)
-                .contains("Counts of requests and steady periods are from")
-                .doesNotContain("of the other 1 replications");
+        assertThat(screen).contains("Counts of requests are from").doesNotContain("of the other 1 replications");
         if (side.status() != RunStatus.NOTHING_EXPECTED) {
             assertThat(screen)
                     .containsPattern("Runs met .*" + (side.status() == RunStatus.PASS ? "2" : "[01]") + " of 2");
@@ -181,7 +179,7 @@ class DiffAgreesTest {
         Diff diff =
                 diff(side(outages("")), side(outages(", " + SECOND_OUTAGE)), 1).diff();
 
-        assertThat(DiffReport.of(diff).head().answer()).startsWith("Run b is worse in total downtime");
+        assertThat(DiffReport.of(diff).head().answer()).startsWith("Run b is worse in Total downtime (");
         assertThat(screen(diff)).containsPattern("Total downtime +1[23][.\\d]* s +2[234][.\\d]* s +worse");
     }
 
@@ -236,7 +234,20 @@ class DiffAgreesTest {
     void aRunWithoutTheFaultIsBetterInItsRto() throws Exception {
         String text = PEERS.formatted("us-east-2", "us-west-2");
         Diff diff = diff(side(text), side(text, "faults=[]"), 1).diff();
-        assertThat(screen(diff)).contains("better in rto");
+        assertThat(screen(diff)).contains("better in RTO (downtime) (");
+    }
+
+    @Test
+    void theHeadlineQuotesARowOfTheTables() throws Exception {
+        String text = PEERS.formatted("us-east-2", "us-west-2").replace("writes: 1}", "writes: 1}, timeout: 2s");
+        Diff diff = diff(side(text, "workload.app.retry=none"), side(text), 1).diff();
+        List<String> cells = matches(
+                "(?<=better in Failed \\()\\d+ in a, \\d+",
+                DiffReport.of(diff).head().answer());
+        assertThat(cells).hasSize(1);
+        assertThat(screen(diff))
+                .containsPattern("Failed +" + cells.get(0).replace(" in a, ", " +") + " ")
+                .doesNotContain("Total delay", "--baseline");
     }
 
     private static String edit(UserSystem system) {

@@ -218,7 +218,7 @@ class RowsAgreeTest {
         assertThat(terminal).doesNotContainPattern("decides? the verdict");
         assertThat(Files.readString(markdown)).doesNotContain("Before and after");
         if (report.path("repeat").asInt() > 1 || terminal.contains("Runs met")) {
-            assertThat(terminal).contains("Counts of requests and steady periods are from");
+            assertThat(terminal).contains("Counts of requests are from");
         }
         if (command.startsWith("sweep")
                 && rows.stream().allMatch(each -> each.at("/effect/misses").isEmpty())) {

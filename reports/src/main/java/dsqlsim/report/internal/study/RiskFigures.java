@@ -3,19 +3,35 @@ package dsqlsim.report.internal.study;
 import dsqlsim.report.Figures;
 import dsqlsim.report.RiskResult.BoundedFigure;
 import dsqlsim.report.RiskResult.RiskOfDesign;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Formats the annual downtime, availability and data loss of an architecture. */
 public final class RiskFigures {
-    private static final double SECONDS = 60;
     private static final double SIX_NINES = 0.999999;
-    private static final double LEAST_MINUTES = 0.001;
+    private static final List<String> UNITS = List.of("s", "min", "h");
+    private static final double UNIT_RATIO = 60;
+    private static final double LEAST_SHOWN = 0.001;
+
+    /** A figure of this size takes the next unit, whatever the unit of its column. */
+    private static final double MOST_SHOWN = 10_000;
 
     private RiskFigures() {}
 
-    /** The expected downtime for a table or chart. */
-    public static String downtime(RiskOfDesign design) {
-        double mean = design.minutesAway().mean();
-        return mean == 0 ? "none seen" : minutes(mean);
+    /** Returns the format of the expected downtime of these architectures, in the headline and in every table and chart. */
+    public static Function<RiskOfDesign, String> downtime(List<RiskOfDesign> designs) {
+        Function<Double, String> time =
+                time(designs.stream().map(each -> each.minutesAway().mean()));
+        return each -> each.minutesAway().mean() == 0
+                ? "none seen"
+                : time.apply(each.minutesAway().mean());
+    }
+
+    /** Returns the format of the upper bound of their downtime. */
+    public static Function<RiskOfDesign, String> upperBound(List<RiskOfDesign> designs) {
+        return time(designs.stream().map(each -> each.minutesAway().high()))
+                .compose(each -> each.minutesAway().high());
     }
 
     /** An availability above six nines is finer than any failure rate is known. */
@@ -43,19 +59,20 @@ public final class RiskFigures {
         return Figures.digits(coarse(count));
     }
 
-    /** Formats minutes for a column, in which every cell has the same unit. */
-    public static String minutes(Double minutes) {
-        if (minutes > 0 && minutes < LEAST_MINUTES) {
-            return "under 0.001 min";
-        }
-        return (minutes < 10 ? Figures.digits(coarse(minutes)) : Figures.count(Math.round(minutes))) + " min";
+    /** Returns the format of a column of minutes. Its unit is the largest in which every figure above 0 is at least 1. */
+    public static Function<Double, String> time(Stream<Double> column) {
+        double least = column.filter(each -> each > 0).reduce(Math::min).orElse(0.0);
+        return minutes -> time(minutes, least < 1 ? 0 : least < UNIT_RATIO ? 1 : 2);
     }
 
-    /** Formats minutes for a sentence. */
-    static String time(Double minutes) {
-        double seconds = minutes * SECONDS;
-        return seconds > 0 && seconds < 1
-                ? "under 1 s"
-                : Figures.duration(seconds < 600 ? coarse(seconds) : SECONDS * Math.round(minutes));
+    private static String time(double minutes, int unit) {
+        double value = unit == 0 ? minutes * UNIT_RATIO : unit == 1 ? minutes : minutes / UNIT_RATIO;
+        if (value >= MOST_SHOWN && unit + 1 < UNITS.size()) {
+            return time(minutes, unit + 1);
+        }
+        String number = value > 0 && value < LEAST_SHOWN
+                ? "under " + Figures.digits(LEAST_SHOWN)
+                : Figures.digits(value < 10 ? coarse(value) : Math.rint(value));
+        return number + " " + UNITS.get(unit);
     }
 }

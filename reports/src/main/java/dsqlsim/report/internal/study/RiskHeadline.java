@@ -22,12 +22,21 @@ public final class RiskHeadline {
 
     private static final int MAX_SUGGESTED_RUNS = 2_000;
 
+    /** The kinds of failure that have default rates, with their names in a sentence. Looked up, never iterated. */
+    private static final Map<String, String> DEFAULT_KINDS =
+            Map.of("zone-outage", "zone outages", "region-outage", "region outages", "partition", "partitions");
+
+    private final List<String> kinds;
     private final List<RiskOfDesign> ranked;
     private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
     /** The architecture whose verdict is the badge; null without one. */
     private final String subject;
 
     public RiskHeadline(RiskResult result) {
+        kinds = result.failures().stream()
+                .map(each -> each.what().replaceFirst(" .*", ""))
+                .distinct()
+                .toList();
         ranked = ranked(result);
         ranked.forEach(each -> verdicts.put(each.architecture(), each.verdict()));
         subject = Judge.subject(verdicts, result.primary());
@@ -56,9 +65,20 @@ public final class RiskHeadline {
                 : "Its expected data loss is "
                         + RiskFigures.commits(best.commitsLost().mean()) + " commits per year.";
         if (ranked.size() == 1) {
-            return best.architecture() + " has " + downtime(best) + ". " + loss;
+            return best.architecture() + " has " + downtime(best) + ". " + loss + counted();
         }
-        return verdictSentence() + lead(best) + best.architecture() + ", with " + downtime(best) + ". " + loss;
+        return verdictSentence() + lead(best) + best.architecture() + ", with " + downtime(best) + ". " + loss
+                + counted();
+    }
+
+    /** Returns a sentence on the kinds of failure behind the figures. */
+    private String counted() {
+        List<String> names = kinds.stream()
+                .map(each -> DEFAULT_KINDS.getOrDefault(each, "'" + each + "' faults"))
+                .toList();
+        String omitted =
+                kinds.stream().allMatch(DEFAULT_KINDS::containsKey) ? ", and no instance failures or maintenance" : "";
+        return kinds.isEmpty() ? "" : " This counts only " + Words.listed(names) + omitted + ".";
     }
 
     private String verdictSentence() {
@@ -87,15 +107,15 @@ public final class RiskHeadline {
                 + (passing == 1 ? "passes: " : "pass. Lowest downtime: ");
     }
 
-    private static String downtime(RiskOfDesign design) {
+    private String downtime(RiskOfDesign design) {
         BoundedFigure minutes = design.minutesAway();
+        String bound = RiskFigures.upperBound(ranked).apply(design);
         if (minutes.mean() == 0) {
-            return "at most " + RiskFigures.time(minutes.high()) + " of downtime per year (none seen)";
+            return "at most " + bound + " of annual downtime (none seen)";
         }
-        String expected = RiskFigures.time(minutes.mean()) + " of expected downtime per year";
+        String expected = RiskFigures.downtime(ranked).apply(design) + " of expected annual downtime";
         return isUncertain(minutes)
-                ? expected + ", but " + Figures.counted(design.runs(), "run") + " cannot rule out "
-                        + RiskFigures.time(minutes.high())
+                ? expected + ", but " + Figures.counted(design.runs(), "run") + " cannot rule out " + bound
                 : expected + " (" + RiskFigures.availability(design) + " availability)";
     }
 
@@ -116,7 +136,7 @@ public final class RiskHeadline {
         }
         RiskOfDesign best = ranked.get(0);
         return "At 95 % confidence, its downtime is at most "
-                + RiskFigures.time(best.minutesAway().high())
+                + RiskFigures.upperBound(ranked).apply(best)
                 + " per year (" + Figures.share(best.availability().low()) + " availability). " + overlap(best)
                 + objectives;
     }

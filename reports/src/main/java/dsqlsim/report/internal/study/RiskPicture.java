@@ -101,7 +101,10 @@ public final class RiskPicture {
                 .map(each -> new BoundedFigure(60 * each.mean(), 60 * each.low(), 60 * each.high()))
                 .toList();
         return intervals(
-                designs, seconds, BarChart.LogAxis.ofTime(least(seconds), most(seconds)), RiskFigures::downtime);
+                designs,
+                seconds,
+                BarChart.LogAxis.ofTime(least(seconds), most(seconds)),
+                RiskFigures.downtime(designs));
     }
 
     /** A row for each architecture: expected commits lost per year and the confidence interval. */
@@ -180,7 +183,10 @@ public final class RiskPicture {
                 from = to;
             }
             if (sum > 0) {
-                chart.row(design.architecture(), parts.toString(), RiskFigures.downtime(design));
+                chart.row(
+                        design.architecture(),
+                        parts.toString(),
+                        RiskFigures.downtime(designs).apply(design));
             }
         }
         return chart.html();

@@ -105,8 +105,7 @@ public final class RunRows {
             boolean down = rows.values().stream()
                     .map(each -> each.effect().rto())
                     .anyMatch(each -> each != null && each.seconds() > 0);
-            sentences.add("Counts of requests and steady periods are from "
-                    + (down ? "the run with the longest downtime." : "one run."));
+            sentences.add("Counts of requests are from " + (down ? "the run with the longest downtime." : "one run."));
         }
         if (expectations != null) {
             sentences.add("Expectations show " + expectations + ".");
