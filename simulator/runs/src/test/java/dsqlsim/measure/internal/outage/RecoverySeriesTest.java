@@ -219,7 +219,7 @@ class RecoverySeriesTest {
                 phases.injected(0, at);
                 windows.injected(0, at);
                 if (at == injections[0]) {
-                    series.follow(plan, windows, phases, outage -> {});
+                    series.follow(plan, windows, phases, List.of(), outage -> {});
                 }
             });
         }
