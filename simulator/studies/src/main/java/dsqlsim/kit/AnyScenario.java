@@ -32,8 +32,8 @@ public final class AnyScenario {
         SystemFailures failures = Exploration.failures(scenario, List.of(kinds));
         // jqwik's size is the number of tries. A sequence must continue if jqwik asks for its generator again.
         Map<Integer, FailureSequence> sequences = new ConcurrentHashMap<>();
-        return Arbitraries.fromGeneratorWithSize(size ->
-                sequences.computeIfAbsent(size, tries -> new FailureSequence(failures, tries, scenario.isEstimate())));
+        return Arbitraries.fromGeneratorWithSize(size -> sequences.computeIfAbsent(
+                size, tries -> new FailureSequence(failures, scenario.expectations(), tries, scenario.isEstimate())));
     }
 
     /** Does the same with all kinds except the given ones, whose risk you accept. */

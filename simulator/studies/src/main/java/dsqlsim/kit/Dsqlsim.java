@@ -9,6 +9,7 @@ import dsqlsim.explore.Budget;
 import dsqlsim.explore.Exploration;
 import dsqlsim.explore.Request;
 import dsqlsim.explore.Totals;
+import dsqlsim.failure.internal.OverrideEdit;
 import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.Experiment;
@@ -24,6 +25,7 @@ import dsqlsim.scenario.internal.UnusedSettings;
 import dsqlsim.study.StudyStore;
 import dsqlsim.yaml.Document;
 import dsqlsim.yaml.TextInput;
+import dsqlsim.yaml.internal.YamlMap;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,31 +58,23 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
     private final Library.Text text;
     /** False if the text has no file or bundled name that a command could refer to. */
     private final boolean stored;
-    /** Overrides that add faults. They apply before the other overrides, which may refer to the added faults. */
-    private final List<String> additions;
 
-    private final List<String> overrides;
+    private final ScenarioEdits edits;
 
     /** Runs a failure from {@link AnyScenario#failuresOf}; null for any other scenario. */
     private final ShrinkableFailure failure;
 
-    private Dsqlsim(
-            Library.Text text,
-            boolean stored,
-            List<String> additions,
-            List<String> overrides,
-            ShrinkableFailure failure) {
+    private Dsqlsim(Library.Text text, boolean stored, ScenarioEdits edits, ShrinkableFailure failure) {
         this.failure = failure;
         this.text = text;
         this.stored = stored;
-        this.additions = additions;
-        this.overrides = overrides;
+        this.edits = edits;
     }
 
     /** Loads a scenario from a file, by its bundled name, or from the class path. The first match counts. */
     public static Dsqlsim scenario(String nameOrPath) {
         try {
-            return new Dsqlsim(Library.open(nameOrPath), true, List.of(), List.of(), null);
+            return new Dsqlsim(Library.open(nameOrPath), true, ScenarioEdits.NONE, null);
         } catch (InvalidScenario e) {
             File file = new File(nameOrPath);
             if (file.isFile()) {
@@ -119,7 +113,7 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
     }
 
     private static Dsqlsim loaded(String path, String content, boolean stored) {
-        return new Dsqlsim(new Library.Text(path, content), stored, List.of(), List.of(), null);
+        return new Dsqlsim(new Library.Text(path, content), stored, ScenarioEdits.NONE, null);
     }
 
     /** Loads a scenario from YAML text. */
@@ -128,7 +122,7 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
     }
 
     static Dsqlsim generated(ShrinkableFailure failure) {
-        return new Dsqlsim(new Library.Text("scenario.yaml", failure.text()), false, List.of(), List.of(), failure);
+        return new Dsqlsim(new Library.Text("scenario.yaml", failure.text()), false, ScenarioEdits.NONE, failure);
     }
 
     /** Returns the scenario that {@code dsqlsim explore --budget survivable} generates for a seed and a run number. */
@@ -136,20 +130,19 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
         return yaml(Exploration.drawn(seed, number, Budget.SURVIVABLE));
     }
 
-    /** Overrides a scenario value or a model parameter, as {@code --set path=value} does. */
+    /** Overrides a scenario value or a model parameter, as {@code --set path=value} does. The path {@code faults} replaces only earlier faults. */
     public Dsqlsim set(String path, String value) {
-        return new Dsqlsim(text, stored, additions, joined(overrides, List.of(path + "=" + value)), failure);
+        return new Dsqlsim(text, stored, edits.set(path, value), failure);
     }
 
     /** Adds one more fault, written as in the file: {@code {at: 5s, for: 1s, crash: {role: journal}}}. */
     public Dsqlsim with(String fault) {
-        return new Dsqlsim(
-                text, stored, joined(additions, List.of("faults+=" + unindented(fault))), overrides, failure);
+        return new Dsqlsim(text, stored, edits.with(fault), failure);
     }
 
-    /** Sets the seed for all randomness. */
+    /** Sets the seed for all randomness. The sign bit is ignored, so every value is valid. */
     public Dsqlsim seed(long seed) {
-        return set("seed", String.valueOf(seed));
+        return set("seed", String.valueOf(seed & Long.MAX_VALUE));
     }
 
     /**
@@ -219,14 +212,16 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
      * Searches for failures in which the system misses its objectives, as {@code dsqlsim explore --objectives} does, on all cores. Each miss is
      * saved in the build's folder as soon as it is found. Use {@link #estimated} for a heavy load.
      *
-     * @param seed determines the tries, whatever the number of cores
+     * @param seed determines the tries, whatever the number of cores. The sign bit is ignored.
      * @param kinds the kinds of failure, such as {@code zone}. A leading minus sign excludes one, as in {@code -lossy-link}. Default: all.
      * @throws IllegalArgumentException if the system has no objectives, or a kind is unknown or not covered
      */
     public SearchOutcome explore(int tries, long seed, String... kinds) {
-        if (tries < 1 || seed < 0) {
-            throw new IllegalArgumentException(
-                    "expected at least one try and a seed of 0 or more, not " + tries + " tries and the seed " + seed);
+        if (seed < 0) {
+            return explore(tries, seed & Long.MAX_VALUE, kinds);
+        }
+        if (tries < 1) {
+            throw new IllegalArgumentException("expected at least one try, not " + tries);
         }
         Scenario system = readAndWarn();
         Exploration.failures(system, List.of(kinds)); // Refuses a search that could prove nothing.
@@ -263,10 +258,17 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
 
     Scenario read() {
         try {
-            return ScenarioReader.read(text.path(), text.content(), joined(additions, overrides));
+            return ScenarioReader.read(text.path(), text.content(), edits.all());
         } catch (InvalidScenario e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
+    }
+
+    /** Returns the loaded text with one valid override written into it. */
+    String textWith(String override) {
+        YamlMap file = Document.editable(text.content());
+        OverrideEdit.apply(file, override);
+        return file.toString();
     }
 
     /** With all its replications, as the command line does. */
@@ -290,24 +292,7 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
     @Override
     public String toString() {
         StringBuilder whole = new StringBuilder(failure == null ? text.content() : failure.text());
-        joined(additions, overrides)
-                .forEach(each -> whole.append("# --set ").append(each).append('\n'));
+        edits.all().forEach(each -> whole.append("# --set ").append(each).append('\n'));
         return whole.toString();
-    }
-
-    /** Aligns a fault in block style whose later lines are indented as they would be in a file's list. */
-    private static String unindented(String fault) {
-        String block = fault.strip();
-        int rest = block.indexOf('\n') + 1;
-        boolean aligned = rest == 0
-                || block.startsWith("{")
-                || block.substring(rest).lines().anyMatch(each -> each.matches("\\S.*"));
-        return aligned
-                ? block
-                : block.substring(0, rest) + block.substring(rest).stripIndent();
-    }
-
-    private static List<String> joined(List<String> first, List<String> second) {
-        return Stream.concat(first.stream(), second.stream()).toList();
     }
 }

@@ -4,6 +4,7 @@ import dsqlsim.explore.internal.GeneratedFailure.FailureTry;
 import dsqlsim.explore.internal.GeneratedFailure.SystemFailures;
 import dsqlsim.explore.internal.PassEvidence;
 import dsqlsim.report.Verdict;
+import dsqlsim.scenario.Scenario.Expectation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,6 +29,10 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
     private static final double WARM_UP_SECONDS = 2;
 
     private final SystemFailures failures;
+
+    /** The system's {@code expect} list, which the text of a generated failure omits. */
+    private final List<Expectation> expectations;
+
     private final int tries;
     private final boolean estimated;
     private int timedTries;
@@ -38,7 +43,8 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
     private long seed;
     private int number;
 
-    FailureSequence(SystemFailures failures, int tries, boolean estimated) {
+    FailureSequence(SystemFailures failures, List<Expectation> expectations, int tries, boolean estimated) {
+        this.expectations = expectations;
         this.tries = tries;
         this.estimated = estimated;
         this.failures = failures;
@@ -56,6 +62,10 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
             number = isFirst(seed) ? 0 : random.nextInt(random.nextBoolean() ? 50 : 1_000);
         }
         return new ShrinkableFailure(this, failures.generate(seed, number++), null);
+    }
+
+    List<Expectation> expectations() {
+        return expectations;
     }
 
     private static boolean isFirst(long seed) {

@@ -1,6 +1,7 @@
 package dsqlsim.kit;
 
 import dsqlsim.explore.internal.GeneratedFailure;
+import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.Judge;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
@@ -10,11 +11,13 @@ import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.Summary;
 import dsqlsim.report.internal.summary.Summarizer;
 import dsqlsim.run.Reproduction;
+import dsqlsim.scenario.Scenario.Expectation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The outcome of a run, with assertions that can be chained. A failed assertion throws an {@link AssertionError} whose message has the
@@ -45,8 +48,16 @@ public final class RunOutcome extends Outcome {
     /** The assertions so far. The exact run repeats them, because it has further checks and can contradict a screened pass. */
     private final List<Runnable> asserted = new CopyOnWriteArrayList<>();
 
+    /** The expectations of the system from which this failure was generated. The run has not measured them. */
+    private final List<Expectation> inherited;
+
     RunOutcome(FinishedRun run, Supplier<FinishedRun> exact) {
+        this(run, List.of(), exact);
+    }
+
+    RunOutcome(FinishedRun run, List<Expectation> inherited, Supplier<FinishedRun> exact) {
         this.run = run;
+        this.inherited = inherited;
         this.exact = exact;
     }
 
@@ -91,27 +102,87 @@ public final class RunOutcome extends Outcome {
         return this;
     }
 
-    /** Asserts that the scenario meets all of its expectations and objectives. It fails if there are none, because nothing was checked. */
+    /**
+     * Asserts that the scenario meets all of its expectations and objectives. It fails if there are none, because nothing was checked.
+     * A generated failure is repeated to measure the expectations of its system.
+     */
     @Override
     public RunOutcome meetsExpectations() {
         RunResult result = result();
-        if (result.expectations().isEmpty() && result.faults().stream().allMatch(each -> each.objective() == null)) {
+        if (result.expectations().isEmpty()
+                && inherited.isEmpty()
+                && result.faults().stream().allMatch(each -> each.objective() == null)) {
             throw failure(
                     "the scenario has no expectations or objectives to check. Add an 'expect' list, or use hasNoViolation()");
         }
         requireExpectations();
-        return requireNoMiss();
+        requireNoMiss();
+        if (inherited.isEmpty()) {
+            return this;
+        }
+        inherited.forEach(this::requirePhase);
+        return meetsAll(inherited.stream().map(Expectation::text).toArray(String[]::new));
+    }
+
+    /** A generated failure replaces the faults of its system, so it cannot judge a line that names one of them. */
+    private void requirePhase(Expectation expectation) {
+        String phase = expectation.phase().replaceFirst("^(recovery|settled) ", "");
+        if (!List.of(Expectation.WHOLE, "before", "after").contains(phase)
+                && run.result.faults().stream().noneMatch(each -> each.id().equals(phase))) {
+            throw new AssertionError("'" + expectation.text()
+                    + "' cannot be judged, because this generated failure has no fault '" + phase
+                    + "'. Use meetsObjectives(), and meets(...) for the lines that hold in every failure");
+        }
     }
 
     /** Asserts one line of {@code expect}, such as {@code abort-rate < 5%}. It repeats the run to measure that line. */
     public RunOutcome meets(String expectation) {
-        String list = "['" + expectation.replace("'", "''") + "']";
-        FinishedRun first = unscreened();
-        Supplier<String> again = () -> first.command.get() + " --set " + Reproduction.quoted("expect=" + list);
-        RunResult measured = Dsqlsim.run(first.scenario.set("expect", list).read());
-        new RunOutcome(new FinishedRun(measured, first.scenario, again, null, first.generated), null)
-                .requireExpectations();
+        return meetsAll(expectation);
+    }
+
+    /** Asserts several lines of {@code expect}. It repeats the run once for all of them. */
+    public RunOutcome meetsAll(String... expectations) {
+        if (expectations.length == 0) {
+            throw new IllegalArgumentException("expected at least one line, such as 'abort-rate < 5%'");
+        }
+        repeatedWith(expectations).requireExpectations();
         return this;
+    }
+
+    /**
+     * Returns a metric by its name in {@code expect}, such as {@code abort-rate during after}. Times are in seconds, and shares lie between 0
+     * and 1. An outage that has not ended is infinite. With {@code repeat}, the value is the median of all runs. The run is repeated
+     * unless its result already has the value.
+     *
+     * @throws IllegalArgumentException if the name is invalid
+     * @throws AssertionError if the run has no value, with the reason
+     */
+    public double metric(String name) {
+        FinishedRun first = unscreened();
+        // The result of a generated failure can come from a shortened run.
+        Double listed = first.generated || first.scenario.read().repeat() > 1
+                ? null
+                : first.result.metrics().get(name);
+        if (listed != null) {
+            return listed;
+        }
+        RunResult measured = repeatedWith(MetricProbe.line(name)).run.result;
+        ExpectationResult probe = measured.expectations().get(0);
+        return MetricProbe.value(probe)
+                .orElseThrow(() -> failure("the run has no value of '" + name + "': " + Story.found(measured, probe)));
+    }
+
+    /** Repeats the run with another {@code expect} list. A generated failure is saved with that list, so that its file fails too. */
+    private RunOutcome repeatedWith(String... expectations) {
+        String list = Stream.of(expectations)
+                .map(each -> "'" + each.replace("'", "''") + "'")
+                .collect(Collectors.joining(", ", "[", "]"));
+        FinishedRun first = unscreened();
+        Supplier<String> again = () -> first.generated
+                ? BuildFolder.commandFor("run", first.scenario.textWith("expect=" + list))
+                : first.command.get() + " --set " + Reproduction.quoted("expect=" + list);
+        RunResult measured = Dsqlsim.run(first.scenario.set("expect", list).read());
+        return new RunOutcome(new FinishedRun(measured, first.scenario, again, null, first.generated), null);
     }
 
     private void requireExpectations() {

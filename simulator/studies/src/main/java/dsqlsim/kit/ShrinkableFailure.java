@@ -89,13 +89,15 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
                                 tried.result().faults().stream()
                                         .map(Story::what)
                                         .toList()) + ": "
-                        + (tried.verdict() == null ? "not tested" : PassStatus.of(tried.verdict()))
+                        + status(tried.verdict())
                         + (tried.screened() ? " (screened)" : ""));
         boolean unplaced = scenario.workloads().stream().anyMatch(each -> each.application() == null);
         recordTime(tried, started, false);
         sequence.count(failure.label(), unplaced ? " (database only)" : "", tried);
+        boolean replacesExpect = overrides.stream().anyMatch(each -> each.matches("(?s)\\s*expect\\s*=.*"));
         return new RunOutcome(
                 finished(tried, scenario),
+                replacesExpect ? List.of() : sequence.expectations(),
                 !tried.screened()
                         ? null
                         : () -> {
@@ -105,6 +107,16 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
                             recordTime(exact, resumed, true);
                             return finished(exact, scenario);
                         });
+    }
+
+    /** A try that meets its objectives can still fail another assertion, so it is not called a pass. */
+    private static String status(@Nullable Verdict verdict) {
+        if (verdict == null) {
+            return "not tested";
+        }
+        return verdict == Verdict.MET
+                ? "objectives met"
+                : PassStatus.of(verdict).toString();
     }
 
     private void recordTime(FailureTry tried, long startNanos, boolean repeated) {

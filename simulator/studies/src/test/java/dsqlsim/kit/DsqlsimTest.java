@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Collections2;
 import dsqlsim.report.RunResult.RunVerdict;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,8 +13,15 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -41,6 +49,69 @@ class DsqlsimTest {
                 .set("adjudicator.lease", "100ms")
                 .run();
         assertThat(outcome.result().faults()).hasSize(2);
+    }
+
+    @Test
+    void anAddedFaultAndItsChangeSurviveEveryOrderOfTheCalls() {
+        UnaryOperator<Dsqlsim> list = each -> each.set("faults", "[{id: listed, at: 1s, zone-outage: us-east-1a}]");
+        UnaryOperator<Dsqlsim> add = each -> each.with("{id: added, at: 2s, zone-outage: us-east-1b}");
+        UnaryOperator<Dsqlsim> change = each -> each.set("faults.added.at", "3s");
+        UnaryOperator<Dsqlsim> other = each -> each.set("faults.planted-bug", "none");
+        for (List<UnaryOperator<Dsqlsim>> order : Collections2.permutations(List.of(list, add, change, other))) {
+            Dsqlsim built = SMALL.set("faults.first.for", "1s");
+            for (UnaryOperator<Dsqlsim> each : order) {
+                built = each.apply(built);
+            }
+            if (order.indexOf(list) < order.indexOf(add)) {
+                assertThat(built.read().faults())
+                        .extracting(each -> each.id() + " " + each.atNanos() / 1_000_000_000)
+                        .containsExactlyInAnyOrder("listed 1", "added 3");
+            }
+        }
+        assertThat(list.apply(change.apply(add.apply(SMALL))).read().faults())
+                .extracting(each -> each.id())
+                .containsExactly("listed");
+    }
+
+    @Test
+    void everyLongIsASeed() {
+        assertThat(SMALL.seed(-1).read().seed()).isEqualTo(Long.MAX_VALUE);
+        assertThat(SMALL.seed(Long.MIN_VALUE + 7).read().seed()).isEqualTo(7);
+        assertThat(SMALL.seed(Long.MAX_VALUE).read().seed()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void aMetricHasTheSameValueInTheResultAndInAnExpectation() {
+        Map<String, Double> listed = new LinkedHashMap<>(SMALL.run().result().metrics());
+        listed.values().removeIf(Objects::isNull);
+        String probes = listed.keySet().stream()
+                .map(each -> "'" + MetricProbe.line(each) + "'")
+                .collect(Collectors.joining(", ", "[", "]"));
+        assertThat(SMALL.set("expect", probes).run().result().expectations())
+                .extracting(each -> MetricProbe.value(each).orElse(null))
+                .containsExactlyElementsOf(listed.values());
+    }
+
+    @Test
+    @Tag("slow")
+    void aMetricHasTheNamesOfExpectAndExplainsAMissingValue() {
+        RunOutcome outcome = SMALL.set("warmup", "200ms").run();
+        assertThat(outcome.metric("throughput during after")).isBetween(30.0, 70.0);
+        assertThat(outcome.metric("rto(us-east-1)")).isZero();
+        assertThatThrownBy(() -> outcome.metric("abort-rat"))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("did you mean 'abort-rate'");
+        assertThatThrownBy(() -> outcome.metric("safety(durability)")).hasMessageContaining("has no number");
+        assertThatThrownBy(outcome::meetsAll).isInstanceOf(IllegalArgumentException.class);
+
+        RunOutcome down = SMALL.set("warmup", "200ms")
+                .set("duration", "20s")
+                .with("{at: 3s, region-outage: us-east-1}")
+                .run();
+        assertThat(down.metric("rto")).isInfinite();
+        assertThatThrownBy(() -> down.metric("abort-rate during after"))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll("no value of 'abort-rate during after'", "no phase 'after'");
     }
 
     @Test

@@ -142,6 +142,20 @@ class FailuresOfTest {
     }
 
     @Example
+    void anExpectationOnAFaultOfTheSystemIsNotPassedUnjudged() {
+        Dsqlsim system = SOUND.with("{id: mine, at: 9s, for: 1s, zone-outage: eu-west-1a}")
+                .set("expect", "['availability > 1% during recovery mine']");
+        Dsqlsim failure = AnyScenario.failuresOf(system, "disk")
+                .generator(1)
+                .next(new Random(1))
+                .value();
+        assertThatThrownBy(failure.run().meetsObjectives()::meetsExpectations)
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll("has no fault 'mine'", "meets(");
+        failure.set("expect", "['availability > 1%']").run().meetsExpectations();
+    }
+
+    @Example
     void anExpectationIsMeasured() {
         RunOutcome outcome = AnyScenario.failuresOf(SOUND, "disk")
                 .generator(1)
@@ -151,7 +165,7 @@ class FailuresOfTest {
                 .meets("abort-rate < 50%");
         assertThatThrownBy(() -> outcome.meets("abort-rate > 50%"))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContainingAll("Expectation missed: abort-rate > 50%", "--set");
+                .hasMessageContainingAll("Expectation missed: abort-rate > 50%", "again: dsqlsim run target");
         assertThatThrownBy(() -> outcome.meets("aborts are rare")).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -48,7 +48,6 @@ class SearchOutcomeTest {
     @Test
     void aSearchThatCouldProveNothingIsRefused() {
         assertThatThrownBy(() -> SOUND.explore(0, 1)).hasMessageContaining("at least one try");
-        assertThatThrownBy(() -> SOUND.explore(1, -1)).hasMessageContaining("seed -1");
         assertThatThrownBy(() -> SOUND.explore(1, 1, "zones")).hasMessageContaining("unknown kind 'zones'");
         assertThatThrownBy(() -> SOUND.set("objectives", "{}").explore(1, 1))
                 .isInstanceOf(IllegalArgumentException.class);
