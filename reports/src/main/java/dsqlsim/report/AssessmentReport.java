@@ -7,6 +7,7 @@ import dsqlsim.report.JUnitReport.Ending;
 import dsqlsim.report.JUnitReport.JUnitCase;
 import dsqlsim.report.internal.OptionalLibrary;
 import dsqlsim.report.internal.Resources;
+import dsqlsim.report.internal.UnjudgedExpectations;
 import dsqlsim.report.internal.assess.AssessmentSections;
 import dsqlsim.report.internal.assess.AssessmentWords;
 import dsqlsim.report.internal.assess.DrillSections;
@@ -84,6 +85,9 @@ public final class AssessmentReport {
         AssessmentWords.omitted(result)
                 .forEach(each ->
                         cases.add(new JUnitCase(result.own().name(), each, Ending.SKIPPED, "not assessed", "")));
+        result.notTested().stream()
+                .filter(UnjudgedExpectations::isIn)
+                .forEach(each -> cases.add(new JUnitCase(result.own().name(), "expect", Ending.SKIPPED, each, "")));
         if (result.own().verdict() == Verdict.UNKNOWN
                 && !result.qualifications().isEmpty()) {
             cases.add(new JUnitCase(

@@ -11,6 +11,7 @@ import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.JUnitReport.Ending;
 import dsqlsim.report.JUnitReport.JUnitCase;
 import dsqlsim.report.internal.TableOf;
+import dsqlsim.report.internal.UnjudgedExpectations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -199,7 +200,10 @@ public record SearchResult(
 
     /** Returns true if nothing failed, and a warning asks for the key {@code application}. */
     private boolean lacksOnlyApplication() {
-        return unplaced && verdict == Verdict.UNKNOWN && findings.isEmpty() && !warnings.isEmpty();
+        return unplaced
+                && verdict == Verdict.UNKNOWN
+                && findings.isEmpty()
+                && !warnings.stream().allMatch(UnjudgedExpectations::isIn);
     }
 
     private String answer() {
@@ -225,6 +229,9 @@ public record SearchResult(
             Ending ending = verdict == Verdict.MET ? Ending.PASSED : Ending.FAILED;
             cases.add(new JUnitCase("findings", "objectives", ending, answer(), String.join(". ", warnings)));
         }
+        warnings.stream()
+                .filter(UnjudgedExpectations::isIn)
+                .forEach(each -> cases.add(new JUnitCase("findings", "expect", Ending.SKIPPED, each + ".", "")));
         for (TargetCoverage each : coverage) {
             if (each.failed == 0) {
                 Ending ending = each.passed > 0 ? Ending.PASSED : Ending.SKIPPED;

@@ -4,6 +4,7 @@ import dsqlsim.assess.internal.FailureCell;
 import dsqlsim.explore.Budget;
 import dsqlsim.explore.ViolationStory;
 import dsqlsim.failure.internal.FailureOutcome;
+import dsqlsim.failure.internal.VerdictScope;
 import dsqlsim.report.Judge;
 import dsqlsim.report.Ruling;
 import dsqlsim.report.internal.summary.Summarizer;
@@ -74,7 +75,13 @@ public final class ReplayCommand implements Callable<Integer> {
             FailureOutcome outcome = FailureCell.simulate(scenario, awaitsOperator);
             Ruling ruling = Judge.of(outcome.judged());
             output.line(ruling.status().text() + "  " + scenario.name());
-            Summarizer.summaryOf(outcome.judged()).text().lines().forEach(output::line);
+            String summary = Summarizer.summaryOf(outcome.judged()).text();
+            ruling.reasons().stream().filter(each -> !summary.contains(each)).forEach(output::line);
+            summary.lines().forEach(output::line);
+            if (outcome.judged().expectations().isEmpty()) {
+                // A longer run than the scenario describes has none.
+                VerdictScope.unjudgedExpectations(scenario).forEach(each -> output.line(each + "."));
+            }
             if (outcome.shortfall() != null) {
                 output.line("The objective is not verified: " + outcome.shortfall() + ".");
             }

@@ -7,6 +7,7 @@ import dsqlsim.explore.internal.MissStore;
 import dsqlsim.explore.internal.PassEvidence;
 import dsqlsim.explore.internal.check.Coverage;
 import dsqlsim.explore.internal.check.Violation;
+import dsqlsim.failure.internal.VerdictScope;
 import dsqlsim.kernel.internal.LoadScale;
 import dsqlsim.report.Figures;
 import dsqlsim.report.Judge;
@@ -88,6 +89,12 @@ final class ObjectiveSearch {
                 : List.of();
     }
 
+    static List<String> warnings(Request request, Totals totals) {
+        List<String> warnings = new ArrayList<>(missingKey(request, totals));
+        warnings.addAll(VerdictScope.unjudgedExpectations(request.base()));
+        return warnings;
+    }
+
     /** Returns the options of {@code explore} that repeat the tries of some totals, after a space. */
     String options(Totals totals) {
         List<String> kinds = request.failureKinds();
@@ -144,6 +151,6 @@ final class ObjectiveSearch {
                 ProgramVersion.NUMBER,
                 ModelId.current(),
                 request.seed(),
-                missing);
+                warnings(request, totals));
     }
 }

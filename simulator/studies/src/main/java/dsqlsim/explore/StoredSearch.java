@@ -37,8 +37,7 @@ final class StoredSearch {
                                 a.kind(), a.target(), a.passed() + b.passed(), a.failed() + b.failed()));
             }
         });
-        List<String> missing = ObjectiveSearch.missingKey(request, totals);
-        missing.forEach(each -> verdicts.add(Verdict.UNKNOWN));
+        ObjectiveSearch.missingKey(request, totals).forEach(each -> verdicts.add(Verdict.UNKNOWN));
         Verdict verdict = verdicts.isEmpty() ? Verdict.UNKNOWN : Judge.worst(verdicts);
         List<SearchFinding> findings = totals.findings().stream()
                 .map(each -> new SearchFinding(
@@ -71,6 +70,7 @@ final class StoredSearch {
                 state.version(),
                 state.model(),
                 request.seed(),
-                Stream.concat(state.otherModel().stream(), missing.stream()).toList());
+                Stream.concat(state.otherModel().stream(), ObjectiveSearch.warnings(request, totals).stream())
+                        .toList());
     }
 }

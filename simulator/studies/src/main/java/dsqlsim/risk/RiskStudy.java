@@ -168,6 +168,7 @@ public final class RiskStudy {
         List<Scenario> variants = fitting.stream().map(each -> each.scenario()).toList();
         notes.addAll(
                 new UnusedSettings(scenario).alsoIn(variants).withoutForeign().warnings());
+        notes.addAll(VerdictScope.unjudgedExpectations(scenario));
         if (!scenario.failureObjectives().isEmpty()) {
             notes.add("The annual risk is judged by disruption type, and not by 'objectives.failures'");
         }

@@ -23,6 +23,7 @@ import dsqlsim.report.RunShare;
 import dsqlsim.report.StatedObjective;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.Summary.SummaryLine;
+import dsqlsim.report.internal.UnjudgedExpectations;
 import dsqlsim.report.internal.summary.SharedLines;
 import dsqlsim.report.internal.words.FailureNames;
 import dsqlsim.report.internal.words.FailureTitles;
@@ -219,6 +220,9 @@ final class FirstPage {
                 .toList();
         List<ReportBlock> blocks =
                 new ArrayList<>(AssessmentSections.firstOf(warnings, room, "settings without an effect"));
+        result.notTested().stream()
+                .filter(UnjudgedExpectations::isIn)
+                .forEach(each -> blocks.add(new ReportText("Warning: " + each)));
         normalFailures(result).ifPresent(blocks::add);
         Map<String, Set<String>> needs = new LinkedHashMap<>();
         addNeeds(needs, AssessmentWords.assumedMisses(result), List.of(), "");

@@ -9,6 +9,7 @@ import dsqlsim.assess.internal.matrix.SystemFile;
 import dsqlsim.failure.internal.FailureRun;
 import dsqlsim.failure.internal.FileFault;
 import dsqlsim.failure.internal.OperatorPolicy;
+import dsqlsim.failure.internal.VerdictScope;
 import dsqlsim.report.Figures;
 import dsqlsim.report.internal.DetectorNotes;
 import dsqlsim.report.internal.words.FailureNames;
@@ -147,9 +148,7 @@ public final class AssessmentScope {
                     "The file's 'operations' that respond to none of its faults. To test a planned failover or switchover,"
                             + " list it under 'faults'.");
         }
-        if (!own.scenario().expectations().isEmpty()) {
-            sentences.add("The file's 'expect' list. The command 'run' checks it.");
-        }
+        VerdictScope.unjudgedExpectations(own.scenario()).forEach(each -> sentences.add(each + "."));
         return sentences;
     }
 
