@@ -22,16 +22,34 @@ public record CommandAnswer(int status, String text, String junit) {
                     List.of(command, (command.equals("decide") ? "--workload=" : "") + file, "--threads", "1"));
             arguments.addAll(command.equals("run") ? List.of("--junit", junit.toString()) : List.of());
             arguments.addAll(List.of(options));
-            StringWriter out = new StringWriter();
-            StringWriter err = new StringWriter();
-            int status = Main.commandLine(new PrintWriter(out), new PrintWriter(err))
-                    .execute(arguments.toArray(String[]::new));
-            assertThat(status).as("%s: %s", command, err).isIn(0, 1, 3);
-            return new CommandAnswer(status, out.toString(), Files.readString(junit));
+            CommandAnswer answer = ofArguments(arguments);
+            return new CommandAnswer(answer.status, answer.text, Files.readString(junit));
         } finally {
             Files.delete(file);
             Files.delete(junit);
         }
+    }
+
+    /** Executes a whole command line, which must be valid. */
+    public static CommandAnswer ofArguments(List<String> arguments) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int status =
+                Main.commandLine(new PrintWriter(out), new PrintWriter(err)).execute(arguments.toArray(String[]::new));
+        assertThat(status).as("%s: %s", arguments.get(0), err).isIn(0, 1, 3);
+        return new CommandAnswer(status, out.toString(), "");
+    }
+
+    /** Returns the names of all commands, including those that are programs of their own. */
+    public static List<String> commands() {
+        PrintWriter unused = new PrintWriter(new StringWriter());
+        return Stream.concat(
+                        Main.commandLine(unused, unused).getSubcommands().keySet().stream(),
+                        CommandGroup.ALL.stream()
+                                .flatMap(each -> each.commands().stream())
+                                .map(CommandGroup.ListedCommand::name))
+                .distinct()
+                .toList();
     }
 
     public PassStatus badge() {
