@@ -14,6 +14,7 @@ import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.internal.facts.VerdictDoubt;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.run.Trial;
@@ -142,6 +143,9 @@ class ScenarioSuiteTest {
             assertThat(verification.difference()).isEmpty();
             assertThat(verification.trial().result()).as("with a listener").isEqualTo(result);
         }
+        assertThat(VerdictDoubt.sentence(result))
+                .as("the verdict of %s rests on a few requests", name)
+                .doesNotContain("unserved requests");
         compare(FINGERPRINTS, name, result.run().fingerprint());
         compare(DIGESTS, name, digest(result));
         assertThat(result.verdict()).as(failures(result)).isEqualTo(RunVerdict.MET);

@@ -1,6 +1,7 @@
 package dsqlsim.report.internal;
 
 import dsqlsim.event.EventTypes;
+import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Figures;
 import dsqlsim.report.OutageEvidence;
@@ -29,6 +30,13 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
 
     /** The queue of an instance that spends most of its CPU time on new connections. */
     public static final String NEW_CONNECTIONS = "new connections";
+
+    /** The kinds of fault that stop components or cut them off. */
+    private static final List<String> REMOVING_FAULTS =
+            List.of("crash", "pause", "zone-outage", "region-outage", "partition", "rolling-restart");
+
+    /** The kinds of fault that only delay components. */
+    private static final List<String> SLOWING_FAULTS = List.of("slow", "disk", "impair");
 
     /** Reads the cause of a recovery time from its evidence. */
     public static OutageCause of(RunResult result, RecoveryTime time) {
@@ -184,7 +192,35 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
         }
         return missing.contains(OutageEvidence.FAILOVER_ROUTING)
                 ? "clients are not routed to another region (routing.failover)"
-                : "the remaining components cannot serve the clients while the fault lasts";
+                : withoutObstacle(result, time);
+    }
+
+    /** Describes an outage that lasted as long as its fault, although the run recorded no obstacle. */
+    private static String withoutObstacle(RunResult result, RecoveryTime time) {
+        double from = time.from() == null ? 0 : time.from();
+        double to = time.seconds() == null ? Double.MAX_VALUE : from + time.seconds();
+        List<String> kinds = result.faults().stream()
+                .filter(each -> each.at() <= to
+                        && (each.healed() == null
+                                || each.healed() >= from
+                                || each.windows().size() > 1))
+                .map(FaultResult::kind)
+                .toList();
+        boolean elections = result.run().architecture().startsWith("dsql")
+                && result.events().stream()
+                        .anyMatch(each ->
+                                each.type().equals(EventTypes.LEADER_ELECTED) && each.at() >= from && each.at() <= to);
+        if (elections && !kinds.isEmpty() && SLOWING_FAULTS.containsAll(kinds)) {
+            return "no component is down, but shards lose their leaders while the fault lasts"
+                    + " (adjudicator.lease and adjudicator.election-timeout)";
+        }
+        // If plausible parameter values end the outage early, the components that are left can serve.
+        boolean endsEarly = time.range() != null
+                && time.range().low() != null
+                && time.range().low() < (to - from) / 2;
+        return kinds.stream().anyMatch(REMOVING_FAULTS::contains) && !endsEarly
+                ? "the remaining components cannot serve the clients while the fault lasts"
+                : "requests are not served while the fault lasts";
     }
 
     /** True if an application in the outage's region had no instance during the outage, and its users did not move. */

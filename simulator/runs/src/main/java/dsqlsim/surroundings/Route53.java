@@ -17,10 +17,16 @@ import java.util.List;
  * Names for regional endpoints that follow their health. Checkers stand in all regions of the scenario, in turn; name servers count
  * what they say. A record is a list of endpoints in the order of preference: the answer is the first that is healthy, and when
  * none is, all are taken to be.
+ *
+ * <p>The real checkers run in eight regions, and a scenario has fewer. Most checkers of a region are therefore guests: if all checkers of
+ * that region stop, the guests probe from another one. A partition cuts their probes like those of any other node.
  */
 public final class Route53 {
     /** Probes in a row that a checker may miss before name servers stop counting on it. */
     private static final int MISSED_MAX = 3;
+
+    /** The number of regions in which Route 53 runs its checkers. */
+    private static final int CHECKER_REGIONS = 8;
 
     /** Receives each change of an endpoint's health when the name servers publish it. */
     public interface HealthListener {
@@ -91,7 +97,7 @@ public final class Route53 {
         this.servers = new NameServers(world, this, regions - 1, count);
         this.checkers = new HealthChecker[count];
         for (int i = 0; i < count; i++) {
-            checkers[i] = new HealthChecker(world, this, i, i % regions);
+            checkers[i] = new HealthChecker(world, this, i, i % regions, i / regions >= count / CHECKER_REGIONS);
         }
     }
 
@@ -255,6 +261,23 @@ public final class Route53 {
         return propagation.sample(Randomness.key(propagationKey, index));
     }
 
+    /** Returns the node from which a checker probes now; null if the checker is silent. */
+    private HealthChecker hostOf(HealthChecker checker) {
+        if (checker.runs()) {
+            return checker;
+        }
+        if (Arrays.stream(checkers).anyMatch(each -> each.region == checker.region && each.runs())) {
+            return null;
+        }
+        for (int i = 1; i < checkers.length; i++) {
+            HealthChecker other = checkers[(checker.number + i) % checkers.length];
+            if (other.runs()) {
+                return other;
+            }
+        }
+        return null;
+    }
+
     void note(String type, int endpoint) {
         if (listener != null) {
             return;
@@ -271,9 +294,12 @@ public final class Route53 {
 
         private final Route53 service;
         private final int number;
+        /** True if it outlives its region. Its timers then belong to the name servers, which no fault stops. */
+        private final boolean guest;
+
         private final Opinion[] opinions;
 
-        HealthChecker(World world, Route53 service, int number, int region) {
+        HealthChecker(World world, Route53 service, int number, int region, boolean guest) {
             super(
                     world,
                     ROLE,
@@ -284,6 +310,7 @@ public final class Route53 {
                     -1);
             this.service = service;
             this.number = number;
+            this.guest = guest;
             this.opinions = new Opinion[service.endpoints()];
             for (int endpoint = 0; endpoint < opinions.length; endpoint++) {
                 opinions[endpoint] = new Opinion(endpoint);
@@ -298,22 +325,29 @@ public final class Route53 {
             }
         }
 
+        private boolean runs() {
+            return up() && !paused();
+        }
+
         @Override
         protected void onCrash() {
             for (Opinion each : opinions) {
-                each.known = false;
+                each.known &= guest;
             }
         }
 
         @Override
         protected void onRestart() {
-            begin();
+            if (!guest) {
+                begin();
+            }
         }
 
         /** Its opinion of an endpoint. */
         private final class Opinion {
             private final int endpoint;
-            private final Timer due = new Timer(HealthChecker.this, RoutingKinds.PROBE_DUE, this::probe);
+            private final Timer due =
+                    new Timer(guest ? service.nameServers() : HealthChecker.this, RoutingKinds.PROBE_DUE, this::probe);
             private boolean healthy = true;
             /** After a restart the first probe decides. */
             private boolean known = true;
@@ -332,19 +366,22 @@ public final class Route53 {
 
             private void probe() {
                 due.set(service.intervalNanos());
-                if (!service.suspended(endpoint)) {
+                HealthChecker host = service.hostOf(HealthChecker.this);
+                if (host == null) {
+                    known &= up();
+                } else if (!service.suspended(endpoint)) {
                     Inquiry.ask(
                             world,
-                            HealthChecker.this,
+                            host,
                             service.page(endpoint),
                             service.probe(),
                             probes++ * opinions.length + endpoint,
                             service.patience(),
-                            this::probed);
+                            found -> probed(host, found));
                 }
             }
 
-            private void probed(boolean found) {
+            private void probed(HealthChecker host, boolean found) {
                 otherwise = found == healthy ? 0 : otherwise + 1;
                 if (!known || otherwise >= service.threshold()) {
                     known = true;
@@ -352,9 +389,7 @@ public final class Route53 {
                     otherwise = 0;
                 }
                 world.send(
-                        HealthChecker.this,
-                        service.nameServers(),
-                        new NameServers.HealthReport(number, endpoint, healthy, probes));
+                        host, service.nameServers(), new NameServers.HealthReport(number, endpoint, healthy, probes));
             }
         }
     }

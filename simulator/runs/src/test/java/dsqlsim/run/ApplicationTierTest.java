@@ -121,9 +121,9 @@ class ApplicationTierTest {
                         + kind + (kind.equals("operator") ? ", decision-time: " + decision + "s}" : "}"),
                 overrides.toArray(String[]::new));
 
-        // The checkers of the lost region count for three intervals after their last report. A probe fails after 2 s.
-        double earliest = Math.max((threshold - 1) * interval + 2, 2 * interval);
-        double latest = Math.max(threshold * interval + 2, 3 * interval) + interval + 1;
+        // A probe fails after 2 s.
+        double earliest = (threshold - 1) * interval + 2;
+        double latest = threshold * interval + 2 + interval + 1;
         if (strategy.equals("backup and restore") && databaseWork + 3 < latest) {
             // A restore into another region restarts the health checks that have not failed yet.
             latest += databaseWork + 3;

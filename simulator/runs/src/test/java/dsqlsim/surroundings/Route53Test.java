@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Health checks against theory (validation case G3) and against what is documented. */
 class Route53Test {
@@ -91,6 +93,31 @@ class Route53Test {
         assertThat(net.answer()).isEqualTo(0);
         net.at(90, () -> net.refuse(0)).run(122);
         assertThat(net.answer()).isEqualTo(1);
+    }
+
+    /** An eighth of the checkers keep their last report, so all others must see the failure. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void aLostRegionIsDetectedWithinTheThresholdOfProbes(int threshold) {
+        for (int seed = 0; seed < 10; seed++) {
+            Net net = new Net(seed, Map.of("route53.failure-threshold", Integer.toString(threshold)));
+            net.at(OUT_AT, () -> net.cutPower("health-page.east"))
+                    .at(OUT_AT, () -> net.cutPower("health-checker", "east"))
+                    .run(120);
+            // The interval is 10 s, and a probe of a silent page fails after 4 s.
+            assertThat(net.firstAt("endpoint-unhealthy") - OUT_AT)
+                    .isBetween(10.0 * threshold - 6, 10.0 * threshold + 4);
+            assertThat(net.answer()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void nothingIsNoticedIfAllCheckersHaveStopped() {
+        Net net = new Net(1, Map.of());
+        net.at(OUT_AT, () -> net.world.geography().regionNames().forEach(each -> net.cutPower("health-checker", each)))
+                .at(OUT_AT, () -> net.refuse(0))
+                .run(200);
+        assertThat(net.noted("endpoint-unhealthy")).isZero();
     }
 
     @Test

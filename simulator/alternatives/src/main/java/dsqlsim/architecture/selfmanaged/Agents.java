@@ -28,6 +28,10 @@ final class Agents {
 
     private static final String LAGS = "the standby lags by more than self-managed.max-lag";
 
+    private static final String FORMER_PRIMARY =
+            "the data loss can be too low: a former primary ran while no primary worked, and the model"
+                    + " did not promote it. Unless check_timeline is on, Patroni can promote it, and loses all commits since the earlier failover.";
+
     private final Site site;
     private final Occurrences occurrences = new Occurrences();
     private final Desk desk;
@@ -59,6 +63,9 @@ final class Agents {
     private final SynchronousMode synchronous;
     /** True from a takeover by operators until the new primary first renews the lease. */
     private boolean suspended;
+
+    /** True once a machine of an older timeline could have taken the free lease, because no standby could. */
+    private boolean passedOverFormerPrimary;
 
     /** The primary's log position, in rows, that its agent stored with the last renewal. The standby's lag is measured from it. */
     private long publishedRows;
@@ -179,6 +186,7 @@ final class Agents {
         }
         watchStandby();
         campaign();
+        noteIfFormerPrimaryCouldLead();
     }
 
     private void primaryLoop(Machine primary) {
@@ -254,6 +262,20 @@ final class Agents {
             election.set(sample(config.electionTime, "election") + (silent ? config.peerTimeout : 0));
         }
         noteIfStandbyLags();
+        noteIfFormerPrimaryCouldLead();
+    }
+
+    private void noteIfFormerPrimaryCouldLead() {
+        passedOverFormerPrimary |= synchronous == null
+                && !store.held()
+                && !canTakeOver()
+                && !(site.primary.accepts() && store.serves(site.primary))
+                && former.stream().anyMatch(each -> each.state() == MachineUse.SPARE && store.serves(each));
+    }
+
+    /** Returns a warning if Patroni's default settings could have promoted a machine that the model did not. */
+    List<String> caveats() {
+        return passedOverFormerPrimary ? List.of(FORMER_PRIMARY) : List.of();
     }
 
     private void noteIfStandbyLags() {

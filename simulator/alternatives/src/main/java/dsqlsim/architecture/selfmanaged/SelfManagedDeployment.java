@@ -77,6 +77,11 @@ final class SelfManagedDeployment implements Deployment, WaitSource, DeadlineSou
     }
 
     @Override
+    public List<String> caveats() {
+        return agents == null ? List.of() : agents.caveats();
+    }
+
+    @Override
     public boolean waitsForStandby() {
         Shipping shipping = site.primary.shipping();
         return shipping.waits()

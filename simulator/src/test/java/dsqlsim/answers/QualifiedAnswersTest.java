@@ -1,0 +1,77 @@
+package dsqlsim.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.cli.CommandAnswer;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A report says when chance or a gap in the model decides its answer, and claims no cause that the run does not show. */
+@Tag("slow")
+class QualifiedAnswersTest {
+    private static final String PATRONI = """
+            dsqlsim: 1
+            duration: 130s
+            topology: {architecture: self-managed, regions: [us-west-2]}
+            settings: {self-managed.standby: %s, self-managed.failover: automatic}
+            workload: [{name: app, arrivals: 2/s, timeout: 3s, transactions: {writes: 1}}]
+            faults:
+              - {at: 10s, for: %ds, crash: {role: database}}
+              - {at: %ds, crash: {role: database, zone: us-west-2b}}
+            """;
+
+    /** The lease of the first primary expires at about 40 s. */
+    @ParameterizedTest
+    @CsvSource({
+        "async, 65, 70, true", // It returns while its successor is down.
+        "async, 200, 70, false", // It stays down.
+        "async, 45, 90, false", // It has rejoined as a standby.
+        "async, 45, 129, false", // Only one failover occurs.
+        "sync, 65, 70, false"
+    })
+    void aFormerPrimaryThatPatroniCouldPromoteGetsAWarning(
+            String standby, int downSeconds, int secondAt, boolean warned) throws IOException {
+        assertThat(run(PATRONI.formatted(standby, downSeconds, secondAt)).contains("Unless check_timeline is on"))
+                .isEqualTo(warned);
+    }
+
+    @Test
+    void failedElectionsAreNotBlamedOnMissingComponents() throws IOException {
+        assertThat(run("""
+                dsqlsim: 1
+                duration: 55s
+                topology: {architecture: dsql-single-region, regions: [us-west-2]}
+                workload: [{name: app, arrivals: 20/s, timeout: 10s, transactions: {reads: 2, writes: 1}}]
+                faults: [{id: f, at: 10s, for: 40s, disk: {role: journal, slow: x200}}]
+                """))
+                .contains("No component is down", "(adjudicator.lease and adjudicator.election-timeout)")
+                .doesNotContain("remaining components");
+    }
+
+    /** About 600 requests meet the fault, so 1 % of them are 6. */
+    @ParameterizedTest
+    @CsvSource({"0%, PASS, false", "0.2%, PASS, true", "1.8%, FAIL, true", "50%, FAIL, false"})
+    void aVerdictWithinChanceOfItsShareRecommendsMoreRuns(String share, String verdict, boolean advised)
+            throws IOException {
+        String report = run("""
+                dsqlsim: 1
+                duration: 55s
+                topology: {architecture: dsql-single-region}
+                workload: [{name: app, arrivals: 20/s, retry: none, transactions: {writes: 1}}]
+                faults: [{at: 10s, for: 30s, conflict: {share: %s}}]
+                objectives: {rto: 5s}
+                """.formatted(share));
+
+        assertThat(report.contains("can change the verdict on the RTO. Check with --repeat 20."))
+                .as(report)
+                .isEqualTo(advised);
+        assertThat(report).startsWith(verdict);
+    }
+
+    private static String run(String scenario) throws IOException {
+        return CommandAnswer.of(scenario, "run", "--no-checks").text().replaceAll("\\s+", " ");
+    }
+}
