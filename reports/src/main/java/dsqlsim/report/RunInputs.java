@@ -3,6 +3,7 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dsqlsim.report.internal.Frozen;
+import dsqlsim.report.internal.InputDetail;
 import java.util.List;
 
 /**
@@ -13,6 +14,7 @@ import java.util.List;
  * @param overrides the arguments of {@code --set}
  * @param assumptions those warnings of the result that state an assumption, and ask for no correction
  * @param replaced the general objective, once for each type whose own entry replaces it
+ * @param details the stated keys that {@code system} and {@code workloads} leave out; not a part of the supported API
  */
 public record RunInputs(
         @JsonProperty(required = true) String system,
@@ -20,13 +22,26 @@ public record RunInputs(
         @JsonProperty(required = true) String yaml,
         @JsonProperty(required = true) List<String> overrides,
         List<String> assumptions,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StatedObjective> replaced) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StatedObjective> replaced,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<InputDetail> details) {
 
     public RunInputs {
         workloads = Frozen.list(workloads);
         overrides = Frozen.list(overrides);
         assumptions = Frozen.list(assumptions);
         replaced = Frozen.list(replaced);
+        details = Frozen.list(details);
+    }
+
+    /** Creates inputs without details. */
+    public RunInputs(
+            String system,
+            List<WorkloadInputs> workloads,
+            String yaml,
+            List<String> overrides,
+            List<String> assumptions,
+            List<StatedObjective> replaced) {
+        this(system, workloads, yaml, overrides, assumptions, replaced, null);
     }
 
     /** Creates inputs in which no objective replaces another. */

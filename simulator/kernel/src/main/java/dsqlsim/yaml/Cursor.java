@@ -3,6 +3,7 @@ package dsqlsim.yaml;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -90,8 +91,15 @@ public abstract class Cursor {
 
     /** A scalar, or something else if it is left out. */
     public <T> T or(T otherwise, Shape<T> shape) {
-        return or(otherwise, each -> each.value(shape));
+        T value = or(otherwise, each -> each.value(shape));
+        if (Objects.equals(value, otherwise)) {
+            markDefault();
+        }
+        return value;
     }
+
+    /** Notes that the value here, if there is one, equals its default. */
+    void markDefault() {}
 
     /** A record whose unknown fields are simply unknown fields. */
     public <T> T record(Function<Cursor, T> parser) {

@@ -1,10 +1,13 @@
 package dsqlsim.yaml;
 
+import dsqlsim.yaml.internal.StatedValue;
+import dsqlsim.yaml.internal.StatedValue.ValueForm;
 import dsqlsim.yaml.internal.Vocabulary;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -15,8 +18,10 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /** A YAML file as a tree of limited size, and the problems found in it so far. */
+@SuppressWarnings("InvalidBlockTag")
 public final class Document {
     /** The maximum number of characters in a file. */
     public static final int LENGTH_MAX = 1 << 20;
@@ -24,6 +29,8 @@ public final class Document {
     private final String file;
     private final List<Problem> problems;
     private final Optional<Node> root;
+    /** The scalars that the last reading found to equal their default. */
+    private Set<Node> defaults = Set.of();
 
     private Document(String file, List<Problem> problems, Optional<Node> parsed) {
         this.file = file;
@@ -105,7 +112,33 @@ public final class Document {
                     vocabulary.apply(value), root.orElseThrow(), () -> pass.flawedNodes(root, checker)));
         }
         problems.addAll(pass.problems());
+        defaults = pass.defaults;
         return value;
+    }
+
+    /**
+     * Returns the values of a document that was read, without those that equal their default.
+     *
+     * @hidden
+     */
+    public StatedValue stated() {
+        return stated("", root.orElseThrow());
+    }
+
+    private StatedValue stated(String key, Node node) {
+        List<StatedValue> children = new ArrayList<>();
+        if (node instanceof SequenceNode list) {
+            list.getValue().forEach(each -> children.add(stated(String.valueOf(children.size()), each)));
+            return new StatedValue(key, ValueForm.LIST, "", children);
+        }
+        if (node instanceof MappingNode mapping) {
+            mapping.getValue().stream()
+                    .filter(each -> !defaults.contains(each.getValueNode()))
+                    .forEach(each -> children.add(stated(YamlTree.key(each), each.getValueNode())));
+        } else if (!YamlTree.isNull(node)) {
+            return new StatedValue(key, ValueForm.SCALAR, ((ScalarNode) node).getValue(), children);
+        }
+        return new StatedValue(key, ValueForm.MAPPING, "", children);
     }
 
     private static Optional<Node> compose(String file, String given, List<Problem> problems) {

@@ -219,6 +219,11 @@ final class Reading extends Cursor {
     }
 
     @Override
+    void markDefault() {
+        node.ifPresent(pass.defaults::add);
+    }
+
+    @Override
     public int line() {
         return node.flatMap(Node::getStartMark).map(mark -> mark.getLine() + 1).orElse(0);
     }

@@ -28,6 +28,9 @@ final class ReadingPass {
     record InputMistake(Problem problem, Reading at, String finding, MistakeKind kind) {}
 
     final List<InputMistake> mistakes = new ArrayList<>();
+    /** The scalars that equal their default. */
+    final Set<Node> defaults = new LinkedHashSet<>();
+
     private final Set<Node> flawed = new LinkedHashSet<>();
     private boolean suppresses = true;
     private final String file;

@@ -21,6 +21,7 @@ import dsqlsim.workload.ApplicationSpec.SwitchKind;
 import dsqlsim.workload.Keyspace;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.yaml.internal.StatedValue;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -453,11 +454,17 @@ public record Scenario(
      * @param sha256 of the text, in hexadecimal
      * @param overrides {@code path=value} from the command line, in order
      * @param defaultDurationNanos the duration that the reader chose; 0 if the scenario states its end
+     * @param stated the values of the file; not a part of the supported API
      */
-    public record Source(String path, String text, String sha256, List<String> overrides, long defaultDurationNanos)
+    public record Source(String path, String text, String sha256, List<String> overrides, long defaultDurationNanos, StatedValue stated)
             implements Serializable {
         public Source {
             overrides = List.copyOf(overrides);
+        }
+
+        /** The origin of a scenario whose values are not known. */
+        public Source(String path, String text, String sha256, List<String> overrides, long defaultDurationNanos) {
+            this(path, text, sha256, overrides, defaultDurationNanos, StatedValue.NONE);
         }
 
         /** The origin of a scenario that states its end. */
@@ -466,7 +473,11 @@ public record Scenario(
         }
 
         Source withDefaultDuration(long nanos) {
-            return new Source(path, text, sha256, overrides, nanos);
+            return new Source(path, text, sha256, overrides, nanos, stated);
+        }
+
+        Source withStated(StatedValue values) {
+            return new Source(path, text, sha256, overrides, defaultDurationNanos, values);
         }
     }
 

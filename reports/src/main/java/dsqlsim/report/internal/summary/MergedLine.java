@@ -1,27 +1,24 @@
 package dsqlsim.report.internal.summary;
 
+import static dsqlsim.report.internal.summary.Clauses.SEPARATOR;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
-/** Joins the versions of one input line. The shared text appears once, and each other value is followed by the names of its rows. */
+/**
+ * Joins the versions of one input line by whole clauses. A shared clause appears once, and each other clause is followed by the names of
+ * its rows.
+ */
 final class MergedLine {
-
-    /** The separators of sentences, clauses and words. */
-    private static final List<String> SEPARATORS = List.of("; ", ", ", " ");
-
-    private static final int WORDS = 2;
-    private static final Pattern UNIT = Pattern.compile(" (s|ms|us|min|h|%)([ ,;].*)?");
+    private static final String SENTENCES = "; ";
     private static final String DEFAULTS = "by default: ";
 
-    /** A line lists at most this many values in one place. */
-    private static final int VALUES_MAX = 12;
+    /** A line lists at most this many versions of one clause. */
+    private static final int VERSIONS_MAX = 12;
 
     private final List<String> rows;
     private boolean unclear;
@@ -32,9 +29,22 @@ final class MergedLine {
 
     /** Returns the line of some rows, which have one text each. It is empty if one line would be hard to read. */
     static Optional<String> of(List<String> rows, List<String> texts) {
+        if (texts.stream().distinct().count() == 1) {
+            return Optional.of(texts.get(0));
+        }
+        String subject = subject(texts.get(0));
+        if (!texts.stream().allMatch(each -> subject(each).equals(subject))) {
+            return Optional.empty();
+        }
         MergedLine line = new MergedLine(rows);
-        String text = line.merged(withSharedDefaults(texts), 0);
-        return line.unclear ? Optional.empty() : Optional.of(text);
+        String text = line.merged(withSharedDefaults(map(texts, each -> each.substring(subject.length()))), SENTENCES);
+        return line.unclear ? Optional.empty() : Optional.of(subject + text);
+    }
+
+    /** Returns the start of a text that applies to all its clauses, such as {@code orders: }; empty without one. */
+    private static String subject(String text) {
+        String start = text.substring(0, text.indexOf(": ") + 1) + " ";
+        return start.matches("[^,;(\\[{]+: ") && !start.equals(DEFAULTS) ? start : "";
     }
 
     /** Moves a default that not all rows have to the stated settings, where the other rows have their value. */
@@ -42,7 +52,7 @@ final class MergedLine {
         List<List<String>> defaults = map(
                 texts,
                 each -> each.contains(DEFAULTS)
-                        ? split(each.substring(each.indexOf(DEFAULTS) + DEFAULTS.length()), 1)
+                        ? Clauses.split(each.substring(each.indexOf(DEFAULTS) + DEFAULTS.length()), SEPARATOR)
                         : List.of());
         List<String> shared = shared(defaults);
         List<String> moved = new ArrayList<>();
@@ -58,108 +68,62 @@ final class MergedLine {
         return moved;
     }
 
-    private String merged(List<String> texts, int level) {
-        if (texts.stream().distinct().count() == 1) {
-            return texts.get(0);
-        }
-        List<List<String>> parts = map(texts, each -> split(each, level));
-        if (level == WORDS) {
-            return mergedWords(parts);
-        }
-        String separator = SEPARATORS.get(level);
+    /** Merges texts by their sentences or by their clauses. The parts that differ are paired if all rows have equally many. */
+    private String merged(List<String> texts, String separator) {
+        List<List<String>> parts = map(texts, each -> Clauses.split(each, separator));
         List<String> shared = shared(parts);
         List<List<String>> own = map(parts, each -> without(each, shared));
         List<Integer> counts = map(own, List::size);
-        boolean aligned = counts.stream().distinct().count() == 1;
-        List<String> longest = parts.get(counts.indexOf(Collections.max(counts)));
+        int most = Collections.max(counts);
+        boolean paired = Collections.min(counts) == most;
+        // The order and the repetitions of shared steps can differ too.
+        unclear |= parts.stream().anyMatch(each -> !without(each, without(each, shared)).equals(shared));
+        unclear |= separator.equals(SENTENCES) && !paired && most > 1;
         List<String> joined = new ArrayList<>();
         int next = 0;
-        for (String part : longest) {
+        for (String part : parts.get(counts.indexOf(most))) {
             if (shared.contains(part)) {
                 joined.add(part);
                 continue;
             }
             int index = next++;
-            if (aligned) {
-                joined.add(merged(map(own, each -> each.get(index)), level + 1));
+            List<String> versions = map(own, each -> index < each.size() ? each.get(index) : "");
+            if (separator.equals(SENTENCES)) {
+                joined.add(merged(versions, SEPARATOR));
+            } else if (paired) {
+                joined.add(alternatives(versions));
             } else if (index == 0) {
-                joined.add(values(map(own, each -> String.join(separator, each))));
+                SharedLines.owners(rows, own).forEach((clause, names) -> joined.add(clause + " [only " + SharedLines.names(names) + "]"));
             }
         }
         return String.join(separator, joined);
     }
 
-    /** Keeps the words with which all texts begin and end. Each text keeps at least one word as its value. */
-    private String mergedWords(List<List<String>> words) {
-        int room = words.stream().mapToInt(List::size).min().orElseThrow() - 1;
-        int from = agreeing(words, room, false);
-        int end = agreeing(words, room - from, true);
-        // If one text only has a prefix, its values would repeat their last word.
-        unclear |= agreeing(words, room - from + 1, true) > end && from == 0;
-        List<String> first = words.get(0);
-        List<String> joined = new ArrayList<>(first.subList(0, from));
-        joined.add(values(map(words, each -> String.join(" ", each.subList(from, each.size() - end)))));
-        joined.addAll(first.subList(first.size() - end, first.size()));
-        return String.join(" ", joined);
-    }
-
-    private static int agreeing(List<List<String>> words, int most, boolean backwards) {
-        for (int count = 0; count < most; count++) {
-            int index = count;
-            List<String> column = map(words, each -> each.get(backwards ? each.size() - 1 - index : index));
-            if (column.stream().distinct().count() > 1) {
-                return count;
-            }
-        }
-        return most;
-    }
-
-    /** Lists the value of each row. Values that are part of their rows' names need no names, and the table of results has all of them. */
-    private String values(List<String> values) {
-        Map<String, List<String>> owners = new LinkedHashMap<>();
-        boolean evident = true;
-        for (int i = 0; i < rows.size(); i++) {
-            String value = values.get(i);
-            evident &= Arrays.asList(rows.get(i).split(", ", -1)).contains(value.replaceAll("[ ,]", ""));
-            if (!value.isEmpty()) {
-                owners.computeIfAbsent(value, absent -> new ArrayList<>()).add(rows.get(i));
-            }
-        }
+    /** Lists the version of a clause that each row has. */
+    private String alternatives(List<String> versions) {
+        boolean evident = namesShow(versions);
         List<String> listed = new ArrayList<>();
-        for (Map.Entry<String, List<String>> each : owners.entrySet()) {
-            String names = (owners.size() == 1 ? "only " : "") + SharedLines.names(each.getValue());
-            listed.add(each.getKey() + (evident ? "" : " [" + names + "]"));
-        }
-        if (listed.size() > VALUES_MAX) {
+        SharedLines.owners(rows, map(versions, List::of))
+                .forEach((clause, names) -> listed.add(clause + (evident ? "" : " [" + SharedLines.names(names) + "]")));
+        if (listed.size() > VERSIONS_MAX) {
             unclear |= !evident;
-            return String.join(", ", listed.subList(0, 3)) + " or one of " + (listed.size() - 3) + " other values";
+            return String.join(" or ", listed.subList(0, 2)) + " or one of " + (listed.size() - 2) + " other values";
         }
-        int last = listed.size() - 1;
-        return (last == 0 ? "" : String.join(", ", listed.subList(0, last)) + " or ") + listed.get(last);
+        return String.join(" or ", listed);
     }
 
-    /** Splits a text outside its parentheses. A number keeps its unit. */
-    private static List<String> split(String text, int level) {
-        String separator = SEPARATORS.get(level);
-        List<String> parts = new ArrayList<>();
-        int depth = 0;
-        int from = 0;
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) == '(') {
-                depth++;
-            } else if (text.charAt(i) == ')') {
-                depth--;
-            } else if (depth <= 0
-                    && i > from
-                    && i + separator.length() < text.length()
-                    && text.startsWith(separator, i)
-                    && !UNIT.matcher(text.substring(i)).matches()) {
-                parts.add(text.substring(from, i));
-                from = i + separator.length();
+    /** Returns true if each row's name has the value in which its clause differs, as in a sweep. */
+    private boolean namesShow(List<String> versions) {
+        List<List<String>> words =
+                map(versions, each -> Arrays.asList(each.replaceAll("(\\d) (s|ms|us|min|h|%)( |$)", "$1$2$3").split(" ", -1)));
+        List<String> shared = shared(words);
+        for (int i = 0; i < rows.size(); i++) {
+            String value = String.join("", without(words.get(i), shared)).replace(",", "");
+            if (!Arrays.asList(rows.get(i).split(", ", -1)).contains(value)) {
+                return false;
             }
         }
-        parts.add(text.substring(from));
-        return parts;
+        return true;
     }
 
     private static List<String> shared(List<List<String>> parts) {

@@ -20,7 +20,7 @@ public final class SharedLines {
     private static final double MERGED_LENGTH = 0.9;
 
     private static final List<String> INPUTS =
-            List.of("System", "Cost", "Load", "Clients", "Fault", "Action", "Objective");
+            List.of("System", "Cost", "Load", "Steps", "Tables", "Clients", "Settings", "Fault", "Action", "Objective");
 
     private static final List<String> NOTES = List.of("Cause", "Assumed", "Method");
 
@@ -39,16 +39,23 @@ public final class SharedLines {
                     .toList();
             List<SummaryLine> lines = (INPUTS.contains(label) ? merged(rows, own) : separate(rows, own))
                     .stream().map(each -> new SummaryLine(label, each)).toList();
-            List<ReportText> texts = SummaryScreen.blocks(lines);
-            texts.stream().limit(LINES_SHOWN).forEach(blocks::add);
-            texts.stream().skip(LINES_SHOWN).forEach(each -> blocks.add(each.only(Importance.DETAIL)));
+            for (int i = 0; i < lines.size(); i++) {
+                SummaryLine line = lines.get(i);
+                SummaryLine brief = Clauses.capped(line);
+                blocks.add(block(line, i < LINES_SHOWN && brief.equals(line) ? Importance.FIRST : Importance.DETAIL));
+                if (i < LINES_SHOWN && !brief.equals(line)) {
+                    blocks.add(block(brief, Importance.BRIEF));
+                }
+            }
             if (lines.size() > LINES_SHOWN) {
-                SummaryLine more =
-                        new SummaryLine(label, "and " + (lines.size() - LINES_SHOWN) + " more in the --html file");
-                blocks.add(SummaryScreen.blocks(List.of(more)).get(0).only(Importance.BRIEF));
+                blocks.add(block(new SummaryLine(label, Clauses.more(lines.size() - LINES_SHOWN)), Importance.BRIEF));
             }
         }
         return new Section(id, title, blocks);
+    }
+
+    private static ReportText block(SummaryLine line, Importance importance) {
+        return SummaryScreen.blocks(List.of(line)).get(0).only(importance);
     }
 
     /** Merges the lines at the same position, if all rows have equally many. */
@@ -72,15 +79,9 @@ public final class SharedLines {
 
     /** Returns the lines that all rows have, and then the others. */
     private static List<String> separate(List<String> rows, List<List<String>> own) {
-        Map<String, List<String>> owners = new LinkedHashMap<>();
-        for (int i = 0; i < rows.size(); i++) {
-            for (String text : own.get(i)) {
-                owners.computeIfAbsent(text, absent -> new ArrayList<>()).add(rows.get(i));
-            }
-        }
         List<String> shared = new ArrayList<>();
         List<String> others = new ArrayList<>();
-        owners.forEach((text, those) -> {
+        owners(rows, own).forEach((text, those) -> {
             if (those.size() == rows.size()) {
                 shared.add(text);
             } else {
@@ -89,6 +90,17 @@ public final class SharedLines {
         });
         shared.addAll(others);
         return shared;
+    }
+
+    /** Returns the rows that have each text. */
+    static Map<String, List<String>> owners(List<String> rows, List<List<String>> own) {
+        Map<String, List<String>> owners = new LinkedHashMap<>();
+        for (int i = 0; i < rows.size(); i++) {
+            for (String text : own.get(i)) {
+                owners.computeIfAbsent(text, absent -> new ArrayList<>()).add(rows.get(i));
+            }
+        }
+        return owners;
     }
 
     static String names(List<String> rows) {

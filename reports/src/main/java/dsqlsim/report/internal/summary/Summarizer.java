@@ -28,6 +28,7 @@ import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictWords;
 import dsqlsim.report.internal.AssumedWaits;
 import dsqlsim.report.internal.DetectorNotes;
+import dsqlsim.report.internal.InputDetail;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.PoolNotes;
 import dsqlsim.report.internal.RecoveryPhase;
@@ -54,6 +55,8 @@ import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Computes the {@link Summary} of a result. A fact belongs in it only if it can change the reader's decision. */
 public final class Summarizer {
@@ -261,15 +264,25 @@ public final class Summarizer {
             if (result.run().measured() == null) { // A drill does not see the topology.
                 add(lines, "System", rds + inputs.system() + components() + (cost.isEmpty() ? "" : "; " + cost));
             }
-            inputs.workloads().forEach(each -> add(lines, "Load", each.name() + ": " + each.load()));
+            inputs.workloads().forEach(each -> add(lines, "Load", each.name() + ": " + each.load() + details(InputDetail.LOAD, each.name(), "; ")));
+            addDetails(lines, InputDetail.STEPS);
+            addDetails(lines, InputDetail.TABLES);
             boolean alike = inputs.workloads().stream()
-                            .map(Summarizer::clients)
+                            .map(this::clients)
                             .distinct()
                             .count()
                     == 1;
             inputs.workloads().stream()
                     .limit(alike ? 1 : Integer.MAX_VALUE)
                     .forEach(each -> add(lines, "Clients", (alike ? "" : each.name() + ": ") + clients(each)));
+            if (result.run().measured() == null) {
+                List<String> named = Clauses.split(components(), Clauses.SEPARATOR);
+                details(InputDetail.SETTINGS, "")
+                        .map(each -> Clauses.split(each, Clauses.SEPARATOR).stream()
+                                .filter(clause -> !named.contains(clause))
+                                .collect(Collectors.joining(Clauses.SEPARATOR)))
+                        .forEach(each -> add(lines, InputDetail.SETTINGS, each));
+            }
         }
         for (FaultResult fault : result.faults()) {
             boolean planned = FaultWords.isOperation(fault) || Story.isMaintenance(fault);
@@ -278,9 +291,26 @@ public final class Summarizer {
             add(
                     lines,
                     planned ? "Action" : "Fault",
-                    (unnamed ? "" : fault.id() + ": ") + Story.what(fault) + outcome(fault));
+                    (unnamed ? "" : fault.id() + ": ") + Story.what(fault) + details(InputDetail.FAULT, fault.id(), "; ") + outcome(fault));
         }
         return lines;
+    }
+
+    /** Returns the stated keys that continue the line of a workload or a fault, after a separator; empty without any. */
+    private String details(String label, String subject, String separator) {
+        return details(label, subject).map(each -> separator + each).findFirst().orElse("");
+    }
+
+    private Stream<String> details(String label, String subject) {
+        RunInputs inputs = result.scenario().inputs();
+        return (inputs == null ? List.<InputDetail>of() : inputs.details())
+                .stream()
+                        .filter(each -> each.label().equals(label) && each.subject().equals(subject))
+                        .map(InputDetail::text);
+    }
+
+    private void addDetails(List<SummaryLine> lines, String label) {
+        details(label, "").forEach(each -> add(lines, label, each));
     }
 
     private String components() {
@@ -311,8 +341,9 @@ public final class Summarizer {
                         + (fault.objective() == null ? "" : ", " + VerdictWords.of(fault.objective()));
     }
 
-    private static String clients(WorkloadInputs workload) {
-        String stated = String.join(", ", workload.stated());
+    private String clients(WorkloadInputs workload) {
+        String stated = String.join(", ", workload.stated())
+                + details(InputDetail.CLIENTS, workload.name(), workload.stated().isEmpty() ? "" : ", ");
         return workload.defaults().isEmpty()
                 ? stated
                 : stated + (stated.isEmpty() ? "" : "; ") + "by default: " + String.join(", ", workload.defaults());

@@ -18,7 +18,7 @@ import dsqlsim.report.internal.facts.WorstOutage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lays out a summary for the terminal. It leaves out no part of it. */
+/** Lays out a summary for the terminal. It leaves out only the end of a long list of stated keys. */
 public final class SummaryScreen {
     /** The terminal aligns the labels and tables of the sections with these ids. */
     public static final List<String> SECTIONS =
@@ -68,7 +68,7 @@ public final class SummaryScreen {
                                 .map(each -> each instanceof ReportTable table ? table.atMost(REPLICATED_SHOWN) : each)
                                 .toList()),
                         part(blocks(summary.explanation())),
-                        part(blocks(summary.inputs())),
+                        part(blocks(summary.inputs().stream().map(Clauses::capped).toList())),
                         EventTimeline.section(result, summary.timeline()),
                         part(IntervalTable.brief(result)),
                         part(strip),

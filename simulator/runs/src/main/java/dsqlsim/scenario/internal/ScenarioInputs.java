@@ -8,7 +8,10 @@ import dsqlsim.report.StatedObjective;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.RetrySpec;
+import dsqlsim.workload.RetrySpec.BackoffLaw;
+import dsqlsim.workload.RetrySpec.ExponentialBackoff;
 import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
 import dsqlsim.workload.WorkloadSpec.KeysSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import dsqlsim.workload.internal.PoolOrigin.PoolSource;
@@ -18,6 +21,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -47,7 +51,7 @@ public final class ScenarioInputs {
         boolean scaled = scenario.settings().scale().workloads().stream()
                 .anyMatch(load -> load.types().stream().anyMatch(type -> type.weight() > 1));
         List<WorkloadInputs> workloads = scenario.workloads().stream()
-                .map(each -> workload(each, load(each, share) + (scaled ? ", as a scale model of the real load" : "")))
+                .map(each -> workload(scenario, each, load(each, share) + (scaled ? ", as a scale model of the real load" : "")))
                 .toList();
         List<StatedObjective> replaced = scenario.objectives().stream()
                 .filter(each -> each.replaced() != null)
@@ -57,7 +61,7 @@ public final class ScenarioInputs {
                         limit(each.replaced().rpoNanos())))
                 .toList();
         return new RunInputs(
-                system, workloads, scenario.source().text(), scenario.source().overrides(), assumptions, replaced);
+                system, workloads, scenario.source().text(), scenario.source().overrides(), assumptions, replaced, StatedKeys.of(scenario));
     }
 
     private static Double limit(long nanos) {
@@ -121,13 +125,19 @@ public final class ScenarioInputs {
             return rows(mix.get(0));
         }
         double total = mix.stream().mapToDouble(TransactionSpec::weight).reduce(0, Double::sum);
-        List<String> named = mix.stream()
-                .sorted(Comparator.comparingDouble(each -> -each.weight()))
-                .limit(TRANSACTIONS_NAMED)
+        List<String> named = named(mix).stream()
                 .map(each -> Figures.share(each.weight() / total) + " " + each.name() + " (" + rows(each) + ")")
                 .toList();
         return String.join(", ", named)
                 + (mix.size() > named.size() ? " and " + (mix.size() - named.size()) + " more" : "");
+    }
+
+    /** Returns the most frequent transactions of a mix, which its description names. */
+    static List<TransactionSpec> named(List<TransactionSpec> mix) {
+        return mix.stream()
+                .sorted(Comparator.comparingDouble(each -> -each.weight()))
+                .limit(TRANSACTIONS_NAMED)
+                .toList();
     }
 
     private static String rows(TransactionSpec type) {
@@ -150,23 +160,29 @@ public final class ScenarioInputs {
         return Figures.counted(keys.space(), "key") + skew;
     }
 
-    private static WorkloadInputs workload(WorkloadSpec load, String description) {
+    private static WorkloadInputs workload(Scenario scenario, WorkloadSpec load, String description) {
         List<String> stated = new ArrayList<>(load.client().libraries());
         List<String> defaults = new ArrayList<>();
         int pool = load.connections().pool();
         PoolSource source = load.client().poolOrigin().source();
         (source == PoolSource.FITTED ? defaults : stated)
                 .add(
-                        pool == WorkloadSpec.ConnectionsSpec.POOL_MAX
+                        pool == ConnectionsSpec.POOL_MAX
                                 ? "an unlimited pool"
                                 : "a pool of " + Figures.count(pool)
                                         + (source == PoolSource.LIBRARY
                                                 ? " (the library's default for one process)"
                                                 : ""));
+        if (!statesWait(scenario, load) && !hasLibraryPool(load)) {
+            defaults.add(connectionWait(load));
+        }
         if (load.connections().maxAgeNanos() == 0) {
             stated.add("a new connection for each request (max-age: 0s)");
         }
         (load.retry().equals(RetrySpec.DEFAULT) ? defaults : stated).add(retries(load.retry()));
+        if (load.retry().attempts() > 1 && load.retry().backoff().equals(RetrySpec.DEFAULT.backoff())) {
+            defaults.add(backoff(load.retry().backoff()));
+        }
         if (load.timeoutNanos() == WorkloadSpec.NONE) {
             defaults.add("no timeout");
         } else {
@@ -186,6 +202,50 @@ public final class ScenarioInputs {
             stated.add(standby == null ? "no standby application" : "a standby application in " + standby);
         }
         return new WorkloadInputs(load.name(), description, stated, defaults);
+    }
+
+    /** Describes the wait for a connection and the backoff, if they are neither dsqlsim's defaults nor a library's. */
+    static List<String> statedWaits(Scenario scenario, WorkloadSpec load) {
+        List<String> clauses = new ArrayList<>();
+        if (statesWait(scenario, load)) {
+            clauses.add(connectionWait(load));
+        }
+        BackoffLaw backoff = load.retry().backoff();
+        if (load.retry().attempts() > 1
+                && !backoff.equals(RetrySpec.DEFAULT.backoff())
+                && !backoff.equals(load.client().retry().backoff())) {
+            clauses.add(backoff(backoff));
+        }
+        return clauses;
+    }
+
+    private static boolean statesWait(Scenario scenario, WorkloadSpec load) {
+        return load.connections().waitNanos() != load.client().connections().waitNanos()
+                || scenario.settings().overridden("connections.wait");
+    }
+
+    private static boolean hasLibraryPool(WorkloadSpec load) {
+        int size = load.client().connections().pool();
+        return size != ConnectionsSpec.DEFAULT.pool() && size != ConnectionsSpec.POOL_MAX;
+    }
+
+    private static String connectionWait(WorkloadSpec load) {
+        long nanos = load.connections().waitNanos();
+        return (nanos == WorkloadSpec.NONE ? "an unlimited wait" : "a wait of up to " + Figures.duration(nanos / 1e9))
+                + " for a connection";
+    }
+
+    private static String backoff(BackoffLaw law) {
+        if (!(law instanceof ExponentialBackoff doubling)) {
+            return "retry.delay = " + ((RetrySpec.Delay) law).delay();
+        }
+        String jitter = switch (doubling.jitter()) {
+            case NONE -> "no";
+            case ADDITIVE -> Figures.share(doubling.jitterShare()) + " additive";
+            default -> doubling.jitter().name().toLowerCase(Locale.ROOT);
+        };
+        return "a backoff of " + Figures.duration(doubling.baseNanos() / 1e9) + " to "
+                + Figures.duration(doubling.capNanos() / 1e9) + " (" + jitter + " jitter)";
     }
 
     private static String retries(RetrySpec retry) {

@@ -29,7 +29,7 @@ public final class InputLines {
     }
 
     /**
-     * Returns the System, Load and Clients lines of a run's summary. The runs of a study can have a reduced load, so the lines come from a
+     * Returns the input lines of a run's summary. The runs of a study can have a reduced load, so the lines come from a
      * moment at the real one. That is too short for a price.
      */
     public static List<SummaryLine> of(Scenario scenario) {
@@ -37,7 +37,7 @@ public final class InputLines {
                 .without(List.of())
                 .facing(List.of())
                 .answered(List.of())
-                .lasting(RUN_NANOS);
+                .toBuilder().durationNanos(RUN_NANOS).warmupNanos(0).stopAttempts(0).precision(null).build();
         RunResult result = Experiment.run(
                 moment,
                 moment.topology().design(),
