@@ -20,7 +20,8 @@ import java.util.List;
  * @param measures RTO, RPO, abort rate, commit latency, failed and late requests, safety checks and expectations
  * @param table the requests and their latency in each period, as plain text
  * @param timeline what happened, in order; with replications, in the first run
- * @param cause the cause of the longest outage with its longest phase, as one statement; empty without an outage
+ * @param cause the cause of the longest outage with its longest phase and its assumed timers, as one statement; empty without an outage
+ * @param pauses the remarks of the measures on the assumed timer behind a pause
  * @param findings other facts that can change a decision, such as hot rows
  * @param unjudged the sentences of the headline on general limits that were exceeded but not judged; empty without any
  */
@@ -38,6 +39,7 @@ public record Summary(
         String table,
         List<TimelineLine> timeline,
         List<String> cause,
+        List<String> pauses,
         List<SummaryLine> findings,
         List<String> assumed,
         List<String> warnings,
@@ -72,6 +74,7 @@ public record Summary(
     /** Returns the headline, the explanation, the timeline, the table, the assumptions and the warnings as plain text. */
     public String text() {
         List<String> lines = new ArrayList<>(List.of(headline));
+        pauses.forEach(each -> lines.add("RTO: " + each + "."));
         explanation().forEach(each -> lines.add(each.label + ": " + each.text));
         timeline.forEach(each -> lines.add("At " + Figures.moment(each.at()) + ": " + each.text()));
         lines.addAll(List.of(table.split("\n+", -1)));

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Names the unpublished parameters that a run waited for, with their plausible ranges. */
 public final class AssumedParameters {
@@ -33,31 +34,42 @@ public final class AssumedParameters {
 
     private AssumedParameters() {}
 
-    /** Returns the summary's statement on the assumed timers of its headline and its timeline; none if the run waited for none. */
-    static List<String> lines(RunResult result, List<TimelineLine> timeline) {
+    /**
+     * The statement on how far an RTO that does not miss its objective rests on an assumed timer.
+     *
+     * @param timer the timer whose plausible range exceeds the objective; null if {@code --ranges} measured the limit
+     * @param afterRange the same statement, for the place directly after that range
+     */
+    record RtoMargin(String timer, String sentence, String afterRange) {}
+
+    /** Returns the statement on the assumed parameters of the headline and the timeline that are not yet marked; none without any. */
+    static List<String> lines(RunResult result, List<TimelineLine> timeline, DecidingTimers marked) {
         Set<String> settings = new LinkedHashSet<>();
         mentioned(ofHeadline(result)).forEach(each -> settings.add(each.setting()));
         timeline.forEach(each -> settings.addAll(each.timers()));
-        settings.removeIf(each -> !AssumedWaits.isAssumed(result, each));
+        settings.removeIf(each -> !AssumedWaits.isAssumed(result, each) || marked.settings().contains(each));
         List<String> sentences = new ArrayList<>();
         if (!settings.isEmpty()) {
             sentences.add("Not published: "
-                    + Words.listed(
-                            settings.stream().map(each -> ranged(result, each)).toList()) + ".");
+                    + Words.listed(settings.stream().map(each -> value(result, each) + plausible(result, each)).toList()) + ".");
         }
+        marked.margin().ifPresent(each -> sentences.add(each.sentence()));
+        return sentences.isEmpty() ? List.of() : List.of(String.join(" ", sentences));
+    }
+
+    /** Returns the margin of the explained fault, or else of the first fault that has one; empty if an RTO is missed. */
+    static Optional<RtoMargin> margin(RunResult result) {
         List<FaultResult> faults = new ArrayList<>(result.faults());
         WorstOutage.explained(result).ifPresent(each -> faults.add(0, RunAsWritten.sameFault(result, each.fault())));
-        if (faults.stream().noneMatch(WorstOutage::missesRto)) {
-            faults.stream()
-                    .filter(AssumedWaits::passesRto)
-                    .map(each -> measuredLimit(result, each)
-                            .or(() -> beyondObjective(result, each))
-                            .orElse(""))
-                    .filter(each -> !each.isEmpty())
-                    .findFirst()
-                    .ifPresent(sentences::add);
+        if (faults.stream().anyMatch(WorstOutage::missesRto)) {
+            return Optional.empty();
         }
-        return sentences.isEmpty() ? List.of() : List.of(String.join(" ", sentences));
+        return faults.stream()
+                .filter(AssumedParameters::hasRtoObjective)
+                .map(each -> measuredLimit(result, each).or(() -> beyondObjective(result, each)))
+                .filter(Optional::isPresent)
+                .map(Optional::orElseThrow)
+                .findFirst();
     }
 
     /** Returns the sentence on the range of the outage that the summary explains; empty without {@code --ranges}. */
@@ -68,21 +80,35 @@ public final class AssumedParameters {
                 .map(range -> Words.split(range).get(0));
     }
 
-    /** Returns a parameter with its value, its plausible range, and the timer that is coupled with it. */
-    private static String ranged(RunResult result, String setting) {
-        return value(result, setting)
-                + RecoverySteps.of(result)
-                        .timer(setting)
-                        .filter(each -> each.plausible() != null)
-                        .map(each -> " (plausible: " + each.plausible()
-                                + (each.coupled() == null ? "" : "; coupled with " + each.coupled()) + ")")
-                        .or(() -> ofHeadline(result).waits().stream()
-                                .filter(each -> each.setting().equals(setting)
-                                        && (isPlacement(each) || each.plausible() != null))
-                                .map(each -> " (" + (isPlacement(each) ? each.step() : "plausible: " + each.plausible())
-                                        + ")")
-                                .findFirst())
-                        .orElse("");
+    /** Returns a parameter's plausible range and its coupled timer, or the effect of a placement, in parentheses after a space. */
+    static String plausible(RunResult result, String setting) {
+        String coupled = RecoverySteps.of(result)
+                .timer(setting)
+                .filter(each -> each.plausible() != null && each.coupled() != null)
+                .map(each -> "; coupled with " + each.coupled())
+                .orElse("");
+        return range(result, setting)
+                .map(each -> "plausible: " + each + coupled)
+                .or(() -> waitsFor(result, setting).filter(AssumedParameters::isPlacement).map(ParameterWait::step).findFirst())
+                .map(each -> " (" + each + ")")
+                .orElse("");
+    }
+
+    /** Returns the plausible range of a parameter; empty if the result records none. */
+    static Optional<String> range(RunResult result, String setting) {
+        return RecoverySteps.of(result)
+                .timer(setting)
+                .map(each -> each.plausible())
+                .or(() -> waitsFor(result, setting).map(ParameterWait::plausible).filter(Objects::nonNull).findFirst());
+    }
+
+    private static Stream<ParameterWait> waitsFor(RunResult result, String setting) {
+        return ofHeadline(result).waits().stream().filter(each -> each.setting().equals(setting));
+    }
+
+    /** Returns the notable waits of a figure, without placements. */
+    static List<ParameterWait> timers(AssumedWaits figure) {
+        return mentioned(figure).stream().filter(each -> !isPlacement(each)).toList();
     }
 
     /** Returns the waits of the outage that the summary explains, or else of the pause in its headline. */
@@ -101,7 +127,7 @@ public final class AssumedParameters {
                         value(result, each.setting()) + " is assumed, not published (" + effect(figure, each) + ").");
     }
 
-    /** Returns true if the summary's assumptions name the setting that an outage waited for. */
+    /** Returns true if the summary marks as assumed the setting that an outage waited for. */
     static boolean namesWait(RunResult result, RecoveryTime time) {
         OutageEvidence.DecidingWait wait = OutageCause.waitOf(time);
         return wait != null
@@ -131,7 +157,7 @@ public final class AssumedParameters {
         return isPlacement(wait) ? wait.step() : wait.step() + " is " + percent + " % of " + figure.subject();
     }
 
-    private static String value(RunResult result, String setting) {
+    static String value(RunResult result, String setting) {
         return setting + " = "
                 + result.assumptions().stream()
                         .filter(each -> each.id().equals(setting))
@@ -140,25 +166,33 @@ public final class AssumedParameters {
                         .value();
     }
 
-    /** Returns the sentences on a PASS that waited for a timer whose plausible range exceeds the objective. */
-    private static Optional<String> beyondObjective(RunResult result, FaultResult fault) {
+    /** Returns the statement on a fault that waited for a timer whose plausible range exceeds the objective. */
+    private static Optional<RtoMargin> beyondObjective(RunResult result, FaultResult fault) {
         AssumedWaits figure = WorstOutage.of(result, List.of(fault))
                 .filter(each -> each.seconds() > 0)
                 .map(each -> AssumedWaits.of(result, each.time()))
                 .orElseGet(() -> AssumedWaits.of(result, fault));
-        double objective = fault.objective().rto();
-        // A pause within the latency margin is no outage, however small the objective is.
-        double limit =
-                Math.max(objective, Objects.requireNonNullElse(fault.objective().within(), 0.0));
+        String excess = " exceeds the RTO objective" + of(result, fault) + " ("
+                + Figures.duration(fault.objective().rto()) + ")."
+                + (fault.rto().stream().allMatch(each -> each.range() == null)
+                        ? " To measure its effect, use --ranges."
+                        : "");
         return figure.waits().stream()
-                .filter(each -> slowEndSeconds(result, each) > limit)
+                .filter(each -> exceedsObjective(result, fault, each))
                 .findFirst()
-                .map(timer ->
-                        "The plausible range of " + timer.setting() + " exceeds the RTO objective" + of(result, fault)
-                                + " (" + Figures.duration(objective) + ")."
-                                + (fault.rto().stream().allMatch(each -> each.range() == null)
-                                        ? " To measure its effect, use --ranges."
-                                        : ""));
+                .map(each -> new RtoMargin(
+                        each.setting(), "The plausible range of " + each.setting() + excess, "That range" + excess));
+    }
+
+    /** A pause within the latency margin is no outage, however small the objective is. */
+    static boolean exceedsObjective(RunResult result, FaultResult fault, ParameterWait timer) {
+        return hasRtoObjective(fault)
+                && slowEndSeconds(result, timer)
+                        > Math.max(fault.objective().rto(), Objects.requireNonNullElse(fault.objective().within(), 0.0));
+    }
+
+    private static boolean hasRtoObjective(FaultResult fault) {
+        return fault.objective() != null && fault.objective().rto() != null;
     }
 
     /** Results before 0.9.0 have a timer's range only in its waits. */
@@ -171,10 +205,11 @@ public final class AssumedParameters {
                 .orElse(older ? wait.longest() : null));
     }
 
-    private static Optional<String> measuredLimit(RunResult result, FaultResult fault) {
+    private static Optional<RtoMargin> measuredLimit(RunResult result, FaultResult fault) {
         return fault.rto().stream()
                 .filter(each -> each.range() != null && each.range().margin() != null)
                 .map(each -> "The RTO" + of(result, fault) + limit(each.range().margin()) + ".")
+                .map(each -> new RtoMargin(null, each, each))
                 .findFirst();
     }
 

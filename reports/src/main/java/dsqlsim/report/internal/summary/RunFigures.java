@@ -80,6 +80,13 @@ public final class RunFigures {
         return figures;
     }
 
+    /** Returns the assumed timers that the rows of {@link #recovery} name. */
+    List<DecidingTimers.PauseTimer> pauseTimers() {
+        List<DecidingTimers.PauseTimer> timers = new ArrayList<>();
+        groups().values().forEach(faults -> DecidingTimers.ofPause(result, faults).ifPresent(timers::add));
+        return timers;
+    }
+
     /** The faults by type of disruption, or all in one group if none has an objective. */
     private Map<String, List<FaultResult>> groups() {
         Map<String, List<FaultResult>> groups = new LinkedHashMap<>();
@@ -95,7 +102,8 @@ public final class RunFigures {
     /** Returns the RTO and the RPO of one group. {@code group} is null if it is the only one. */
     private List<Headline> recovery(String group, List<FaultResult> faults) {
         Headline plain = group == null ? rtoOfRun(faults) : judgedRto("RTO (" + group + " faults)", faults);
-        Headline rto = range(faults).map(each -> noting(plain, each)).orElse(plain);
+        Headline marked = DecidingTimers.ofPause(result, faults).map(each -> noting(plain, each.remark())).orElse(plain);
+        Headline rto = range(faults).map(each -> noting(marked, each)).orElse(marked);
         Headline rpo = rpo(group == null ? "RPO (data loss)" : "RPO (" + group + " faults)", faults);
         ObjectiveResult objective = objective(faults);
         return objective == null

@@ -89,6 +89,7 @@ public final class Summarizer {
         boolean tested = !result.faults().isEmpty() && !WorstOutage.hadNoEffect(result, result.faults());
         List<TimelineLine> timeline = EventTimeline.of(result);
         StudySummary runs = result.replications().summary();
+        DecidingTimers timers = DecidingTimers.of(result);
         return new Summary(
                 ruling.status(),
                 ruling.reasons(),
@@ -104,9 +105,10 @@ public final class Summarizer {
                 StateTable.states(result),
                 IntervalTable.text(result),
                 timeline,
-                WorstOutage.explained(result).map(this::cause).orElse(List.of()),
+                WorstOutage.explained(result).map(each -> cause(each, timers)).orElse(List.of()),
+                timers.ofPauses(),
                 findings(),
-                assumed(timeline),
+                assumed(timeline, timers),
                 result.warnings().stream()
                         .filter(each -> !isAssumption(each) && !VerdictReasons.replaces(result, each))
                         .toList(),
@@ -153,7 +155,7 @@ public final class Summarizer {
                 wait.filter(each -> AssumedWaits.isAssumed(result, each.setting()))
                         .isPresent(),
                 misses());
-        List<String> assumed = assumed(EventTimeline.of(result));
+        List<String> assumed = assumed(EventTimeline.of(result), DecidingTimers.none(result));
         AssumedParameters.range(result).ifPresent(assumed::add);
         return new RunAccount(
                 run.seed(),
@@ -411,11 +413,13 @@ public final class Summarizer {
                 outage.causes().stream().map(PeriodTitle::described).distinct().toList());
     }
 
-    private List<String> cause(WorstOutage outage) {
-        if (outage.fault().kind().equals("delete")) {
-            return List.of("The scenario deletes the cluster.");
-        }
+    private List<String> cause(WorstOutage outage, DecidingTimers timers) {
         List<String> sentences = new ArrayList<>();
+        if (outage.fault().kind().equals("delete")) {
+            sentences.add("The scenario deletes the cluster.");
+            sentences.addAll(timers.ofCause());
+            return List.of(String.join(" ", sentences));
+        }
         if (outage.cause().isPresent()) {
             boolean assumed = AssumedParameters.namesWait(result, outage.time());
             OutageCause cause =
@@ -426,6 +430,7 @@ public final class Summarizer {
         }
         PhaseFigures.longest(outage.fault(), outage.time())
                 .ifPresent(each -> sentences.add("Longest phase" + outage.run() + ": " + each + "."));
+        sentences.addAll(timers.ofCause());
         sentences.addAll(replays(outage));
         if (outage.cause().isPresent() && outage.causes().stream().anyMatch(WorstOutage::missesRto)) {
             sentences.add("To test remedies, run 'dsqlsim assess'.");
@@ -486,8 +491,8 @@ public final class Summarizer {
         return lines;
     }
 
-    private List<String> assumed(List<TimelineLine> timeline) {
-        List<String> lines = new ArrayList<>(AssumedParameters.lines(result, timeline));
+    private List<String> assumed(List<TimelineLine> timeline, DecidingTimers marked) {
+        List<String> lines = new ArrayList<>(AssumedParameters.lines(result, timeline, marked));
         lines.addAll(ServiceScope.crossings(result));
         if (ServiceScope.coversOnlyDatabase(result)) {
             lines.add("Application servers are assumed to survive. To model them, give 'application' a 'standby'.");
