@@ -76,6 +76,15 @@ class StatedKeysTest {
         }
     }
 
+    @Test
+    void theAnswerStatesASampleOfTheEdits() throws InvalidScenario {
+        List<Edit> edits = edits();
+        for (int i = 0; i < edits.size(); i += 20) {
+            theAnswerStatesAnEdit(edits.get(i));
+        }
+    }
+
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("edits")
     void theAnswerStatesAnEdit(Edit edit) throws InvalidScenario {
@@ -91,6 +100,7 @@ class StatedKeysTest {
     }
 
     /** A kind of fault can refuse a selector or ignore a part of it. It then has nothing to state. */
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("selectorSites")
     void theFaultStatesASelectorThatChangesAMetric(String site) {
@@ -198,7 +208,7 @@ class StatedKeysTest {
         String[] assignment = fields[0].split("=", 2);
         String key = fields.length > 2 ? fields[2] : assignment[0].replaceAll("\\.\\d+", "");
         String words = fields.length == 1
-                ? key.substring(key.lastIndexOf('.') + 1) + "( =|:) " + Pattern.quote(assignment[1])
+                ? "(?<!-)" + key.substring(key.lastIndexOf('.') + 1) + "( =|:) " + Pattern.quote(assignment[1])
                 : List.of(NO_EFFECT, REFUSED).contains(fields[1]) ? fields[1] : Pattern.quote(fields[1]);
         return new Edit(key, before, fields[0], words);
     }

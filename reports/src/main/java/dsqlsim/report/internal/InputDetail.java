@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * Stated keys of a scenario that the other descriptions of its inputs leave out.
  *
  * @param label the label of their line in a summary
- * @param subject the workload or the fault whose line they continue; empty if they form a line of their own
+ * @param subject the workload, the fault or the section of the file that has them; empty for other keys
  */
 public record InputDetail(
         @JsonProperty(required = true) String label,

@@ -50,8 +50,7 @@ public final class AssumedParameters {
         settings.removeIf(each -> !AssumedWaits.isAssumed(result, each) || marked.settings().contains(each));
         List<String> sentences = new ArrayList<>();
         if (!settings.isEmpty()) {
-            sentences.add("Not published: "
-                    + Words.listed(settings.stream().map(each -> value(result, each) + plausible(result, each)).toList()) + ".");
+            sentences.add("Not published: " + listed(result, settings) + ".");
         }
         marked.margin().ifPresent(each -> sentences.add(each.sentence()));
         return sentences.isEmpty() ? List.of() : List.of(String.join(" ", sentences));
@@ -80,8 +79,13 @@ public final class AssumedParameters {
                 .map(range -> Words.split(range).get(0));
     }
 
+    /** Lists parameters with their values and their plausible ranges. */
+    static String listed(RunResult result, Set<String> settings) {
+        return Words.listed(settings.stream().map(each -> value(result, each) + plausible(result, each)).toList());
+    }
+
     /** Returns a parameter's plausible range and its coupled timer, or the effect of a placement, in parentheses after a space. */
-    static String plausible(RunResult result, String setting) {
+    private static String plausible(RunResult result, String setting) {
         String coupled = RecoverySteps.of(result)
                 .timer(setting)
                 .filter(each -> each.plausible() != null && each.coupled() != null)

@@ -39,8 +39,9 @@ record DecidingTimers(List<String> ofCause, List<String> ofPauses, Set<String> s
         if (WorstOutage.explained(result).filter(each -> each.seconds() > 0).isPresent()) {
             AssumedParameters.timers(AssumedParameters.ofHeadline(result)).forEach(each -> settings.add(each.setting()));
             margin.map(RtoMargin::timer).ifPresent(settings::add);
-            settings.forEach(each -> sentences.add(AssumedParameters.value(result, each) + " is assumed, not published"
-                    + AssumedParameters.plausible(result, each) + "."));
+            if (!settings.isEmpty()) {
+                sentences.add("Assumed, not published: " + AssumedParameters.listed(result, settings) + ".");
+            }
             margin.ifPresent(each -> sentences.add(settings.size() == 1 ? each.afterRange() : each.sentence()));
             margin = Optional.empty();
         }

@@ -55,7 +55,6 @@ import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Computes the {@link Summary} of a result. A fact belongs in it only if it can change the reader's decision. */
@@ -278,12 +277,7 @@ public final class Summarizer {
                     .limit(alike ? 1 : Integer.MAX_VALUE)
                     .forEach(each -> add(lines, "Clients", (alike ? "" : each.name() + ": ") + clients(each)));
             if (result.run().measured() == null) {
-                List<String> named = Clauses.split(components(), Clauses.SEPARATOR);
-                details(InputDetail.SETTINGS, "")
-                        .map(each -> Clauses.split(each, Clauses.SEPARATOR).stream()
-                                .filter(clause -> !named.contains(clause))
-                                .collect(Collectors.joining(Clauses.SEPARATOR)))
-                        .forEach(each -> add(lines, InputDetail.SETTINGS, each));
+                addDetails(lines, InputDetail.SETTINGS);
             }
         }
         for (FaultResult fault : result.faults()) {
@@ -300,19 +294,29 @@ public final class Summarizer {
 
     /** Returns the stated keys that continue the line of a workload or a fault, after a separator; empty without any. */
     private String details(String label, String subject, String separator) {
-        return details(label, subject).map(each -> separator + each).findFirst().orElse("");
+        return details(label)
+                .filter(each -> each.subject().equals(subject))
+                .map(each -> separator + each.text())
+                .findFirst()
+                .orElse("");
     }
 
-    private Stream<String> details(String label, String subject) {
+    private Stream<InputDetail> details(String label) {
         RunInputs inputs = result.scenario().inputs();
-        return (inputs == null ? List.<InputDetail>of() : inputs.details())
-                .stream()
-                        .filter(each -> each.label().equals(label) && each.subject().equals(subject))
-                        .map(InputDetail::text);
+        return inputs == null ? Stream.empty() : inputs.details().stream().filter(each -> each.label().equals(label));
     }
 
+    /** Adds the stated keys that form lines of their own, without the components of the system and the actions. */
     private void addDetails(List<SummaryLine> lines, String label) {
-        details(label, "").forEach(each -> add(lines, label, each));
+        List<String> shown = Clauses.split(components(), Clauses.SEPARATOR);
+        result.faults().forEach(each -> shown.add(Story.what(each)));
+        details(label).forEach(each -> {
+            List<String> clauses = Clauses.split(each.text(), Clauses.SEPARATOR);
+            clauses.removeAll(shown);
+            if (!clauses.isEmpty()) {
+                add(lines, label, (each.subject().isEmpty() ? "" : each.subject() + ": ") + String.join(Clauses.SEPARATOR, clauses));
+            }
+        });
     }
 
     private String components() {

@@ -37,13 +37,10 @@ final class StatedKeys {
 
     private static final Pattern OF_FAULT = Pattern.compile("id|at|count|crash|pause|slow|zone-outage|region-outage"
             + "|clock|disk|partition|impair|connection-failure|load|hot-keys|bad-write|drop-table|upgrade|dns"
-            + "|conflict\\.(share|code)|schema-change\\.share|restore\\.(from|point|to)|(failover|switchover)\\.to"
+            + "|(conflict|schema-change)\\.share|restore\\.(from|point|to)|(failover|switchover)\\.to"
             + "|(reboot|rolling-restart)\\.(role|region|pick)");
 
     private static final Pattern LOAD_KEY = Pattern.compile("(clients|keys)(\\..*)?");
-
-    /** The operations that a report lists as actions, with their times. */
-    private static final Pattern ACTION = Pattern.compile("failover|switchover|promote-reader|restore|take-out|delete");
 
     /** The settings that give a database the name of RDS in a report. */
     private static final List<String> RDS = List.of(RdsDeployment.SETTING, RdsDeployment.MULTI_AZ_SETTING);
@@ -60,7 +57,7 @@ final class StatedKeys {
     static List<InputDetail> of(Scenario scenario) {
         StatedKeys keys = new StatedKeys(scenario);
         keys.workloads();
-        keys.add(InputDetail.TABLES, "", "", keys.file.get("tables").clauses(path -> false));
+        keys.add(InputDetail.TABLES, "", keys.file.get("tables").clauses(path -> false));
         keys.settings();
         keys.faults();
         return keys.details;
@@ -81,11 +78,11 @@ final class StatedKeys {
             List<String> steps = new ArrayList<>();
             transactions(load, keys.get("transactions").elements(), loadClauses, steps);
             keys.get("schedule").elements().forEach(each -> steps.add(each.flow()));
-            add(InputDetail.LOAD, load.name(), "", loadClauses);
-            add(InputDetail.STEPS, "", load.name() + ": ", steps);
+            add(InputDetail.LOAD, load.name(), loadClauses);
+            add(InputDetail.STEPS, load.name(), steps);
             List<String> clientClauses = ScenarioInputs.statedWaits(scenario, load);
             clientClauses.addAll(keys.clauses(described.or(ofLoad)));
-            add(InputDetail.CLIENTS, load.name(), "", clientClauses);
+            add(InputDetail.CLIENTS, load.name(), clientClauses);
         }
     }
 
@@ -127,15 +124,14 @@ final class StatedKeys {
     private void settings() {
         List<String> clauses = file.clauses(matching(OF_FILE).or(this::isDescribedOrRemoved));
         clauses.addAll(parameters());
-        add(InputDetail.SETTINGS, "", "", clauses);
+        add(InputDetail.SETTINGS, "", clauses);
         for (String list : List.of("clocks", "monitoring")) {
-            file.get(list).elements().forEach(each -> add(InputDetail.SETTINGS, "", list + ": ", each.clauses(path -> false)));
+            file.get(list).elements().forEach(each -> add(InputDetail.SETTINGS, list, each.clauses(path -> false)));
         }
         List<String> operations = scenario.around().operations().stream()
-                .filter(each -> each.after() != null || !matching(ACTION).test(each.order().action()))
                 .map(each -> each.order() + " " + time(each))
                 .toList();
-        add(InputDetail.SETTINGS, "", "operations: ", operations);
+        add(InputDetail.SETTINGS, "operations", operations);
     }
 
     private boolean isDescribedOrRemoved(String path) {
@@ -196,7 +192,7 @@ final class StatedKeys {
                     .or(path -> path.equals(fault.kind()) && keys.get(path).form() != ValueForm.MAPPING);
             List<String> clauses = keys.clauses(described);
             clauses.replaceAll(each -> each.replaceFirst("^" + fault.kind() + "\\.", ""));
-            add(InputDetail.FAULT, fault.id(), "", clauses);
+            add(InputDetail.FAULT, fault.id(), clauses);
         }
     }
 
@@ -204,9 +200,9 @@ final class StatedKeys {
         return path -> keys.matcher(path).matches();
     }
 
-    private void add(String label, String subject, String prefix, List<String> clauses) {
+    private void add(String label, String subject, List<String> clauses) {
         if (!clauses.isEmpty()) {
-            details.add(new InputDetail(label, subject, prefix + String.join(", ", clauses)));
+            details.add(new InputDetail(label, subject, String.join(", ", clauses)));
         }
     }
 }
