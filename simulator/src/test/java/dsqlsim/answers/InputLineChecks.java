@@ -3,17 +3,14 @@ package dsqlsim.answers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.internal.Summary.SummaryLine;
-import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Checks that a report of several rows has the input lines of one row's plain run. */
 final class InputLineChecks {
     private InputLineChecks() {}
 
     /**
-     * A line that all rows share must appear whole. In another line, the values of other rows can stand between the words of a clause.
+     * A line that all rows share must appear whole. Of another line, each clause must.
      *
      * @param rows the stored lines of each row
      * @param unchecked a regular expression for the parts of a line that may differ
@@ -26,11 +23,8 @@ final class InputLineChecks {
                 assertThat(report).containsIgnoringWhitespaces(parts);
                 continue;
             }
-            for (String clause : String.join(", ", parts).split("[,;] |by default: ", -1)) {
-                assertThat(text)
-                        .containsPattern(Arrays.stream(clause.strip().split(" ", -1))
-                                .map(Pattern::quote)
-                                .collect(Collectors.joining(" (.{0,150}? )?")));
+            for (String clause : String.join(", ", parts).split("[,;] |by default: |: ", -1)) {
+                assertThat(text).contains(clause.strip());
             }
         }
     }

@@ -3,6 +3,7 @@ package dsqlsim.answers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.compare.RecoveryRanges;
+import dsqlsim.report.HtmlReport;
 import dsqlsim.report.RunReport;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.FailoverGap;
@@ -14,6 +15,8 @@ import dsqlsim.report.internal.summary.Summarizer;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.ScenarioReader;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,7 +54,7 @@ class NamedAssumptionTest {
             """)
     void theSummaryNamesWhatItsFigureWaitedFor(String faults, String first, String further) throws InvalidScenario {
         assertThat(assumed(new LoggedRun(PEERS.formatted(60, faults)).result))
-                .startsWith("Not published: " + first)
+                .containsPattern("^(RTO: .* rests on the assumed|Cause: .* Assumed, not published:) " + first)
                 .contains(further);
     }
 
@@ -88,7 +91,7 @@ class NamedAssumptionTest {
     })
     void aPassSaysIfARangeExceedsItsObjective(String override, boolean says) throws InvalidScenario {
         assertThat(assumed(new LoggedRun(PEER_LOST, override).result)
-                        .contains("range of membership.detect exceeds the RTO objective"))
+                        .matches("Cause: .* membership.detect = 3s \\(.*\\). That range exceeds the RTO objective .*"))
                 .isEqualTo(says);
     }
 
@@ -108,8 +111,8 @@ class NamedAssumptionTest {
         RunResult ranged = RecoveryRanges.add(
                 new LoggedRun(PEER_LOST, light).result, ScenarioReader.read("a.yaml", PEER_LOST, List.of(light)), 1, 1);
         assertThat(assumed(ranged))
-                .startsWith(
-                        "Not published: membership.detect = 3s (plausible: 1s to 60s; coupled with adjudicator.takeover-timeout)")
+                .contains(
+                        "not published: membership.detect = 3s (plausible: 1s to 60s; coupled with adjudicator.takeover-timeout)")
                 .contains("passes while detection takes at most")
                 .doesNotContain("adjudicator.election-time =");
         assertThat(TerminalReport.render(RunReport.brief(ranged, List.of()), false, 200))
@@ -161,8 +164,29 @@ class NamedAssumptionTest {
         assertThat(Summarizer.summaryOf(result).text()).doesNotContain("the reader");
     }
 
+    @ParameterizedTest
+    @CsvSource({"objectives.rto=5s, ', which exceeds the objective'", "objectives.rto=30s, ''"})
+    void withoutAnOutageTheRowOfTheRtoNamesTheTimer(String objective, String excess) throws InvalidScenario {
+        String crash = PEERS.formatted(15, "{at: 3s, crash: {role: adjudicator-leader, shard: 0}}");
+        RunResult result = new LoggedRun(crash, objective).result;
+        String remark = "rests on the assumed adjudicator.lease = 500ms (plausible: 20ms to 10s" + excess + ")";
+        assertThat(TerminalReport.render(RunReport.brief(result, List.of()), false, 300))
+                .containsPattern("RTO \\(downtime\\) .*" + Pattern.quote(remark) + "\n")
+                .containsOnlyOnce("20ms to 10s")
+                .doesNotContain("exceeds the RTO objective");
+        assertThat(HtmlReport.render(result)).containsSubsequence(remark, "<h2");
+        assertThat(Summarizer.accountOf(result).assumed().get(0)).startsWith("Not published: adjudicator.lease");
+        assertThat(assumed(new LoggedRun(crash, objective, "adjudicator.lease=500ms").result))
+                .doesNotContain("adjudicator.lease =");
+    }
+
+    /** Returns the lines of a summary that can name an assumption. */
     private static String assumed(RunResult result) {
-        return String.join(" ", Summarizer.summaryOf(result).assumed());
+        return Summarizer.summaryOf(result)
+                .text()
+                .lines()
+                .filter(each -> each.matches("(RTO|Cause|Assumed): .*"))
+                .collect(Collectors.joining(" "));
     }
 
     @ParameterizedTest

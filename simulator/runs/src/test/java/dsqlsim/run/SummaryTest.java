@@ -173,7 +173,7 @@ class SummaryTest {
                 .contains("objectives.region");
         assertThat(screen(result))
                 .containsOnlyOnce("[membership.detect = 3s, assumed]")
-                .containsOnlyOnce("Assumed");
+                .containsOnlyOnce("plausible: 1s to 60s");
     }
 
     @ParameterizedTest

@@ -75,7 +75,7 @@ final class MergedLine {
         List<List<String>> own = map(parts, each -> without(each, shared));
         List<Integer> counts = map(own, List::size);
         int most = Collections.max(counts);
-        boolean paired = Collections.min(counts) == most;
+        boolean paired = Collections.min(counts) == most && (separator.equals(SENTENCES) || keepPositions(own));
         // The order and the repetitions of shared steps can differ too.
         unclear |= parts.stream().anyMatch(each -> !without(each, without(each, shared)).equals(shared));
         unclear |= separator.equals(SENTENCES) && !paired && most > 1;
@@ -97,6 +97,12 @@ final class MergedLine {
             }
         }
         return String.join(separator, joined);
+    }
+
+    /** Returns true if each clause has the same position in all rows that have it. */
+    private static boolean keepPositions(List<List<String>> own) {
+        return own.stream().allMatch(row -> row.stream().allMatch(clause -> own.stream()
+                .allMatch(other -> !other.contains(clause) || other.indexOf(clause) == row.indexOf(clause))));
     }
 
     /** Lists the version of a clause that each row has. */

@@ -22,7 +22,7 @@ class SharedLinesTest {
                         "1s, 10/s", "orders: 10/s from eu-west-1, timeout 1 s",
                         "1s, 2000/s", "orders: 2,000/s from eu-west-1, timeout 1 s",
                         "3s, 10/s", "orders: 10/s from eu-west-1, timeout 3 s"))
-                .containsExactly("orders: 10/s or 2,000/s from eu-west-1, timeout 1 s or 3 s");
+                .containsExactly("orders: 10/s from eu-west-1 or 2,000/s from eu-west-1, timeout 1 s or timeout 3 s");
     }
 
     @Test
@@ -31,7 +31,7 @@ class SharedLinesTest {
                         "a", "us-east-1 (3 zones), readers = 1; about $107 a month for 2 instances",
                         "b", "us-east-1 (3 zones), readers = 1, driver = proxy; about $194 a month for 2 instances"))
                 .containsExactly("us-east-1 (3 zones), readers = 1, driver = proxy [only b];"
-                        + " about $107 [a] or $194 [b] a month for 2 instances");
+                        + " about $107 a month for 2 instances [a] or about $194 a month for 2 instances [b]");
     }
 
     @Test
@@ -62,12 +62,27 @@ class SharedLinesTest {
                         .mapToObj(each -> List.of(each + "s", "timeout " + each + " s"))
                         .flatMap(List::stream)
                         .toArray(String[]::new)))
-                .containsExactly("timeout 1 s, 2 s, 3 s or one of 97 other values");
+                .containsExactly("timeout 1 s or timeout 2 s or one of 98 other values");
     }
 
-    /** Each value is one unique word, so the names behind it must be those of the rows that have it. */
     @Test
-    void everyValueNamesExactlyItsRows() {
+    void clausesWithTheSameEndStayWhole() {
+        assertThat(lines(
+                        "a", "failover to us-east-1; by default: a pool of 100, no timeout",
+                        "b", "endpoint us-east-1; by default: a pool of 100, no timeout"))
+                .containsExactly(
+                        "failover to us-east-1 [a] or endpoint us-east-1 [b]; by default: a pool of 100, no timeout");
+    }
+
+    @Test
+    void stepsInAnotherOrderKeepTheirLines() {
+        assertThat(lines("a", "app: {read: t(1)}, {update: t(2)}", "b", "app: {update: t(2)}, {read: t(1)}"))
+                .hasSize(2);
+    }
+
+    /** A reader must be able to recover the clauses of each row. */
+    @Test
+    void everyClauseNamesExactlyItsRows() {
         Random random = new Random(1);
         int merged = 0;
         for (int round = 0; round < 300; round++) {
@@ -75,20 +90,24 @@ class SharedLinesTest {
             Map<String, List<String>> owners = new LinkedHashMap<>();
             int count = 2 + random.nextInt(4);
             for (int row = 0; row < count; row++) {
-                List<String> values =
-                        List.of("x" + random.nextInt(3), "y" + random.nextInt(2), "z" + random.nextInt(2));
+                List<String> clauses = new ArrayList<>(List.of("a long shared start (of two, parts) with many words"));
+                for (String letter : List.of("x", "y", "z")) {
+                    if (random.nextInt(4) > 0) {
+                        clauses.add("the " + letter + random.nextInt(2) + " inside");
+                    }
+                }
                 String name = "row" + row;
-                values.forEach(each -> owners.computeIfAbsent(each, absent -> new ArrayList<>())
+                clauses.forEach(each -> owners.computeIfAbsent(each, absent -> new ArrayList<>())
                         .add(name));
                 rows.add(name);
-                rows.add("a long shared start with %s inside, then %s; and a long shared end (of two, parts) at %s"
-                        .formatted(values.toArray()));
+                rows.add(String.join(", ", clauses) + "; and a long shared end that no row changes");
             }
             List<String> lines = lines(rows.toArray(String[]::new));
             if (lines.size() == 1) {
                 merged++;
-                owners.forEach((value, names) -> assertThat(lines.get(0))
-                        .containsPattern(value + (names.size() == count ? "(?! \\[)" : Pattern.quote(" " + names))));
+                owners.forEach((clause, names) -> assertThat(lines.get(0).replace("[only ", "["))
+                        .containsPattern(Pattern.quote(clause)
+                                + (names.size() == count ? "(?! \\[)" : Pattern.quote(" " + names))));
             }
         }
         assertThat(merged).isGreaterThan(250);
