@@ -9,6 +9,13 @@ import java.util.List;
 final class InputLineChecks {
     private InputLineChecks() {}
 
+    /** Returns the text of a line that a report must have. If the terminal has cut a list of stated keys, that is its first clause. */
+    static String shown(String report, SummaryLine line) {
+        boolean cut = line.label().matches("Settings|Steps|Tables")
+                && report.replaceAll("\\s+", " ").contains("more in the --html file");
+        return cut ? line.text().split(", ", 2)[0] : line.text();
+    }
+
     /**
      * A line that all rows share must appear whole. Of another line, each clause must.
      *
@@ -18,7 +25,7 @@ final class InputLineChecks {
     static void check(String report, List<SummaryLine> plain, List<List<SummaryLine>> rows, String unchecked) {
         String text = report.replaceAll("\\s+", " ");
         for (SummaryLine line : plain) {
-            String[] parts = line.text().split(unchecked, -1);
+            String[] parts = shown(report, line).split(unchecked, -1);
             if (rows.stream().allMatch(each -> each.contains(line))) {
                 assertThat(report).containsIgnoringWhitespaces(parts);
                 continue;

@@ -189,12 +189,15 @@ class StatedKeysTest {
         List<String> before = List.of();
         for (String line : lines()) {
             if (line.matches("with( .*)?")) {
-                before = line.equals("with") ? List.of() : List.of(line.substring(5).split(" && ", -1));
+                before = line.equals("with")
+                        ? List.of()
+                        : List.of(line.substring(5).split(" && ", -1));
             } else if (!line.startsWith("selectors ")) {
                 edits.add(edit(before, line));
                 if (line.startsWith("operations.0.")) {
                     List<String> monitored = before.stream()
-                            .map(each -> each.replaceFirst("^operations=\\[\\{at: 1s, (.*)]", "monitoring=[{action: {$1}]"))
+                            .map(each ->
+                                    each.replaceFirst("^operations=\\[\\{at: 1s, (.*)]", "monitoring=[{action: {$1}]"))
                             .toList();
                     edits.add(edit(monitored, line.replaceFirst("operations.0.(.*) \\| .*", "monitoring.0.action.$1")));
                 }
@@ -239,7 +242,10 @@ class StatedKeysTest {
     private static RunResult run(List<String> overrides) throws InvalidScenario {
         Scenario scenario = ScenarioReader.readPoint("a.yaml", YAML, overrides);
         if (scenario.repeat() > 1) {
-            return Dsqlsim.yaml(YAML).set("repeat", "" + scenario.repeat()).run().result();
+            return Dsqlsim.yaml(YAML)
+                    .set("repeat", "" + scenario.repeat())
+                    .run()
+                    .result();
         }
         Options options = Options.STANDARD.withoutChecks().withoutControlRuns();
         return Experiment.run(scenario, scenario.topology().design(), scenario.seed(), options);

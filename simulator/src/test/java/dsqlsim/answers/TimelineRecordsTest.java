@@ -94,7 +94,7 @@ class TimelineRecordsTest implements AnswerProperty {
         List<String> parts = new ArrayList<>(List.of(summary.subject(), summary.headline()));
         summary.measures().forEach(each -> parts.add(each.label()));
         summary.explanation().forEach(each -> parts.add(each.text()));
-        summary.inputs().forEach(each -> parts.add(each.text()));
+        summary.inputs().forEach(each -> parts.add(InputLineChecks.shown(screen, each)));
         lines.forEach(each -> parts.add(each.text()));
         parts.add(summary.table());
         // Only a strip with a mark has a legend, and only that strip belongs in the summary.

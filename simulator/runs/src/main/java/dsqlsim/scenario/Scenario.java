@@ -456,7 +456,13 @@ public record Scenario(
      * @param defaultDurationNanos the duration that the reader chose; 0 if the scenario states its end
      * @param stated the values of the file; not a part of the supported API
      */
-    public record Source(String path, String text, String sha256, List<String> overrides, long defaultDurationNanos, StatedValue stated)
+    public record Source(
+            String path,
+            String text,
+            String sha256,
+            List<String> overrides,
+            long defaultDurationNanos,
+            StatedValue stated)
             implements Serializable {
         public Source {
             overrides = List.copyOf(overrides);

@@ -94,7 +94,9 @@ public final class ScenarioReader {
         if (trials && !problems.isEmpty() && !scenario.workloads().isEmpty()) {
             problems.replaceAll(each -> withWorkloadPath(each, document, scenario));
         }
-        return Optional.of(scenario.toBuilder().source(scenario.source().withStated(document.stated())).build());
+        return Optional.of(scenario.toBuilder()
+                .source(scenario.source().withStated(document.stated()))
+                .build());
     }
 
     /** Shows the full path of an unknown override, if the first workload accepts it. */

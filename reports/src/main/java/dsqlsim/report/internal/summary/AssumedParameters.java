@@ -47,7 +47,8 @@ public final class AssumedParameters {
         Set<String> settings = new LinkedHashSet<>();
         mentioned(ofHeadline(result)).forEach(each -> settings.add(each.setting()));
         timeline.forEach(each -> settings.addAll(each.timers()));
-        settings.removeIf(each -> !AssumedWaits.isAssumed(result, each) || marked.settings().contains(each));
+        settings.removeIf(each ->
+                !AssumedWaits.isAssumed(result, each) || marked.settings().contains(each));
         List<String> sentences = new ArrayList<>();
         if (!settings.isEmpty()) {
             sentences.add("Not published: " + listed(result, settings) + ".");
@@ -81,7 +82,9 @@ public final class AssumedParameters {
 
     /** Lists parameters with their values and their plausible ranges. */
     static String listed(RunResult result, Set<String> settings) {
-        return Words.listed(settings.stream().map(each -> value(result, each) + plausible(result, each)).toList());
+        return Words.listed(settings.stream()
+                .map(each -> value(result, each) + plausible(result, each))
+                .toList());
     }
 
     /** Returns a parameter's plausible range and its coupled timer, or the effect of a placement, in parentheses after a space. */
@@ -93,7 +96,10 @@ public final class AssumedParameters {
                 .orElse("");
         return range(result, setting)
                 .map(each -> "plausible: " + each + coupled)
-                .or(() -> waitsFor(result, setting).filter(AssumedParameters::isPlacement).map(ParameterWait::step).findFirst())
+                .or(() -> waitsFor(result, setting)
+                        .filter(AssumedParameters::isPlacement)
+                        .map(ParameterWait::step)
+                        .findFirst())
                 .map(each -> " (" + each + ")")
                 .orElse("");
     }
@@ -103,7 +109,10 @@ public final class AssumedParameters {
         return RecoverySteps.of(result)
                 .timer(setting)
                 .map(each -> each.plausible())
-                .or(() -> waitsFor(result, setting).map(ParameterWait::plausible).filter(Objects::nonNull).findFirst());
+                .or(() -> waitsFor(result, setting)
+                        .map(ParameterWait::plausible)
+                        .filter(Objects::nonNull)
+                        .findFirst());
     }
 
     private static Stream<ParameterWait> waitsFor(RunResult result, String setting) {
@@ -192,7 +201,9 @@ public final class AssumedParameters {
     static boolean exceedsObjective(RunResult result, FaultResult fault, ParameterWait timer) {
         return hasRtoObjective(fault)
                 && slowEndSeconds(result, timer)
-                        > Math.max(fault.objective().rto(), Objects.requireNonNullElse(fault.objective().within(), 0.0));
+                        > Math.max(
+                                fault.objective().rto(),
+                                Objects.requireNonNullElse(fault.objective().within(), 0.0));
     }
 
     private static boolean hasRtoObjective(FaultResult fault) {

@@ -37,7 +37,8 @@ record DecidingTimers(List<String> ofCause, List<String> ofPauses, Set<String> s
         Set<String> settings = new LinkedHashSet<>();
         List<String> sentences = new ArrayList<>();
         if (WorstOutage.explained(result).filter(each -> each.seconds() > 0).isPresent()) {
-            AssumedParameters.timers(AssumedParameters.ofHeadline(result)).forEach(each -> settings.add(each.setting()));
+            AssumedParameters.timers(AssumedParameters.ofHeadline(result))
+                    .forEach(each -> settings.add(each.setting()));
             margin.map(RtoMargin::timer).ifPresent(settings::add);
             if (!settings.isEmpty()) {
                 sentences.add("Assumed, not published: " + AssumedParameters.listed(result, settings) + ".");
@@ -46,7 +47,8 @@ record DecidingTimers(List<String> ofCause, List<String> ofPauses, Set<String> s
             margin = Optional.empty();
         }
         pauses.forEach(each -> settings.add(each.setting));
-        return new DecidingTimers(sentences, pauses.stream().map(PauseTimer::remark).toList(), settings, margin);
+        return new DecidingTimers(
+                sentences, pauses.stream().map(PauseTimer::remark).toList(), settings, margin);
     }
 
     /** Marks no timer. A study's row has no cause in full, so its assumptions state everything. */
@@ -58,21 +60,27 @@ record DecidingTimers(List<String> ofCause, List<String> ofPauses, Set<String> s
     static Optional<PauseTimer> ofPause(RunResult result, List<FaultResult> faults) {
         if (WorstOutage.hadNoEffect(result, faults)
                 || faults.stream().anyMatch(WorstOutage::isUnknown)
-                || WorstOutage.of(result, faults).filter(each -> each.seconds() == 0).isEmpty()) {
+                || WorstOutage.of(result, faults)
+                        .filter(each -> each.seconds() == 0)
+                        .isEmpty()) {
             return Optional.empty();
         }
         FaultResult fault = faults.stream()
-                .max(Comparator.comparingDouble(each -> AssumedWaits.of(result, each).seconds()))
+                .max(Comparator.comparingDouble(
+                        each -> AssumedWaits.of(result, each).seconds()))
                 .orElseThrow();
-        return AssumedParameters.timers(AssumedWaits.of(result, fault)).stream().findFirst().map(timer -> {
-            boolean exceeds = AssumedParameters.exceedsObjective(result, fault, timer);
-            return new PauseTimer(
-                    timer.setting(),
-                    exceeds,
-                    "the longest pause rests on the assumed " + AssumedParameters.value(result, timer.setting())
-                            + AssumedParameters.range(result, timer.setting())
-                                    .map(range -> " (plausible: " + range + (exceeds ? ", which exceeds the objective)" : ")"))
-                                    .orElse(""));
-        });
+        return AssumedParameters.timers(AssumedWaits.of(result, fault)).stream()
+                .findFirst()
+                .map(timer -> {
+                    boolean exceeds = AssumedParameters.exceedsObjective(result, fault, timer);
+                    return new PauseTimer(
+                            timer.setting(),
+                            exceeds,
+                            "the longest pause rests on the assumed " + AssumedParameters.value(result, timer.setting())
+                                    + AssumedParameters.range(result, timer.setting())
+                                            .map(range -> " (plausible: " + range
+                                                    + (exceeds ? ", which exceeds the objective)" : ")"))
+                                            .orElse(""));
+                });
     }
 }

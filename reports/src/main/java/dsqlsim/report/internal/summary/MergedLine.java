@@ -77,7 +77,8 @@ final class MergedLine {
         int most = Collections.max(counts);
         boolean paired = Collections.min(counts) == most && (separator.equals(SENTENCES) || keepPositions(own));
         // The order and the repetitions of shared steps can differ too.
-        unclear |= parts.stream().anyMatch(each -> !without(each, without(each, shared)).equals(shared));
+        unclear |= parts.stream()
+                .anyMatch(each -> !without(each, without(each, shared)).equals(shared));
         unclear |= separator.equals(SENTENCES) && !paired && most > 1;
         List<String> joined = new ArrayList<>();
         int next = 0;
@@ -93,7 +94,8 @@ final class MergedLine {
             } else if (paired) {
                 joined.add(alternatives(versions));
             } else if (index == 0) {
-                SharedLines.owners(rows, own).forEach((clause, names) -> joined.add(clause + " [only " + SharedLines.names(names) + "]"));
+                SharedLines.owners(rows, own)
+                        .forEach((clause, names) -> joined.add(clause + " [only " + SharedLines.names(names) + "]"));
             }
         }
         return String.join(separator, joined);
@@ -101,8 +103,11 @@ final class MergedLine {
 
     /** Returns true if each clause has the same position in all rows that have it. */
     private static boolean keepPositions(List<List<String>> own) {
-        return own.stream().allMatch(row -> row.stream().allMatch(clause -> own.stream()
-                .allMatch(other -> !other.contains(clause) || other.indexOf(clause) == row.indexOf(clause))));
+        return own.stream()
+                .allMatch(row -> row.stream()
+                        .allMatch(clause -> own.stream()
+                                .allMatch(other ->
+                                        !other.contains(clause) || other.indexOf(clause) == row.indexOf(clause))));
     }
 
     /** Lists the version of a clause that each row has. */
@@ -110,7 +115,8 @@ final class MergedLine {
         boolean evident = namesShow(versions);
         List<String> listed = new ArrayList<>();
         SharedLines.owners(rows, map(versions, List::of))
-                .forEach((clause, names) -> listed.add(clause + (evident ? "" : " [" + SharedLines.names(names) + "]")));
+                .forEach(
+                        (clause, names) -> listed.add(clause + (evident ? "" : " [" + SharedLines.names(names) + "]")));
         if (listed.size() > VERSIONS_MAX) {
             unclear |= !evident;
             return String.join(" or ", listed.subList(0, 2)) + " or one of " + (listed.size() - 2) + " other values";
@@ -120,8 +126,10 @@ final class MergedLine {
 
     /** Returns true if each row's name has the value in which its clause differs, as in a sweep. */
     private boolean namesShow(List<String> versions) {
-        List<List<String>> words =
-                map(versions, each -> Arrays.asList(each.replaceAll("(\\d) (s|ms|us|min|h|%)( |$)", "$1$2$3").split(" ", -1)));
+        List<List<String>> words = map(
+                versions,
+                each -> Arrays.asList(each.replaceAll("(\\d) (s|ms|us|min|h|%)( |$)", "$1$2$3")
+                        .split(" ", -1)));
         List<String> shared = shared(words);
         for (int i = 0; i < rows.size(); i++) {
             String value = String.join("", without(words.get(i), shared)).replace(",", "");

@@ -83,7 +83,8 @@ public final class RunFigures {
     /** Returns the assumed timers that the rows of {@link #recovery} name. */
     List<DecidingTimers.PauseTimer> pauseTimers() {
         List<DecidingTimers.PauseTimer> timers = new ArrayList<>();
-        groups().values().forEach(faults -> DecidingTimers.ofPause(result, faults).ifPresent(timers::add));
+        groups().values()
+                .forEach(faults -> DecidingTimers.ofPause(result, faults).ifPresent(timers::add));
         return timers;
     }
 
@@ -102,7 +103,9 @@ public final class RunFigures {
     /** Returns the RTO and the RPO of one group. {@code group} is null if it is the only one. */
     private List<Headline> recovery(String group, List<FaultResult> faults) {
         Headline plain = group == null ? rtoOfRun(faults) : judgedRto("RTO (" + group + " faults)", faults);
-        Headline marked = DecidingTimers.ofPause(result, faults).map(each -> noting(plain, each.remark())).orElse(plain);
+        Headline marked = DecidingTimers.ofPause(result, faults)
+                .map(each -> noting(plain, each.remark()))
+                .orElse(plain);
         Headline rto = range(faults).map(each -> noting(marked, each)).orElse(marked);
         Headline rpo = rpo(group == null ? "RPO (data loss)" : "RPO (" + group + " faults)", faults);
         ObjectiveResult objective = objective(faults);

@@ -265,14 +265,15 @@ public final class Summarizer {
             if (result.run().measured() == null) { // A drill does not see the topology.
                 add(lines, "System", rds + inputs.system() + components() + (cost.isEmpty() ? "" : "; " + cost));
             }
-            inputs.workloads().forEach(each -> add(lines, "Load", each.name() + ": " + each.load() + details(InputDetail.LOAD, each.name(), "; ")));
+            inputs.workloads()
+                    .forEach(each -> add(
+                            lines,
+                            "Load",
+                            each.name() + ": " + each.load() + details(InputDetail.LOAD, each.name(), "; ")));
             addDetails(lines, InputDetail.STEPS);
             addDetails(lines, InputDetail.TABLES);
-            boolean alike = inputs.workloads().stream()
-                            .map(this::clients)
-                            .distinct()
-                            .count()
-                    == 1;
+            boolean alike =
+                    inputs.workloads().stream().map(this::clients).distinct().count() == 1;
             inputs.workloads().stream()
                     .limit(alike ? 1 : Integer.MAX_VALUE)
                     .forEach(each -> add(lines, "Clients", (alike ? "" : each.name() + ": ") + clients(each)));
@@ -287,7 +288,10 @@ public final class Summarizer {
             add(
                     lines,
                     planned ? "Action" : "Fault",
-                    (unnamed ? "" : fault.id() + ": ") + Story.what(fault) + details(InputDetail.FAULT, fault.id(), "; ") + outcome(fault));
+                    (unnamed ? "" : fault.id() + ": ")
+                            + Story.what(fault)
+                            + details(InputDetail.FAULT, fault.id(), "; ")
+                            + outcome(fault));
         }
         return lines;
     }
@@ -303,7 +307,9 @@ public final class Summarizer {
 
     private Stream<InputDetail> details(String label) {
         RunInputs inputs = result.scenario().inputs();
-        return inputs == null ? Stream.empty() : inputs.details().stream().filter(each -> each.label().equals(label));
+        return inputs == null
+                ? Stream.empty()
+                : inputs.details().stream().filter(each -> each.label().equals(label));
     }
 
     /** Adds the stated keys that form lines of their own, without the components of the system and the actions. */
@@ -314,7 +320,11 @@ public final class Summarizer {
             List<String> clauses = Clauses.split(each.text(), Clauses.SEPARATOR);
             clauses.removeAll(shown);
             if (!clauses.isEmpty()) {
-                add(lines, label, (each.subject().isEmpty() ? "" : each.subject() + ": ") + String.join(Clauses.SEPARATOR, clauses));
+                add(
+                        lines,
+                        label,
+                        (each.subject().isEmpty() ? "" : each.subject() + ": ")
+                                + String.join(Clauses.SEPARATOR, clauses));
             }
         });
     }
@@ -349,7 +359,8 @@ public final class Summarizer {
 
     private String clients(WorkloadInputs workload) {
         String stated = String.join(", ", workload.stated())
-                + details(InputDetail.CLIENTS, workload.name(), workload.stated().isEmpty() ? "" : ", ");
+                + details(
+                        InputDetail.CLIENTS, workload.name(), workload.stated().isEmpty() ? "" : ", ");
         return workload.defaults().isEmpty()
                 ? stated
                 : stated + (stated.isEmpty() ? "" : "; ") + "by default: " + String.join(", ", workload.defaults());

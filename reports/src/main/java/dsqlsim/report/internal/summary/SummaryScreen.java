@@ -68,7 +68,8 @@ public final class SummaryScreen {
                                 .map(each -> each instanceof ReportTable table ? table.atMost(REPLICATED_SHOWN) : each)
                                 .toList()),
                         part(blocks(summary.explanation())),
-                        part(blocks(summary.inputs().stream().map(Clauses::capped).toList())),
+                        part(blocks(
+                                summary.inputs().stream().map(Clauses::capped).toList())),
                         EventTimeline.section(result, summary.timeline()),
                         part(IntervalTable.brief(result)),
                         part(strip),

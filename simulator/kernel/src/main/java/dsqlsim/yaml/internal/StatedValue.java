@@ -28,7 +28,10 @@ public record StatedValue(String key, ValueForm form, String text, List<StatedVa
 
     /** Returns the value of a key or an index; {@link #NONE} if it is absent. */
     public StatedValue get(String name) {
-        return children.stream().filter(each -> each.key.equals(name)).findFirst().orElse(NONE);
+        return children.stream()
+                .filter(each -> each.key.equals(name))
+                .findFirst()
+                .orElse(NONE);
     }
 
     /** Returns the text of a key, or a default if the key is absent. */

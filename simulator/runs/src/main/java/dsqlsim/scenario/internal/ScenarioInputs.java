@@ -51,7 +51,8 @@ public final class ScenarioInputs {
         boolean scaled = scenario.settings().scale().workloads().stream()
                 .anyMatch(load -> load.types().stream().anyMatch(type -> type.weight() > 1));
         List<WorkloadInputs> workloads = scenario.workloads().stream()
-                .map(each -> workload(scenario, each, load(each, share) + (scaled ? ", as a scale model of the real load" : "")))
+                .map(each -> workload(
+                        scenario, each, load(each, share) + (scaled ? ", as a scale model of the real load" : "")))
                 .toList();
         List<StatedObjective> replaced = scenario.objectives().stream()
                 .filter(each -> each.replaced() != null)
@@ -61,7 +62,13 @@ public final class ScenarioInputs {
                         limit(each.replaced().rpoNanos())))
                 .toList();
         return new RunInputs(
-                system, workloads, scenario.source().text(), scenario.source().overrides(), assumptions, replaced, StatedKeys.of(scenario));
+                system,
+                workloads,
+                scenario.source().text(),
+                scenario.source().overrides(),
+                assumptions,
+                replaced,
+                StatedKeys.of(scenario));
     }
 
     private static Double limit(long nanos) {

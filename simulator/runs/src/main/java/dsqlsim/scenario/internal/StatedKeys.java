@@ -90,7 +90,9 @@ final class StatedKeys {
     private static Predicate<String> describedIn(WorkloadSpec load, StatedValue keys) {
         return matching(OF_WORKLOAD).or(path -> switch (path) {
             case "clients", "retry" -> keys.get(path).form() == ValueForm.SCALAR;
-            case "clients.think" -> load.arrivals() instanceof ArrivalsSpec.Closed closed && closed.think().isConstant();
+            case "clients.think" ->
+                load.arrivals() instanceof ArrivalsSpec.Closed closed
+                        && closed.think().isConstant();
             case "retry.errors" -> load.retry().conflictsOnly();
             case "connections.max-age" -> load.connections().maxAgeNanos() == 0;
             case "routing.policy" -> load.routing().failover().isEmpty();
@@ -100,7 +102,8 @@ final class StatedKeys {
     }
 
     /** Adds the keys of each transaction to one of two lists, depending on whether it has steps. */
-    private static void transactions(WorkloadSpec load, List<StatedValue> stated, List<String> plain, List<String> steps) {
+    private static void transactions(
+            WorkloadSpec load, List<StatedValue> stated, List<String> plain, List<String> steps) {
         List<TransactionSpec> named = ScenarioInputs.named(load.transactions());
         for (int i = 0; i < Math.min(stated.size(), load.transactions().size()); i++) {
             TransactionSpec type = load.transactions().get(i);
@@ -155,7 +158,8 @@ final class StatedKeys {
         List<String> ids = settings.all().stream()
                 .filter(Settings.Setting::overridden)
                 .map(each -> each.assumption().id())
-                .filter(id -> !id.equals(Scenario.ESTIMATE) && !(RDS.contains(id) && RdsInstance.of(scenario).isRds()))
+                .filter(id -> !id.equals(Scenario.ESTIMATE)
+                        && !(RDS.contains(id) && RdsInstance.of(scenario).isRds()))
                 .toList();
         if (ids.isEmpty()) {
             return List.of();
@@ -173,17 +177,22 @@ final class StatedKeys {
     private static String time(ScheduledOrder step) {
         return step.after() == null
                 ? "at " + Figures.instant(step.atNanos() / 1e9)
-                : (step.delayNanos() == 0 ? "" : Figures.duration(step.delayNanos() / 1e9) + " ") + "after " + step.after();
+                : (step.delayNanos() == 0 ? "" : Figures.duration(step.delayNanos() / 1e9) + " ") + "after "
+                        + step.after();
     }
 
     /** A study can replace the file's faults, so each fault is looked up by its id and kind. */
     private void faults() {
         Map<String, Integer> counts = new HashMap<>(); // Looked up, never iterated.
         Map<String, StatedValue> stated = new HashMap<>(); // Looked up, never iterated.
-        List<String> kinds = scenario.faults().stream().map(Fault::kind).distinct().toList();
+        List<String> kinds =
+                scenario.faults().stream().map(Fault::kind).distinct().toList();
         for (StatedValue keys : file.get("faults").elements()) {
-            keys.children().stream().map(StatedValue::key).filter(kinds::contains).forEach(kind -> stated.put(
-                    kind + " " + keys.textOr("id", kind + "-" + counts.merge(kind, 1, Integer::sum)), keys));
+            keys.children().stream()
+                    .map(StatedValue::key)
+                    .filter(kinds::contains)
+                    .forEach(kind -> stated.put(
+                            kind + " " + keys.textOr("id", kind + "-" + counts.merge(kind, 1, Integer::sum)), keys));
         }
         for (Fault fault : scenario.faults()) {
             StatedValue keys = stated.getOrDefault(fault.kind() + " " + fault.id(), StatedValue.NONE);

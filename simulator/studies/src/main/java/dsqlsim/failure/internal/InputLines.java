@@ -33,11 +33,12 @@ public final class InputLines {
      * moment at the real one. That is too short for a price.
      */
     public static List<SummaryLine> of(Scenario scenario) {
-        Scenario moment = scenario.exact()
-                .without(List.of())
-                .facing(List.of())
-                .answered(List.of())
-                .toBuilder().durationNanos(RUN_NANOS).warmupNanos(0).stopAttempts(0).precision(null).build();
+        Scenario moment = scenario.exact().without(List.of()).facing(List.of()).answered(List.of()).toBuilder()
+                .durationNanos(RUN_NANOS)
+                .warmupNanos(0)
+                .stopAttempts(0)
+                .precision(null)
+                .build();
         RunResult result = Experiment.run(
                 moment,
                 moment.topology().design(),
