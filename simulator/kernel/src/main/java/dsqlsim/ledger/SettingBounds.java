@@ -30,7 +30,13 @@ public final class SettingBounds {
         whole(1, 9, "journal.replicas", "journal.quorum");
         whole(1, 9, "active-active-lww.write-quorum", "active-active-lww.read-quorum");
         whole(1, 999, "monitoring.breaching", "monitoring.periods");
-        whole(1, 1_000, "query-processor.hosts", "adjudicator.promise-relay", "monitoring.tries");
+        whole(
+                1,
+                1_000,
+                "query-processor.hosts",
+                "adjudicator.promise-relay",
+                "monitoring.tries",
+                "route53.checker-regions");
         whole(1, 1_000_000, "query-processor.capacity", "adjudicator.capacity", "storage.capacity", "engine.capacity");
         whole(1, 1_000_000, "self-managed.backups-kept", "routing.failures");
         whole(0, 1_000, "self-managed.proxy-retries");

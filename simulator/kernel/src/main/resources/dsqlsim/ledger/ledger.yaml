@@ -1875,6 +1875,12 @@ route53.checkers:
   plausible: 1 to 32
   inferred: "<route53>: at a 30s interval, an endpoint receives a probe about every 2 s"
 
+route53.checker-regions:
+  note: Regions in which the real health checkers run. The loss of one region silences at most its equal share of them.
+  number: 8
+  plausible: 3 to 8
+  documented: "Route 53 API reference: HealthCheckRegion lists eight regions"
+
 route53.healthy-share:
   note: An endpoint is unhealthy when at most this share of the health checkers reports it healthy.
   share: 18%

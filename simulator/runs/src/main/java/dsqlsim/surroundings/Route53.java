@@ -25,9 +25,6 @@ public final class Route53 {
     /** Probes in a row that a checker may miss before name servers stop counting on it. */
     private static final int MISSED_MAX = 3;
 
-    /** The number of regions in which Route 53 runs its checkers. */
-    private static final int CHECKER_REGIONS = 8;
-
     /** Receives each change of an endpoint's health when the name servers publish it. */
     public interface HealthListener {
         void published(int endpoint, boolean healthy);
@@ -94,10 +91,11 @@ public final class Route53 {
         this.takenOut = new boolean[pages.length];
         int count = (int) settings.number("route53.checkers");
         int regions = world.geography().regions().size();
+        int residents = count / (int) settings.number("route53.checker-regions");
         this.servers = new NameServers(world, this, regions - 1, count);
         this.checkers = new HealthChecker[count];
         for (int i = 0; i < count; i++) {
-            checkers[i] = new HealthChecker(world, this, i, i % regions, i / regions >= count / CHECKER_REGIONS);
+            checkers[i] = new HealthChecker(world, this, i, i % regions, i / regions >= residents);
         }
     }
 
