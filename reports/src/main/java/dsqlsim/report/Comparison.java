@@ -171,7 +171,7 @@ public record Comparison(
                 .toList();
     }
 
-    /** Returns the architectures that meet all objectives, the cheapest first. */
+    /** Returns the architectures that meet all objectives, the cheapest first. One that can overwrite the load's updates is last. */
     public List<WorstCase> passing() {
         return Judge.passing(this);
     }

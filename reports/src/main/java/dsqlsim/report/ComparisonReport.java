@@ -29,6 +29,7 @@ import dsqlsim.report.internal.study.RtoBars;
 import dsqlsim.report.internal.study.RunRows;
 import dsqlsim.report.internal.study.SmallMultiples;
 import dsqlsim.report.internal.summary.StateReport;
+import dsqlsim.report.internal.words.DatabaseName;
 import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -57,7 +58,7 @@ public final class ComparisonReport {
         this.summary = new ComparisonSummary(comparison, false);
         this.columns = new ComparisonColumns(comparison);
         Map<String, RunAccount> accounts = new LinkedHashMap<>();
-        ranked().forEach(each -> accounts.put(each.architecture(), runOf(each)));
+        ranked().forEach(each -> accounts.put(name(each), runOf(each)));
         this.rows = new RunRows("Architecture", accounts);
     }
 
@@ -151,7 +152,7 @@ public final class ComparisonReport {
     /** {@code decide} has a workload for each region. Its terminal shows their range in place of a table for each. */
     private Section latencies() {
         TableOf<WorstCase> table = new TableOf<>(rows.isEmpty() ? List.<WorstCase>of() : ranked())
-                .name("Architecture", WorstCase::architecture)
+                .name("Architecture", this::name)
                 .figure("Commit mean", each -> RunRows.firstLatency(runOf(each), SteadyState::commitMean))
                 .figure("Write mean", each -> RunRows.firstLatency(runOf(each), SteadyState::writeMean));
         if (ranked().stream().anyMatch(each -> each.ran() && StateReport.orZero(columns.abortRate(each)) > 0)) {
@@ -170,6 +171,14 @@ public final class ComparisonReport {
         return rows.isEmpty() ? states : states.collapsed();
     }
 
+    private String name(WorstCase design) {
+        return name(design.architecture());
+    }
+
+    private String name(String architecture) {
+        return DatabaseName.of(comparison, architecture);
+    }
+
     private static RunAccount runOf(WorstCase design) {
         return design.findingsOrNone().run();
     }
@@ -185,10 +194,11 @@ public final class ComparisonReport {
         for (ComparedDesign design : comparison.designs()) {
             boolean isBest = design.architecture().equals(best);
             List<String> added = design.adaptations().stream()
-                    .filter(each -> isBest || each.contains(" operator "))
+                    .filter(each -> (isBest && !each.startsWith("stands for ")) || each.contains(" operator "))
                     .toList();
             if (!added.isEmpty()) {
-                caveats.add(isBest ? 0 : position, design.architecture() + " " + String.join(". It ", added) + ".");
+                caveats.add(
+                        isBest ? 0 : position, name(design.architecture()) + " " + String.join(". It ", added) + ".");
                 position++;
             }
         }
@@ -220,8 +230,8 @@ public final class ComparisonReport {
                         .limit(1)
                         .anyMatch(each -> !each.architecture().equals(comparison.primary()));
         return other
-                ? " " + ruling.status().text() + " refers to the scenario's own architecture, " + comparison.primary()
-                        + "."
+                ? " " + ruling.status().text() + " refers to the scenario's own architecture, "
+                        + name(comparison.primary()) + "."
                 : "";
     }
 
@@ -279,7 +289,7 @@ public final class ComparisonReport {
         blocks.add(new ReportText(summary.title() + "."));
         blocks.addAll(rows.results(
                 "Worst result of each architecture",
-                () -> new TableOf<>(ranked()).drawn("Architecture", WorstCase::architecture, this::described),
+                () -> new TableOf<>(ranked()).drawn("Architecture", this::name, this::described),
                 this::addVerdicts,
                 RunRows.expectations(
                         ranked(),
@@ -308,7 +318,7 @@ public final class ComparisonReport {
         return new Section("summary", "", blocks);
     }
 
-    /** The passing architectures, the cheapest first, then the others in their order. */
+    /** The passing architectures in order of preference, then the others in their order. */
     private List<WorstCase> ranked() {
         List<WorstCase> ranked = new ArrayList<>(comparison.passing());
         comparison.worst().stream()
@@ -321,9 +331,10 @@ public final class ComparisonReport {
     private String described(WorstCase design) {
         String about = comparison.designs().stream()
                 .filter(each -> each.architecture().equals(design.architecture()) && each.description() != null)
+                .filter(each -> !each.description().equals(name(design)))
                 .map(each -> "<span class=\"about\">" + Svg.escaped(each.description()) + "</span>")
                 .collect(Collectors.joining());
-        return "<span class=\"strong\">" + Svg.escaped(design.architecture()) + "</span>" + about;
+        return "<span class=\"strong\">" + Svg.escaped(name(design)) + "</span>" + about;
     }
 
     private Section rto() {
@@ -335,7 +346,7 @@ public final class ComparisonReport {
     }
 
     private Section details() {
-        TableOf<WorstCase> table = new TableOf<>(ranked()).name("Architecture", WorstCase::architecture);
+        TableOf<WorstCase> table = new TableOf<>(ranked()).name("Architecture", this::name);
         columns.secondary().forEach(column -> table.figure(column.title(), column::text));
         return new Section(
                 "details",
@@ -377,7 +388,7 @@ public final class ComparisonReport {
             Double reducedAt = design.detail() == null ? null : design.detail().loadReducedAt();
             if (reducedAt != null && columns.row("gave-up").isEmpty()) {
                 boolean restoring = result.faults().stream().anyMatch(each -> each.mistake() != null);
-                blocks.add(new ReportText(design.architecture()
+                blocks.add(new ReportText(name(design)
                         + ": not counted, because the load was reduced after " + Figures.duration(reducedAt)
                         + (restoring ? " of a long recovery" : " while the database stayed down (see --full)")));
                 continue;
@@ -385,7 +396,7 @@ public final class ComparisonReport {
             own.forEach(each -> errors.add(new DesignError(result.run(), each)));
         }
         blocks.add(new TableOf<>(errors)
-                .name("architecture", each -> each.run.architecture())
+                .name("architecture", each -> name(each.run.architecture()))
                 .name("error", each -> ErrorTable.label(each.error))
                 .name("SQLSTATE", each -> ErrorTable.sqlState(each.error))
                 .count("attempts", each -> each.error.attempts())
@@ -429,7 +440,7 @@ public final class ComparisonReport {
         for (int i = 0; i < designs.size(); i++) {
             int column = i;
             table.figure(
-                    designs.get(i),
+                    name(designs.get(i)),
                     row -> row.cells().get(column).text(),
                     row -> row.cells().get(column).best() ? Tone.STRONG : Tone.PLAIN);
         }
@@ -445,12 +456,12 @@ public final class ComparisonReport {
                 "These are each architecture's own claims, not your objectives. Data loss and RTO come from the runs of the summary, and any other count from "
                         + comparison.firstRuns() + "."));
         for (String design : designs) {
-            blocks.add(new ReportText(Tone.STRONG, design));
+            blocks.add(new ReportText(Tone.STRONG, name(design)));
             blocks.add(new Points(promises(design), Integer.MAX_VALUE));
         }
         blocks.add(new TableOf<>(comparison.promises())
                 .name("guarantee", PromiseResult::promise)
-                .name("architecture", PromiseResult::architecture)
+                .name("architecture", each -> name(each.architecture()))
                 .name("result", each -> each.verdict().label(), each -> tone(each.verdict()))
                 .prose("observed", PromiseResult::found)
                 .figure("limit", each -> Figures.duration(each.bound()))
@@ -487,7 +498,7 @@ public final class ComparisonReport {
                     && each.found().startsWith("no violation")) {
                 unseen.add(each);
             } else {
-                lines.add(line(each.verdict(), name(each) + ": " + each.found()));
+                lines.add(line(each.verdict(), title(each) + ": " + each.found()));
             }
         }
         if (!holds.isEmpty()) {
@@ -499,13 +510,13 @@ public final class ComparisonReport {
         return lines;
     }
 
-    private static String name(PromiseResult promise) {
+    private static String title(PromiseResult promise) {
         return promise.promise()
                 + (promise.bound() == null ? "" : " (limit " + Figures.duration(promise.bound()) + ")");
     }
 
     private static String names(List<PromiseResult> promises) {
-        return promises.stream().map(ComparisonReport::name).collect(Collectors.joining(", "));
+        return promises.stream().map(ComparisonReport::title).collect(Collectors.joining(", "));
     }
 
     private static ReportText line(PromiseVerdict verdict, String text) {
@@ -534,7 +545,7 @@ public final class ComparisonReport {
         blocks.add(new TableOf<>(real.stream()
                         .filter(each -> each.interval().low() != null && titles.containsKey(each.name()))
                         .toList())
-                .name("architecture", MetricDifference::architecture)
+                .name("architecture", each -> name(each.architecture()))
                 .name("metric", each -> titles.get(each.name()))
                 .figure("difference", each -> Figures.value(each.difference(), each.unit()))
                 .figure("95 % confidence", each -> each.interval().text(each.unit()))
@@ -543,7 +554,7 @@ public final class ComparisonReport {
         return new Section(
                 "differences",
                 (repeated ? "Mean paired differences from " : "Differences from ")
-                        + designs.get(0)
+                        + name(designs.get(0))
                         + " in " + comparison.firstRuns() + ", within the scenario's duration"
                         + (repeated ? " (significant at 95 % confidence)" : ""),
                 "",
@@ -555,11 +566,11 @@ public final class ComparisonReport {
                         .filter(each -> design.equals(each.architecture()))
                         .toList())
                 .name("metric", MetricDifference::name)
-                .figure(designs.get(0), each -> Figures.value(each.a(), each.unit()))
-                .figure(design, each -> Figures.value(each.b(), each.unit()))
+                .figure(name(designs.get(0)), each -> Figures.value(each.a(), each.unit()))
+                .figure(name(design), each -> Figures.value(each.b(), each.unit()))
                 .figure("difference", each -> Figures.value(each.difference(), each.unit()))
                 .figure("95 % confidence", each -> each.interval().text(each.unit()))
-                .table("All differences of " + design)
+                .table("All differences of " + name(design))
                 .only(FULL);
     }
 

@@ -5,6 +5,7 @@ import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.RunAccount.RunEffect;
+import dsqlsim.report.internal.SilentOverwrites;
 import dsqlsim.report.internal.facts.DegradationLabel;
 import dsqlsim.report.internal.facts.FaultWords;
 import dsqlsim.report.internal.facts.FigureOverRuns;
@@ -61,7 +62,7 @@ public final class ComparisonSummary {
         List<StatedObjective> stated = stated();
         String none = "No RTO or RPO objective is stated.";
         String expected = hasExpectations() && !primaryMisses()
-                ? " " + comparison.primary() + " meets the scenario's expectations."
+                ? " " + DatabaseName.of(comparison, comparison.primary()) + " meets the scenario's expectations."
                 : "";
         String load = comparison.load() == null ? "" : " Load: " + Figures.digits(comparison.load()) + " tx/s.";
         return (stated.isEmpty() ? none : Words.objectives(stated)) + load + expected + othersMissing();
@@ -188,9 +189,27 @@ public final class ComparisonSummary {
                     + closest();
         }
         String count = passing.size() + " of " + Figures.counted(worst.size(), "architecture");
-        return passing.size() == 1
-                ? "Recommended: " + name(passing.get(0)) + " (" + count + " passes)."
-                : "Recommended: " + name(passing.get(0)) + " (the cheapest; " + count + " pass).";
+        WorstCase best = passing.get(0);
+        Optional<WorstCase> unsafe = passing.stream()
+                .filter(each -> SilentOverwrites.arePossible(comparison, each))
+                .findFirst();
+        boolean cheaper = unsafe.filter(each ->
+                        each.costMonth() != null && best.costMonth() != null && each.costMonth() < best.costMonth())
+                .isPresent();
+        String reason = passing.size() == 1
+                ? count + " passes"
+                : (cheaper ? "the cheapest that keeps every update; " : "the cheapest; ") + count + " pass";
+        return "Recommended: " + name(best) + " (" + reason + ")."
+                + unsafe.map(each -> overwriting(each, best, cheaper)).orElse("");
+    }
+
+    private String overwriting(WorstCase design, WorstCase best, boolean cheaper) {
+        String risk = " can silently overwrite the load's updates.";
+        if (design.equals(best)) {
+            return " It" + risk;
+        }
+        String prices = Figures.value(design.costMonth(), "USD") + " against " + Figures.value(best.costMonth(), "USD");
+        return " " + name(design) + (cheaper ? " is cheaper (" + prices + " a month)" : " passes too") + ", but" + risk;
     }
 
     /** Returns a sentence on an architecture that misses only because of a partial failure; empty without one. */

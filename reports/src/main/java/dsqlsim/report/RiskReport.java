@@ -19,11 +19,13 @@ import dsqlsim.report.RiskResult.RiskOfDesign;
 import dsqlsim.report.RiskResult.SavingChange;
 import dsqlsim.report.RiskResult.ShareOfMinutes;
 import dsqlsim.report.RiskResult.UnrecoveredFailure;
+import dsqlsim.report.internal.Summary.SummaryLine;
 import dsqlsim.report.internal.TableOf;
 import dsqlsim.report.internal.study.ComparisonColumns;
 import dsqlsim.report.internal.study.RiskFigures;
 import dsqlsim.report.internal.study.RiskHeadline;
 import dsqlsim.report.internal.summary.SharedLines;
+import dsqlsim.report.internal.words.DatabaseName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,6 +54,8 @@ public final class RiskReport {
     public static ComposedReport of(RiskResult result, List<Double> longerThan) {
         RiskReport report = new RiskReport(result, longerThan);
         RiskHeadline headline = new RiskHeadline(result);
+        Map<String, List<SummaryLine>> inputs = new LinkedHashMap<>();
+        result.inputs().forEach((architecture, lines) -> inputs.put(DatabaseName.of(result, architecture), lines));
         PassStatus status = headline.status();
         return new ComposedReport(
                 new ReportHead(
@@ -71,7 +75,7 @@ public final class RiskReport {
                         report.causes(),
                         report.parts(),
                         report.changes(),
-                        SharedLines.section("inputs", "System and load", result.inputs()),
+                        SharedLines.section("inputs", "System and load", inputs),
                         report.failures(),
                         report.notes(),
                         report.again()));

@@ -47,7 +47,7 @@ final class ComparedOption {
                 Architectures.find(parts[0], written.topology().places().fullRegions());
         options.require(
                 found.isPresent(),
-                "--as: unknown architecture '" + parts[0] + "' (known: " + String.join(", ", Architectures.names())
+                "--as: unknown architecture '" + parts[0] + "' (known: " + String.join(", ", Architectures.knownNames())
                         + ")");
         Fit fit = Fit.of(written, found.orElseThrow());
         options.require(

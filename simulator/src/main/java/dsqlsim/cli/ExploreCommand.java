@@ -266,7 +266,7 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
     }
 
     private void requireKnown(String design) {
-        List<String> names = Architectures.names();
+        List<String> names = Architectures.knownNames();
         if (design != null && !names.contains(design)) {
             throw refusal("--architecture", "one of " + String.join(", ", names) + ", not '" + design + "'");
         }

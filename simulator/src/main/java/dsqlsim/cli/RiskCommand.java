@@ -118,7 +118,7 @@ public final class RiskCommand implements Callable<Integer>, DistributedWork {
 
     @Override
     public Integer call() throws InvalidScenario, UnwritableOutputException, InterruptedException {
-        Scenario scenario = options.load(argument);
+        Scenario scenario = new NamedDesigns(options).load(argument, architectures);
         options.require(runs >= 1 && runs <= RUNS_MAX, "--runs: expected a whole number from 1 to " + RUNS_MAX);
         options.require(
                 scenario.stopAttempts() == 0, "risk cannot use a scenario with 'stop'; remove it and set 'duration'");

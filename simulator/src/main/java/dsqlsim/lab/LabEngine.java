@@ -38,6 +38,7 @@ import dsqlsim.report.WorkloadResult.ErrorCount;
 import dsqlsim.report.internal.Outages;
 import dsqlsim.report.internal.Summary;
 import dsqlsim.report.internal.summary.Summarizer;
+import dsqlsim.report.internal.words.DatabaseName;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.ModelId;
 import dsqlsim.run.Options;
@@ -202,7 +203,7 @@ public final class LabEngine {
                 .with("title", summary.title())
                 .with("objectives", summary.objectives())
                 .with("status", status(PassStatus.of(comparison)));
-        comparison.worst().forEach(each -> told.array("designs").add(each.architecture()));
+        comparison.worst().forEach(each -> told.array("designs").add(DatabaseName.of(comparison, each.architecture())));
         List<ComparisonSummary.Row> rows = new ArrayList<>(summary.rows());
         rows.addAll(summary.rowsByFault());
         told.with("causes", new JsonArray(summary.causes()));

@@ -5,6 +5,7 @@ import {named} from './link.js';
 const ARCHITECTURES = {
   'aurora-global': 'Aurora Global Database',
   'aurora-multi-az': 'Aurora Multi-AZ',
+  'rds-multi-az': 'RDS Multi-AZ',
   'self-managed': 'Self-managed database',
   'active-active-lww': 'Active-active, last writer wins',
 };

@@ -2,7 +2,7 @@ package dsqlsim.report.internal;
 
 import java.util.function.UnaryOperator;
 
-/** The kinds of RDS for PostgreSQL. They share the architecture id of Aurora, so only settings tell them apart. */
+/** The kinds of RDS for PostgreSQL. They run on the model of Aurora Multi-AZ, and settings tell them apart. */
 public enum RdsDeployment {
     NONE("", ""),
     SINGLE_AZ("RDS Single-AZ", "RDS primary"),
@@ -10,6 +10,10 @@ public enum RdsDeployment {
     CLUSTER("RDS Multi-AZ cluster", "RDS writer, readers");
 
     public static final String ARCHITECTURE = "aurora-multi-az";
+
+    /** The short form of {@link #ARCHITECTURE} with {@link #MULTI_AZ_SETTING} on. */
+    public static final String SHORT_FORM = "rds-multi-az";
+
     public static final String SETTING = "rds.deployment";
     public static final String MULTI_AZ_SETTING = "rds.multi-az-instance";
     public static final String REPLICATION = "rds.backup-replication";
@@ -26,17 +30,23 @@ public enum RdsDeployment {
 
     /** Returns the deployment of a system. {@code settings} maps the id of a setting to its text. */
     public static RdsDeployment of(String architecture, UnaryOperator<String> settings) {
-        if (!architecture.equals(ARCHITECTURE)) {
+        if (!modelOf(architecture).equals(ARCHITECTURE)) {
             return NONE;
         }
         if (settings.apply(SETTING).equals("cluster")) {
             return CLUSTER;
         }
-        if (settings.apply(SETTING).equals("instance")
+        if (architecture.equals(SHORT_FORM)
+                || settings.apply(SETTING).equals("instance")
                 || settings.apply(MULTI_AZ_SETTING).equals("on")) {
             return settings.apply("aurora.readers").matches("[+-]?[0_.]+([eE].*)?") ? SINGLE_AZ : MULTI_AZ;
         }
         return NONE;
+    }
+
+    /** Returns the id of the architecture whose model and settings an architecture has. */
+    public static String modelOf(String architecture) {
+        return architecture.equals(SHORT_FORM) ? ARCHITECTURE : architecture;
     }
 
     public boolean isRds() {
@@ -54,8 +64,8 @@ public enum RdsDeployment {
                 && !settings.apply("backup.copy-to").equals("none");
     }
 
-    /** Returns the product's name, or the given name if the database is not RDS. */
+    /** Returns the product's name, or the given name if the database is not RDS, or if that name already says so. */
     public String titleOr(String name) {
-        return isRds() ? title : name;
+        return isRds() && !(this == MULTI_AZ && name.equals(SHORT_FORM)) ? title : name;
     }
 }

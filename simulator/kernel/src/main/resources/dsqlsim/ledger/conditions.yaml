@@ -134,8 +134,12 @@ rds-processors:
   settings: cost.rds-processor-price
   needs: rds cost.aurora-instance-price=[0.]+
   advice: Set rds.deployment, and remove cost.aurora-instance-price
+load-size:
+  settings: cost.acu-per-statement|aurora.acu-per-processor
+  needs: "!rds, !engine.capacity"
+  advice: RDS is priced for the load only without engine.capacity
 aurora-serverless:
-  settings: (aurora|cost).acu-.*
+  settings: (aurora|cost).acu-(?!per-statement|per-processor).*
   needs: "!rds"
   advice: RDS has no serverless instances, so remove the rds.* settings
 serverless:
@@ -144,7 +148,7 @@ serverless:
   advice: For Serverless v2, remove cost.aurora-instance-price
 acu-range:
   settings: aurora.acu-(?!range).*
-  needs: "!aurora.acu-range=none"
+  needs: "!aurora.acu-range=none, rds"
   advice: Set aurora.acu-range
 acu-connections:
   settings: aurora.acu-connections.*

@@ -33,7 +33,7 @@ public final class Bill {
     private static final int EXAMPLES = 100;
     private static final int EXAMPLE_ROWS = 10_000;
     private static final int PROXY_LEAST_ACU = 8;
-    private static final int PROXY_LEAST_VCPU = 2;
+    private static final int LEAST_VCPU = 2;
     private static final String LEAST_GLOBAL = "cost.acu-least-global";
     private static final String PROVISIONED_PRICE = "cost.aurora-instance-price";
 
@@ -53,7 +53,14 @@ public final class Bill {
     private final double times;
     private final List<CostEstimate.Item> items = new ArrayList<>();
 
-    private Bill(Footprint footprint, Usage usage, long rows, Settings settings, String home, boolean readsOnReaders) {
+    private Bill(
+            Footprint footprint,
+            Usage usage,
+            long rows,
+            Settings settings,
+            String home,
+            boolean readsOnReaders,
+            String architecture) {
         this.readsOnReaders = readsOnReaders;
         prices = new RegionalPrices(settings, home);
         this.footprint = footprint;
@@ -62,7 +69,7 @@ public final class Bill {
         data = new DataSize(settings, footprint.compute() == Footprint.Compute.INSTANCES, rows);
         boolean oneRegion = footprint.sentTo() == 0;
         rds = oneRegion && footprint.compute() == Footprint.Compute.CAPACITY
-                ? RdsDeployment.of(RdsDeployment.ARCHITECTURE, settings::text)
+                ? RdsDeployment.of(architecture, settings::text)
                 : RdsDeployment.NONE;
         server = oneRegion && footprint.compute() == Footprint.Compute.INSTANCES;
         planned = StatedBackups.hasPlan(settings, server) || rds.replicatesLog(settings::text);
@@ -72,16 +79,27 @@ public final class Bill {
 
     /** The estimate for a run; {@code rows} is how many are stored. Null when nothing ran for any time. */
     public static CostEstimate of(Footprint footprint, Usage usage, long rows, Settings settings) {
-        return of(footprint, usage, rows, settings, RegionalPrices.BASE_REGION, false);
+        return of(footprint, usage, rows, settings, RegionalPrices.BASE_REGION, false, RdsDeployment.ARCHITECTURE);
+    }
+
+    static CostEstimate of(
+            Footprint footprint, Usage usage, long rows, Settings settings, String home, boolean readsOnReaders) {
+        return of(footprint, usage, rows, settings, home, readsOnReaders, RdsDeployment.ARCHITECTURE);
     }
 
     /** The estimate at the prices of the database's first region. */
     static CostEstimate of(
-            Footprint footprint, Usage usage, long rows, Settings settings, String home, boolean readsOnReaders) {
+            Footprint footprint,
+            Usage usage,
+            long rows,
+            Settings settings,
+            String home,
+            boolean readsOnReaders,
+            String architecture) {
         if (usage.seconds() <= 0) {
             return null;
         }
-        Bill bill = new Bill(footprint, usage, rows, settings, home, readsOnReaders);
+        Bill bill = new Bill(footprint, usage, rows, settings, home, readsOnReaders, architecture);
         switch (footprint.compute()) {
             case REQUESTS -> bill.requests();
             case CAPACITY -> bill.capacity();
@@ -170,15 +188,14 @@ public final class Bill {
         Optional<AcuRange> range = rds.isRds() ? Optional.empty() : AcuRange.of(settings);
         boolean priced = settings.overridden(PROVISIONED_PRICE) && settings.number(PROVISIONED_PRICE) > 0;
         boolean provisioned = range.isEmpty() && (priced || rds.isRds());
-        boolean sized = (!priced || settings.overridden("engine.capacity"))
-                && Double.isFinite(settings.number("engine.capacity"));
+        boolean sized = settings.overridden("engine.capacity") && Double.isFinite(settings.number("engine.capacity"));
         // RDS Proxy bills a provisioned instance by processor, at the price of an ACU.
         double units = provisioned
                 ? provisioned(priced, sized)
                 : range.map(this::scaling).orElseGet(this::sizedByLoad);
         if (settings.overridden("aurora.driver")
                 && settings.text("aurora.driver").equals("proxy")) {
-            int least = provisioned ? PROXY_LEAST_VCPU : PROXY_LEAST_ACU;
+            int least = provisioned ? LEAST_VCPU : PROXY_LEAST_ACU;
             String unit = provisioned ? "vCPU" : "ACU";
             double billed = Math.max(units, (double) least * footprint.copiesBilled());
             add(
@@ -187,7 +204,7 @@ public final class Bill {
                     unit + " h",
                     "cost.proxy-price",
                     "one proxy in each region, at " + least + " " + unit + " or more"
-                            + (provisioned && !sized
+                            + (provisioned && priced && !sized
                                     ? ", assuming the smallest instances because engine.capacity is not set"
                                     : ""));
         }
@@ -211,14 +228,30 @@ public final class Bill {
 
     /** Bills instances of a fixed size, and returns their processors. */
     private double provisioned(boolean priced, boolean sized) {
-        double processors = sized ? settings.number("engine.capacity") : PROXY_LEAST_VCPU;
+        double processors = sized ? settings.number("engine.capacity") : priced ? LEAST_VCPU : processorsForLoad();
         String setting = priced ? PROVISIONED_PRICE : "cost.rds-processor-price";
         double price = prices.of(setting) * (priced ? 1 : processors);
         String from = Figures.counted(footprint.machines(), "provisioned instance")
                 + (sized || !priced ? " of " + Figures.counted((long) processors, "vCPU") : "")
-                + (settings.stated(setting) ? "" : " at an estimated price");
+                + (settings.stated(setting) ? "" : " at an estimated price")
+                + (sized || priced
+                        ? ""
+                        : ", sized for the load; simulated with " + settings.text("engine.capacity") + " vCPUs");
         add("instance hours", footprint.machines() * month / HOUR, "h", price, setting, from);
         return processors * footprint.machines();
+    }
+
+    /** Returns the smallest instance size with the capacity that Aurora is billed for. Each size has twice the processors of the last. */
+    private double processorsForLoad() {
+        double processors = LEAST_VCPU;
+        while (processors < busyAcu() / settings.number(AcuRange.PER_PROCESSOR) && Double.isFinite(processors)) {
+            processors *= 2;
+        }
+        return processors;
+    }
+
+    private double busyAcu() {
+        return usage.statements() / usage.seconds() * settings.number("cost.acu-per-statement");
     }
 
     /** Bills instances that scale in the run. The writer and its followers have the size for the whole load. */
@@ -243,8 +276,7 @@ public final class Bill {
 
     /** Bills instances that have their full size in the run, as if they scaled without delay. */
     private double sizedByLoad() {
-        double busy = usage.statements() / usage.seconds() * settings.number("cost.acu-per-statement");
-        double each = Math.max(settings.number("cost.acu-least"), busy);
+        double each = Math.max(settings.number("cost.acu-least"), busyAcu());
         double primary = footprint.sentTo() > 0 ? Math.max(each, settings.number(LEAST_GLOBAL)) : each;
         return serverless(
                 1 + (int) settings.number("aurora.readers"),

@@ -11,8 +11,10 @@ import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.RegionLatency;
 import dsqlsim.ledger.RegionSet;
 import dsqlsim.ledger.Settings;
+import dsqlsim.report.internal.RdsDeployment;
 import dsqlsim.scenario.Scenario.ClockSpec;
 import dsqlsim.scenario.Scenario.LinkDelay;
+import dsqlsim.scenario.internal.RdsInstance;
 import dsqlsim.yaml.Cursor;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +65,13 @@ final class Rules {
                     RuleSection.TOPOLOGY,
                     whole.design().name()
                             + " cannot run transactions with 'steps'; describe them with 'reads' and 'writes'"));
+        }
+        if (whole.design().name().equals(RdsDeployment.SHORT_FORM)
+                && RdsInstance.of(scenario) == RdsDeployment.CLUSTER) {
+            broken.add(
+                    new BrokenRule(
+                            RuleSection.SETTINGS,
+                            "rds-multi-az is an RDS instance, but rds.deployment is cluster; a cluster needs the architecture aurora-multi-az"));
         }
         if (dsql) {
             journals(scenario.settings());

@@ -58,7 +58,7 @@ final class ServiceWarnings {
                         + " Set cost.row-size instead"));
         warnings.addAll(new RegionalQuorums(scenario).warnings());
         warnings.addAll(globalProxy(scenario));
-        if (scenario.topology().design().name().equals(RdsDeployment.ARCHITECTURE)) {
+        if (RdsDeployment.modelOf(scenario.topology().design().name()).equals(RdsDeployment.ARCHITECTURE)) {
             rds(RdsInstance.of(scenario), settings, warnings);
         }
         if (scenario.topology().design().family() == Family.SELF_MANAGED) {

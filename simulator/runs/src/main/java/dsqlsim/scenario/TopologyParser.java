@@ -47,7 +47,7 @@ final class TopologyParser {
             Cursor architectureField = fields.optional(
                     "architecture",
                     "Architecture to simulate; `compare` replaces it. Default: DSQL for the given number of regions.");
-            String given = architectureField.or("", Shape.word(Architectures.names()));
+            String given = architectureField.or("", Shape.word(Architectures.knownNames()));
             boolean single = given.equals(dsql(false).name());
             Cursor regionsField = fields.optional(
                     "regions",

@@ -85,16 +85,25 @@ class BillTest {
 
     @Test
     void pricesAreThoseOfTheRegionWhereKnownAndSaySo() {
-        CostEstimate.Item seoul =
-                item(Bill.of(ONE_REGION, HUNDRED_WRITES, 0, SETTINGS, "ap-northeast-2", false), "write DPU");
+        CostEstimate.Item seoul = item(
+                Bill.of(ONE_REGION, HUNDRED_WRITES, 0, SETTINGS, "ap-northeast-2", false, "dsql-single-region"),
+                "write DPU");
         assertThat(seoul.price()).isCloseTo(10e-6, within(1e-12));
         assertThat(seoul.priceRegion()).isEqualTo("ap-northeast-2");
-        CostEstimate.Item unknown =
-                item(Bill.of(ONE_REGION, HUNDRED_WRITES, 0, SETTINGS, "sa-east-1", false), "write DPU");
+        CostEstimate.Item unknown = item(
+                Bill.of(ONE_REGION, HUNDRED_WRITES, 0, SETTINGS, "sa-east-1", false, "dsql-single-region"),
+                "write DPU");
         assertThat(unknown.price()).isCloseTo(8e-6, within(1e-12));
         assertThat(unknown.priceRegion()).isEqualTo("us-east-1");
         CostEstimate.Item own = item(
-                Bill.of(ONE_REGION, HUNDRED_WRITES, 0, SETTINGS.with("cost.dpu-price", "7"), "ap-northeast-2", false),
+                Bill.of(
+                        ONE_REGION,
+                        HUNDRED_WRITES,
+                        0,
+                        SETTINGS.with("cost.dpu-price", "7"),
+                        "ap-northeast-2",
+                        false,
+                        "dsql-single-region"),
                 "write DPU");
         assertThat(own.price()).isCloseTo(7e-6, within(1e-12));
         assertThat(own.priceRegion()).isNull();

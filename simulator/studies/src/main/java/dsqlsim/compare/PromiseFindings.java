@@ -1,5 +1,6 @@
 package dsqlsim.compare;
 
+import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Guarantees;
 import dsqlsim.report.Comparison.PromiseResult;
 import dsqlsim.report.Comparison.PromiseVerdict;
@@ -10,7 +11,10 @@ import dsqlsim.report.Figures;
 import dsqlsim.report.RpoExposure;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.WorstCase;
+import dsqlsim.report.internal.SilentOverwrites;
 import dsqlsim.run.Experiment;
+import dsqlsim.txn.Verb;
+import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +47,7 @@ final class PromiseFindings {
         for (DesignRuns.Struck each : design.hardestFirst()) {
             each.result().safety().stream().filter(check -> !check.idle()).forEach(promises::check);
         }
+        promises.updates();
         promises.found.forEach(one -> worst.merge(one.promise(), one, PromiseFindings::worse));
         return List.copyOf(worst.values());
     }
@@ -132,6 +137,32 @@ final class PromiseFindings {
                 verdict,
                 text,
                 bound.map(Guarantees.Bound::source).orElse("")));
+    }
+
+    /** Records that last-writer-wins replication can overwrite the load's updates. A short run can have no such conflict by chance. */
+    private void updates() {
+        boolean updated = design.fit().scenario().workloads().stream()
+                .flatMap(each -> each.transactions().stream())
+                .anyMatch(PromiseFindings::readsAndWrites);
+        if (updated && design.fit().architecture().family() == Family.ACTIVE_ACTIVE) {
+            found.add(new PromiseResult(
+                    design.name(),
+                    SilentOverwrites.GUARANTEE,
+                    null,
+                    PromiseVerdict.NOT_PROMISED,
+                    "the load reads rows and then writes them, and the last of two concurrent writers wins",
+                    ""));
+        }
+    }
+
+    /** Returns true if a transaction writes a row that it has read. Inserts and blind writes do not. */
+    private static boolean readsAndWrites(TransactionSpec transaction) {
+        if (transaction.script() == null) {
+            return transaction.writes() > 0 && !transaction.blind();
+        }
+        return transaction.script().steps().stream()
+                .flatMap(step -> step.rows().stream())
+                .anyMatch(row -> row.verb().writes() && row.verb() != Verb.INSERT);
     }
 
     // ---- checks

@@ -28,6 +28,7 @@ import dsqlsim.report.internal.facts.WorstOutage;
 import dsqlsim.report.internal.summary.RunFigures;
 import dsqlsim.report.internal.summary.StateReport;
 import dsqlsim.report.internal.words.BilledInstances;
+import dsqlsim.report.internal.words.DatabaseName;
 import dsqlsim.report.internal.words.RowSize;
 import dsqlsim.report.internal.words.Words;
 import java.math.BigDecimal;
@@ -244,7 +245,7 @@ public final class ComparisonColumns {
         for (WorstCase each : ran) {
             Optional.ofNullable(comparison.hardest(each).cost())
                     .flatMap(cost -> BilledInstances.of(cost.items()))
-                    .ifPresent(size -> notes.add(each.architecture() + " is billed for " + size + "."));
+                    .ifPresent(size -> notes.add(DatabaseName.of(each) + " is billed for " + size + "."));
         }
         return notes;
     }
@@ -255,14 +256,14 @@ public final class ComparisonColumns {
         List<String> extended = new ArrayList<>();
         for (WorstCase each : ran) {
             if (each.detail() != null && each.detail().restoredFromBackup()) {
-                notes.add(each.architecture() + " recovers by restoring a backup.");
+                notes.add(DatabaseName.of(each) + " recovers by restoring a backup.");
             }
             RunResult result = comparison.hardest(each);
             MistakeStory.footnote(result).ifPresent(notes::add);
             if (each.detail() != null
                     && each.detail().extended()
                     && result.faults().stream().anyMatch(FaultResult::leavesDamage)) {
-                extended.add(each.architecture());
+                extended.add(DatabaseName.of(each));
             }
         }
         if (!extended.isEmpty()) {
@@ -490,7 +491,7 @@ public final class ComparisonColumns {
         for (RunResult each : comparison.results()) {
             if (each.cost() != null) {
                 bases.computeIfAbsent(each.cost().priceBasis(), absent -> new LinkedHashSet<>())
-                        .add(each.run().architecture());
+                        .add(DatabaseName.of(each));
             }
         }
         Set<String> distinct = bases.keySet();

@@ -8,6 +8,7 @@ import dsqlsim.report.PassStatus;
 import dsqlsim.report.WorstCase;
 import dsqlsim.report.internal.drawing.AnswerCanvas;
 import dsqlsim.report.internal.drawing.FontOutlines;
+import dsqlsim.report.internal.words.DatabaseName;
 import java.util.List;
 
 /** The first screen of a comparison as one picture: the status, the answer, and a row for each architecture. */
@@ -48,7 +49,8 @@ public final class ComparisonPicture {
         double row = Math.min(ROW_MAX, (TABLE_BOTTOM - y) / designs.size());
         for (WorstCase design : designs) {
             poster.rect("line", AnswerCanvas.LEFT, y, AnswerCanvas.RIGHT - AnswerCanvas.LEFT, 1);
-            poster.fitted(FontOutlines.BOLD, "ink", design.architecture(), AnswerCanvas.LEFT, y + 20, 15, NAMES - GAP);
+            poster.fitted(
+                    FontOutlines.BOLD, "ink", DatabaseName.of(design), AnswerCanvas.LEFT, y + 20, 15, NAMES - GAP);
             for (int i = 0; i < columns.size(); i++) {
                 Tone tone = columns.get(i).tone(design);
                 FontOutlines letters = tone.isVerdict() ? FontOutlines.BOLD : FontOutlines.REGULAR;

@@ -11,6 +11,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.internal.TableOf;
 import dsqlsim.report.internal.facts.FaultWords;
 import dsqlsim.report.internal.facts.WorstOutage;
+import dsqlsim.report.internal.words.DatabaseName;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,7 +44,7 @@ public final class DowntimeByFault {
                     .map(id -> id + " " + table.cell(result, id))
                     .toList();
             if (!cells.isEmpty()) {
-                lines.add(new ReportText(result.run().architecture() + ": " + String.join(", ", cells)));
+                lines.add(new ReportText(DatabaseName.of(result) + ": " + String.join(", ", cells)));
             }
         }
         return new Section("by-fault", title(comparison), "", lines);
@@ -77,7 +78,7 @@ public final class DowntimeByFault {
             return List.of();
         }
         TableOf<String> byFault = new TableOf<>(ids).name("Fault", id -> id);
-        results.forEach(result -> byFault.figure(result.run().architecture(), id -> cell(result, id)));
+        results.forEach(result -> byFault.figure(DatabaseName.of(result), id -> cell(result, id)));
         List<ReportBlock> blocks = new ArrayList<>();
         blocks.add(byFault.table("RTO by fault").sideBySide());
         if (results.stream().anyMatch(result -> ids.stream().anyMatch(id -> hasNoEffect(result, id)))) {

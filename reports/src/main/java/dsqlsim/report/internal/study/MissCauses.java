@@ -19,6 +19,7 @@ import dsqlsim.report.internal.facts.DataLoss;
 import dsqlsim.report.internal.facts.WorstOutage;
 import dsqlsim.report.internal.summary.Summarizer;
 import dsqlsim.report.internal.summary.VerdictReasons;
+import dsqlsim.report.internal.words.DatabaseName;
 import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,8 +40,8 @@ public final class MissCauses {
     public Section section() {
         Map<String, List<String>> names = new LinkedHashMap<>();
         for (WorstCase each : comparison.worst()) {
-            of(each).ifPresent(text ->
-                    names.computeIfAbsent(text, absent -> new ArrayList<>()).add(each.architecture()));
+            of(each).ifPresent(text -> names.computeIfAbsent(text, absent -> new ArrayList<>())
+                    .add(DatabaseName.of(comparison, each.architecture())));
         }
         List<ReportBlock> blocks = new ArrayList<>();
         names.forEach((text, those) ->

@@ -9,6 +9,7 @@ import dsqlsim.report.RiskResult.JudgedObjective;
 import dsqlsim.report.RiskResult.RiskOfDesign;
 import dsqlsim.report.StatedObjective;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.internal.words.DatabaseName;
 import dsqlsim.report.internal.words.Words;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -39,15 +40,36 @@ public final class RiskHeadline {
                 .toList();
         ranked = ranked(result);
         ranked.forEach(each -> verdicts.put(each.architecture(), each.verdict()));
-        subject = Judge.subject(verdicts, result.primary());
+        subject = Judge.subject(verdicts, result.primary() == null ? null : DatabaseName.of(result, result.primary()));
     }
 
-    /** Returns the architectures with figures: the passing ones first, each group by expected downtime. */
+    /** Returns the architectures with figures, under their names in reports: the passing ones first, each group by expected downtime. */
     public static List<RiskOfDesign> ranked(RiskResult result) {
         return result.ran().stream()
+                .map(each -> renamed(each, DatabaseName.of(result, each.architecture())))
                 .sorted(Comparator.comparing((RiskOfDesign each) -> each.verdict() != Verdict.MET)
                         .thenComparingDouble(each -> each.minutesAway().mean()))
                 .toList();
+    }
+
+    private static RiskOfDesign renamed(RiskOfDesign design, String name) {
+        return new RiskOfDesign(
+                name,
+                design.minutesAway(),
+                design.commitsLost(),
+                design.anyLost(),
+                design.longer(),
+                design.causes(),
+                design.parts(),
+                design.changes(),
+                design.rates(),
+                design.runs(),
+                design.error(),
+                design.availability(),
+                design.objectives(),
+                design.notRun(),
+                design.overwrites(),
+                design.unrecovered());
     }
 
     public PassStatus status() {

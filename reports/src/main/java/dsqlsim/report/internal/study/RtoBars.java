@@ -15,6 +15,7 @@ import dsqlsim.report.Verdict;
 import dsqlsim.report.WorstCase;
 import dsqlsim.report.internal.drawing.BarChart;
 import dsqlsim.report.internal.facts.WorstOutage;
+import dsqlsim.report.internal.words.DatabaseName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -82,7 +83,7 @@ public final class RtoBars {
         for (WorstCase each : designs) {
             Double objective = objective(each);
             String limit = objective == null ? "" : BarChart.mark("limit", axis.place(objective));
-            chart.row(each.architecture(), bar(each, axis) + limit, value(each));
+            chart.row(DatabaseName.of(each), bar(each, axis) + limit, value(each));
         }
         chart.axis(axis);
         return chart.html();

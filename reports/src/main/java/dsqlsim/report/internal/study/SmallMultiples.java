@@ -16,6 +16,7 @@ import dsqlsim.report.internal.facts.Availability;
 import dsqlsim.report.internal.facts.CoarseTimeline;
 import dsqlsim.report.internal.facts.StateLane.Windows;
 import dsqlsim.report.internal.facts.TimeAway;
+import dsqlsim.report.internal.words.DatabaseName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -84,7 +85,8 @@ public final class SmallMultiples {
             RunSummary run = results.get(i).run();
             String failed = "<span>" + (run.struck() == null ? "" : "Fault in " + Svg.escaped(run.struck()) + "; ")
                     + Figures.duration(run.simulated()) + " simulated</span>";
-            panels.append("<figure><figcaption>" + Svg.escaped(run.architecture()) + failed + "</figcaption>")
+            panels.append("<figure><figcaption>" + Svg.escaped(DatabaseName.of(results.get(i))) + failed
+                            + "</figcaption>")
                     .append(panel(results.get(i), runs.get(i)))
                     .append("</figure>");
         }
@@ -110,7 +112,7 @@ public final class SmallMultiples {
         svg.text("axis", "start", LEFT, bottom + 17, "0 s");
         svg.text("axis", "middle", x(end / 2), bottom + 17, Figures.digits(end / 2) + " s");
         svg.text("axis", "end", RIGHT, bottom + 17, Figures.digits(end) + " s");
-        return svg.picture("multiples", WIDTH, bottom + 22, result.run().architecture() + " over time");
+        return svg.picture("multiples", WIDTH, bottom + 22, DatabaseName.of(result) + " over time");
     }
 
     private void frame(Svg svg, RunResult result, int row, String title, Scale scale, String unit) {

@@ -18,6 +18,7 @@ import dsqlsim.report.WorstCase;
 import dsqlsim.report.internal.AbortSample;
 import dsqlsim.report.internal.TableOf;
 import dsqlsim.report.internal.facts.FigureOverRuns;
+import dsqlsim.report.internal.words.DatabaseName;
 import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,14 +103,14 @@ public final class StateReport {
         for (WorstCase design : designs) {
             SettledState state = design.findingsOrNone().settled();
             if (state != null && worst(state).isPresent() && !state.status().isSteady()) {
-                blocks.add(explanation(design.architecture(), state).only(Importance.DETAIL));
+                blocks.add(explanation(DatabaseName.of(design), state).only(Importance.DETAIL));
             }
         }
         List<String> unchanged = designs.stream()
                 .filter(each -> rated(each.findingsOrNone().settled())
                         .filter(change -> hasAborts(change) && change.abortTrend() == 0)
                         .isPresent())
-                .map(WorstCase::architecture)
+                .map(DatabaseName::of)
                 .toList();
         if (!unchanged.isEmpty()) {
             blocks.add(
@@ -138,8 +139,8 @@ public final class StateReport {
         for (WorstCase design : designs) {
             SettledState state = design.findingsOrNone().settled();
             Optional.ofNullable(state).flatMap(StateReport::worst).ifPresent(change -> {
-                rows.add(new DesignState(design.architecture(), "before", change.before(), change.pool()));
-                rows.add(new DesignState(design.architecture(), label(state), change.after(), change.pool()));
+                rows.add(new DesignState(DatabaseName.of(design), "before", change.before(), change.pool()));
+                rows.add(new DesignState(DatabaseName.of(design), label(state), change.after(), change.pool()));
             });
         }
         return rows;

@@ -12,6 +12,7 @@ import dsqlsim.report.Story;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorstCase;
 import dsqlsim.report.internal.StudySummary;
+import dsqlsim.report.internal.words.DatabaseName;
 import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -125,8 +126,8 @@ public final class VerdictReasons {
         Set<String> reasons = new LinkedHashSet<>();
         for (RunResult result : comparison.results()) {
             Story.violations(result)
-                    .forEach(check -> reasons.add(
-                            result.run().architecture() + " violated the safety check " + check.check() + "."));
+                    .forEach(check ->
+                            reasons.add(DatabaseName.of(result) + " violated the safety check " + check.check() + "."));
         }
         comparison.worst().stream()
                 .filter(each -> each.architecture().equals(comparison.primary()))
@@ -151,7 +152,7 @@ public final class VerdictReasons {
                         .anyMatch(each -> each.runs() != null && each.runs().judged() > comparison.repeat());
                 for (String each : bySummary || design.verdict() == Verdict.MET ? expected : ofRow(run)) {
                     String source = beyondReplications && expected.contains(each) ? "" : runs;
-                    reasons.add(design.architecture() + where + source + ": " + each);
+                    reasons.add(DatabaseName.of(comparison, design.architecture()) + where + source + ": " + each);
                 }
             }
         }
@@ -162,7 +163,7 @@ public final class VerdictReasons {
     }
 
     private static List<String> row(Comparison comparison, WorstCase design, boolean onlyReason) {
-        String prefix = design.architecture() + ": ";
+        String prefix = DatabaseName.of(comparison, design.architecture()) + ": ";
         if (!design.failedObjectives().isEmpty()) {
             return List.of(prefix + "Objective missed: " + Words.listed(design.failedObjectives()) + ".");
         }

@@ -11,6 +11,7 @@ public final class ArchitectureNames {
             case "dsql-single-region" -> "single-region Aurora DSQL";
             case "dsql-multi-region" -> "multi-region Aurora DSQL";
             case "aurora-multi-az" -> "Aurora Multi-AZ";
+            case "rds-multi-az" -> "RDS Multi-AZ";
             case "aurora-global" -> "Aurora Global Database";
             case "self-managed" -> "self-managed PostgreSQL";
             case "active-active-lww" -> "an active/active key-value store";

@@ -3,11 +3,16 @@ package dsqlsim.report.internal.words;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.Comparison;
+import dsqlsim.report.RiskResult;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.WorstCase;
 import dsqlsim.report.internal.RdsDeployment;
+import dsqlsim.report.internal.RunAccount;
+import dsqlsim.report.internal.Summary.SummaryLine;
+import java.util.List;
 import java.util.stream.Stream;
 
-/** Names the database of a result in titles and prose. RDS has no architecture id of its own. */
+/** Names the database of a result in titles and prose. A scenario can select RDS by a setting, under the architecture id of Aurora. */
 public final class DatabaseName {
     private DatabaseName() {}
 
@@ -28,6 +33,23 @@ public final class DatabaseName {
         return comparison.results().stream()
                 .filter(each -> each.run().architecture().equals(architecture))
                 .map(DatabaseName::of)
+                .findFirst()
+                .orElse(architecture);
+    }
+
+    public static String of(WorstCase design) {
+        RunAccount run = design.findingsOrNone().run();
+        return run == null ? design.architecture() : run.database();
+    }
+
+    /** A risk result stores no settings, but its System line starts with the name of RDS. */
+    public static String of(RiskResult result, String architecture) {
+        List<SummaryLine> lines = result.inputs().getOrDefault(architecture, List.of());
+        return Stream.of(RdsDeployment.values())
+                .map(kind -> kind.titleOr(architecture))
+                .filter(name -> lines.stream()
+                        .anyMatch(each ->
+                                each.label().equals("System") && each.text().startsWith(name + " in ")))
                 .findFirst()
                 .orElse(architecture);
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Amazon Aurora in one region over its zones, or a global database of it over several regions. */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public final class Aurora implements Architecture {
     private static final String RESILIENCE = "Amazon Aurora user guide, high availability";
     private static final List<String> ROLES = List.of("writer", "reader", "storage", "control-plane");
@@ -31,6 +32,15 @@ public final class Aurora implements Architecture {
 
     public static Aurora multiAz() {
         return new Aurora("aurora-multi-az", false);
+    }
+
+    /**
+     * Returns an RDS Multi-AZ instance, which runs on the model of {@link #multiAz}.
+     *
+     * @hidden
+     */
+    public static Aurora rdsMultiAz() {
+        return new Aurora(RdsDeployment.SHORT_FORM, false);
     }
 
     public static Aurora global() {
@@ -116,7 +126,12 @@ public final class Aurora implements Architecture {
 
     @Override
     public Deployment deploy(World world, Setup setup) {
-        AuroraConfig config = new AuroraConfig(setup.settings(), setup.serializable(), setup.readers(), global);
+        AuroraConfig config = new AuroraConfig(
+                setup.settings(),
+                setup.serializable(),
+                setup.readers(),
+                global,
+                RdsDeployment.of(name, setup.settings()::text));
         Geography places = world.geography();
         Endpoints endpoints = new Endpoints(world, config);
         GlobalDatabase shared = global ? new GlobalDatabase(world, config) : null;

@@ -98,8 +98,9 @@ final class AuroraConfig {
     final double forwardingShare;
     final TimerSetting repoint;
 
-    AuroraConfig(Settings settings, boolean serializable, boolean readersAsked, boolean global) {
-        deployment = global ? RdsDeployment.NONE : RdsDeployment.of(RdsDeployment.ARCHITECTURE, settings::text);
+    AuroraConfig(
+            Settings settings, boolean serializable, boolean readersAsked, boolean global, RdsDeployment deployment) {
+        this.deployment = deployment;
         boolean rds = deployment.isInstance();
         silentOldPrimary = rds && settings.text("rds.old-primary").equals("silent");
         engine = new EngineConfig(settings, serializable);

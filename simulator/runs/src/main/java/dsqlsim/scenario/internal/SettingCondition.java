@@ -46,7 +46,8 @@ record SettingCondition(Pattern settings, String needs, String advice, boolean f
         if (term.startsWith("!")) {
             return !isTrue(term.substring(1), scenario, values);
         } else if (pair.length == 2) {
-            return (pair[0].equals("architecture") ? architecture : values.text(pair[0])).matches(pair[1]);
+            return (pair[0].equals("architecture") ? RdsDeployment.modelOf(architecture) : values.text(pair[0]))
+                    .matches(pair[1]);
         }
         RdsDeployment rds = RdsDeployment.of(architecture, values::text);
         List<SwitchKind> switches = scenario.workloads().stream()

@@ -148,7 +148,7 @@ class ServerlessTest {
                 .contains("0.5 ACU as Serverless", "aurora.acu-range", "simulated with 16 vCPUs");
         assertThat(instances("workload.app.routing={reads: reader}").from()).endsWith("the writer served all reads");
         Item rds = instances("rds.deployment=instance");
-        assertThat(rds.from()).startsWith("2 provisioned instances of 16 vCPUs");
+        assertThat(rds.from()).startsWith("2 provisioned instances of 2 vCPUs");
         assertThat(rds.amount()).isCloseTo(2995, withinPercentage(1));
     }
 

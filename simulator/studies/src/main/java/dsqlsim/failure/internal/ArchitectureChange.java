@@ -133,7 +133,8 @@ public record ArchitectureChange(Scenario original, Scenario adapted, String rea
     public List<String> sentences() {
         RegionSpan span = adapted.topology().design().span();
         List<String> changes = new ArrayList<>();
-        if (RdsInstance.of(adapted).isRds()) {
+        String id = adapted.topology().design().name();
+        if (!RdsInstance.of(adapted).titleOr(id).equals(id)) {
             changes.add("stands for " + RdsInstance.nameOf(adapted));
         }
         List<String> names = original.topology().places().fullRegionNames();

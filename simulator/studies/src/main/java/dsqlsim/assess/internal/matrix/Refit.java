@@ -9,6 +9,7 @@ import dsqlsim.kernel.Durations;
 import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.internal.AssumedValue;
 import dsqlsim.ledger.internal.DataSize;
+import dsqlsim.report.internal.RdsDeployment;
 import dsqlsim.scenario.internal.RdsInstance;
 import dsqlsim.yaml.internal.YamlList;
 import dsqlsim.yaml.internal.YamlMap;
@@ -149,7 +150,11 @@ public final class Refit {
                                 each -> file.map("settings").put(OperatorPolicy.settingName(system.settings()), each));
             }
         }
-        if (RdsInstance.of(system.scenario()).isRds() && !architecture.equals(system.architecture())) {
+        if (architecture.name().equals(RdsDeployment.SHORT_FORM)) {
+            if (file.get("settings") instanceof YamlMap settings) {
+                settings.remove(RdsDeployment.MULTI_AZ_SETTING);
+            }
+        } else if (RdsInstance.of(system.scenario()).isRds() && !architecture.equals(system.architecture())) {
             leaveRds(file);
         }
         if (architecture.family() != Family.DSQL) {

@@ -8,6 +8,7 @@ import dsqlsim.assess.internal.matrix.Refit;
 import dsqlsim.assess.internal.matrix.SystemFile;
 import dsqlsim.assess.internal.remedy.SystemChange.ChangeEffort;
 import dsqlsim.fault.Disruption;
+import dsqlsim.report.internal.RdsDeployment;
 import dsqlsim.report.internal.words.ArchitectureNames;
 import dsqlsim.scenario.internal.RdsInstance;
 import java.util.LinkedHashMap;
@@ -34,7 +35,8 @@ public final class ArchitectureMoves {
                         : row.disruption() == Disruption.REGION);
         for (Architecture each : Architectures.all()) {
             boolean several = each.span().several();
-            if (!each.equals(system.architecture())
+            // MoveToAurora proposes the move from RDS to Aurora.
+            if (!each.name().equals(RdsDeployment.modelOf(system.architecture().name()))
                     && each.family() != Family.ACTIVE_ACTIVE
                     && (judged || regional == several)) {
                 (several ? NearbyRegions.withSecond(system) : Optional.of(system.regions()))

@@ -11,14 +11,19 @@ import java.util.List;
 public final class MoveToAurora implements Remedy {
     @Override
     public List<SystemChange> propose(Symptom symptom) {
+        boolean shortForm = symptom.system().architecture().name().equals(RdsDeployment.SHORT_FORM);
+        String setting = symptom.system().settings().on(RdsDeployment.MULTI_AZ_SETTING)
+                ? RdsDeployment.MULTI_AZ_SETTING
+                : RdsDeployment.SETTING;
         SystemChange change = SystemChange.ofFile(
-                "Migrate from RDS to Aurora ("
-                        + (symptom.system().settings().on(RdsDeployment.MULTI_AZ_SETTING)
-                                ? RdsDeployment.MULTI_AZ_SETTING
-                                : RdsDeployment.SETTING)
-                        + ")",
+                "Migrate from RDS to Aurora (" + (shortForm ? RdsDeployment.ARCHITECTURE : setting) + ")",
                 ChangeEffort.MIGRATION,
-                (file, system) -> Refit.leaveRds(file));
+                (file, system) -> {
+                    Refit.leaveRds(file);
+                    if (system.architecture().name().equals(RdsDeployment.SHORT_FORM)) {
+                        file.map("topology").put("architecture", RdsDeployment.ARCHITECTURE);
+                    }
+                });
         return RdsInstance.isIn(symptom.system().scenario()) && !symptom.losesData()
                 ? List.of(
                         change.withCaveat(
