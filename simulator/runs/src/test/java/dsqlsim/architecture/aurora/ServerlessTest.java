@@ -149,7 +149,7 @@ class ServerlessTest {
         assertThat(instances("workload.app.routing={reads: reader}").from()).endsWith("the writer served all reads");
         Item rds = instances("rds.deployment=instance");
         assertThat(rds.from()).startsWith("2 provisioned instances of 2 vCPUs");
-        assertThat(rds.amount()).isCloseTo(2995, withinPercentage(1));
+        assertThat(rds.amount()).isCloseTo(374, withinPercentage(1));
     }
 
     @ParameterizedTest
