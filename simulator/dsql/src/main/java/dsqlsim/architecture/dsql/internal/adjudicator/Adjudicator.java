@@ -253,7 +253,7 @@ public final class Adjudicator extends DsqlNode implements Subscriber {
             leader = null;
             closeTables();
             world.observer().happened(EventTypes.STEPPED_DOWN, id, shard, election.knownEpoch(), world.now());
-            election.hearAfresh();
+            election.restartTimer();
             become(why);
         }
     }
@@ -510,7 +510,7 @@ public final class Adjudicator extends DsqlNode implements Subscriber {
 
     @Override
     protected void onRestart() {
-        election.hearAfresh();
+        election.restartTimer();
         readConflictWindow();
         become("restarted");
     }

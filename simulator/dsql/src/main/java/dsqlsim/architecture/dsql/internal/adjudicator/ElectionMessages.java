@@ -29,7 +29,7 @@ public final class ElectionMessages {
 
         @Override
         protected void deliver() {
-            to.onPreVote(this);
+            to.voter.onPreVote(this);
         }
 
         @Override
@@ -106,7 +106,7 @@ public final class ElectionMessages {
 
         @Override
         protected void deliver() {
-            to.onCandidacy(this);
+            to.voter.onCandidacy(this);
         }
 
         /** Who still waits stands again: one that comes late must depose nobody. */
@@ -155,7 +155,7 @@ public final class ElectionMessages {
 
         @Override
         protected void deliver() {
-            to.members()[member].tellGranted(epoch);
+            to.members()[member].voter.checkOnDisk(epoch);
             to.election.onGrant(this);
         }
 
@@ -229,7 +229,7 @@ public final class ElectionMessages {
 
         @Override
         protected void deliver() {
-            to.onWinnerKeepAlive(this);
+            to.voter.onWinnerKeepAlive(this);
         }
 
         @Override
@@ -276,7 +276,7 @@ public final class ElectionMessages {
 
         @Override
         protected void deliver() {
-            to.onAdopt(this);
+            to.adopted.onAdopt(this);
         }
 
         @Override
@@ -378,7 +378,7 @@ public final class ElectionMessages {
                 to.stepDown("heard from a newer leader");
             }
             if (to.leader() == null) {
-                to.election.heard(leader, epoch, lease);
+                to.election.onLeaderHeard(leader, epoch, lease);
             }
         }
 

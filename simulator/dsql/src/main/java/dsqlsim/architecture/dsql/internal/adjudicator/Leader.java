@@ -75,7 +75,7 @@ public final class Leader {
         self.atLeast(
                 floor, self.layout().evidence.promisedBefore(self.shard, epoch), "first-floor-above-every-promise");
         self.rule(log.last() < log.first() || log.at(log.last()).epoch < epoch, "log-of-earlier-epochs");
-        followers = new Followers(self, members, self.election.took());
+        followers = new Followers(self, members, self.election.elapsedNanos());
         acknowledgements = new Acknowledgements(self, this);
         closedTimestamps = new ClosedTimestamps(self, this, followers);
         certifier = new Certifier(self, this);
@@ -184,7 +184,7 @@ public final class Leader {
     /** Starts the journal's first term, which has no log to take over. */
     void foundedWith(long firstLease) {
         followers.found(firstLease);
-        self.election.knowOwn(epoch);
+        self.election.onLeading(epoch);
         lease.foundedWith(firstLease, epoch);
         serve();
         keepAliveTimer.set(Randomness.below(self.drawBits(15, epoch), Math.max(1, keepAliveEvery)));
@@ -192,7 +192,7 @@ public final class Leader {
 
     /** Sends the log to every replica. The leader serves once a quorum has adopted it. */
     void takeOver() {
-        self.election.knowOwn(epoch);
+        self.election.onLeading(epoch);
         begins();
         certifier.remember(log);
         tellInherited();
@@ -209,8 +209,8 @@ public final class Leader {
         epoch = next;
         serving = false;
         self.become("a quorum granted it the next epoch");
-        followers.beginTerm(self.election.took());
-        self.election.knowOwn(epoch);
+        followers.beginTerm(self.election.elapsedNanos());
+        self.election.onLeading(epoch);
         begins();
         tellInherited();
         for (Journal each : members) {
@@ -244,7 +244,7 @@ public final class Leader {
         self.rule(self.membership().counts(self.region) || !config.eviction, "serves-as-a-member");
         serving = true;
         served = true;
-        self.election.succeeded();
+        self.election.onServing();
         world.observer().leads(self.shard, self.id, epoch, world.now());
         world.observer().happened(EventTypes.LEADER_ELECTED, self.id, self.shard, epoch, world.now());
         self.become("a quorum adopted its log");
@@ -297,7 +297,7 @@ public final class Leader {
 
     void onLearned(int member, long under, int loss) {
         if (under == epoch) {
-            self.election.knowLoss(member, loss);
+            self.election.onDiskLoss(member, loss);
             followers.of(member).onLearning(loss, world.now());
         }
     }
@@ -312,7 +312,7 @@ public final class Leader {
             self.stepDown("a replica has granted a higher epoch");
             return;
         }
-        self.election.standAbove(grantedEpoch);
+        self.election.renewAbove(grantedEpoch);
     }
 
     void onMembership() {

@@ -1,9 +1,11 @@
 /**
  * Adjudicators decide commits by optimistic concurrency control, and assign commit timestamps. Each shard has one leader and several
  * standbys. Start at {@code Adjudicator} for the node, {@code Certifier} for a commit, or {@code Election} for a failover.
+ * No class here holds durable state: epochs, leases and the log are in the journal replicas.
  *
  * <ul>
- *   <li><b>Election.</b> {@code Leadership} is the state machine. A standby's {@code Election} begins with a {@code PreVote}, and
+ *   <li><b>Election.</b> {@code Leadership} is the state machine. A standby's {@code Election} begins when the {@code KnownLeader}
+ *       is silent until the {@code ElectionTimer} expires. It holds a {@code PreVote}, collects grants in a {@code CandidateState}, and
  *       ends with the {@code LeaderStart}.
  *       {@code Succession} orders the regions that may replace a failed one, and {@code LeaderReplacement} replaces a drained leader.
  *   <li><b>One term.</b> {@code Leader} replicates its log through {@code Followers}, with one {@code FollowerProgress} for each replica.

@@ -61,7 +61,7 @@ public final class LocalKnowledge {
 
     /** A candidate has won with the grant of the replica beside it. */
     public void won(Adjudicator beside, long epoch) {
-        beside.journal.bind(epoch);
+        beside.journal.voter.bind(epoch);
     }
 
     /** A replica's grants are void: who stands beside it counts on them no longer. */

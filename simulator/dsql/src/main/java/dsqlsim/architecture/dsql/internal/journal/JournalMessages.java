@@ -216,7 +216,7 @@ public final class JournalMessages {
 
         @Override
         protected void deliver() {
-            to.members()[member].tellLease(granted);
+            to.members()[member].lease.checkOnDisk(granted);
             if (to.leader() != null) {
                 to.leader().onKeepAliveDone(this);
             }

@@ -3,8 +3,9 @@
  * quorum has persisted it. The replicas also elect and fence the shard's leader. Start at {@code Journal}.
  *
  * <ul>
- *   <li>{@code Journal} is one replica. It persists a {@code Log}, and grants epochs and leases. {@code LossCounts} tracks the disk losses
- *       of the replicas.
+ *   <li>{@code Journal} is one replica. It appends the leader's entries to a {@code Log}, and keeps a volatile {@code LeaderContact}.
+ *   <li>{@code AdoptedLog}, {@code Voter} and {@code GrantedLease} hold its durable state: the log, the granted epoch and the lease.
+ *       {@code LossCounts} tracks the disk losses of the replicas.
  *   <li>{@code JournalReports} passes persisted entries and closed timestamps to the crossbars.
  *   <li>{@code ReplayReport} tells observers when a returning replica replays missed entries.
  *   <li>{@code Entry}, {@code EntryPage} and {@code EntryQueue} store entries compactly.

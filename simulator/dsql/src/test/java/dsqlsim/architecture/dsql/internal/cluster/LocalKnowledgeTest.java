@@ -29,6 +29,9 @@ class LocalKnowledgeTest {
             "Adjudicator",
                     List.of(
                             "Election",
+                            "CandidateState",
+                            "ElectionTimer",
+                            "KnownLeader",
                             "Succession",
                             "PreVote",
                             "LeaderStart",
@@ -49,7 +52,8 @@ class LocalKnowledgeTest {
                             "Ownership",
                             "ParentSplit",
                             "ReservationTime"),
-            "Journal", List.of("JournalReports", "ReplayReport"),
+            "Journal",
+                    List.of("AdoptedLog", "Voter", "GrantedLease", "LeaderContact", "JournalReports", "ReplayReport"),
             "Crossbar", List.of("JournalFeed", "JournalFeeds"),
             "ControlPlane",
                     List.of(
