@@ -87,17 +87,6 @@ public final class Experiment {
     /** Null unless the result is reported as an estimate. */
     EstimatedRun estimate;
 
-    Experiment(Scenario scenario, Architecture architecture, long seed, Options options, MeasurePlan plan) {
-        this(ExperimentSteps.build(scenario, architecture, seed, options, plan), true);
-    }
-
-    private Experiment(RunParts parts, boolean attached) {
-        this(parts);
-        if (attached) {
-            ExperimentSteps.attach(this, parts.inputs());
-        }
-    }
-
     private Experiment(RunParts parts) {
         ResolvedInputs inputs = parts.inputs();
         ObservedWorld observed = parts.observed();

@@ -39,7 +39,7 @@ record RunWithoutFaults(Experiment main, Scenario normal) implements NormalRun {
     public Recorder simulate(long wantedNanos) {
         long leastNanos = main.sampled ? Math.min(wantedNanos, normal.warmupNanos() + SAMPLED_NANOS) : wantedNanos;
         Options quiet = Options.STANDARD.withoutChecks().withoutControlRuns();
-        Experiment run = new Experiment(
+        Experiment run = Experiment.of(
                 normal.toBuilder().stopAttempts(0).build(), main.architecture, normal.seed(), quiet, main.plan);
         long measuredNanos = normal.durationNanos() - normal.warmupNanos();
         play(
