@@ -237,6 +237,7 @@ final class DnsRecords {
     private List<CloudResource> healthChecks(Map<CloudResource, String> records, Map<String, Integer> weights) {
         HealthCheckRules checks = new HealthCheckRules(sketch, check -> regionNamedBy(check.get("fqdn")));
         List<CloudResource> unchecked = new ArrayList<>();
+        List<CloudResource> checkedElsewhere = new ArrayList<>();
         records.forEach((record, region) -> {
             ResourceAttribute id = record.get("health_check_id");
             Optional<CloudResource> check = ResourceLinks.one(id, inventory.all(ResourceKind.HEALTH_CHECK));
@@ -247,7 +248,7 @@ final class DnsRecords {
                 }
             } else if (check.isEmpty()
                     && (id.isPresent() || record.get("evaluate_target_health").isOn())) {
-                sketch.approximate(record, "the health check is not in the files, so the route53 settings are not set");
+                checkedElsewhere.add(record);
             } else if (record.get("failover").is("SECONDARY") || weights.get(region) == 0) {
                 // Route 53 counts the record as healthy. A check would matter only if all other endpoints had failed
                 // too.
@@ -260,6 +261,11 @@ final class DnsRecords {
                         "the record has no active health check, so DNS keeps returning " + region + " when it fails");
             }
         });
+        String consequence = checks.hasProbes() || !unchecked.isEmpty()
+                ? "it is simulated like that of the other records"
+                : "the route53 settings are not set";
+        checkedElsewhere.forEach(
+                each -> sketch.approximate(each, "the health check is not in the files, so " + consequence));
         checks.translate(unchecked.stream().findFirst());
         return unchecked;
     }

@@ -34,7 +34,7 @@ final class HealthCheckRules {
             return calculated(check, region);
         }
         if (check.get("type").is("CLOUDWATCH_METRIC")) {
-            return followsAlarm(check);
+            return followsAlarm(check, region);
         }
         Optional<String> other = probedRegion
                 .apply(check)
@@ -92,7 +92,7 @@ final class HealthCheckRules {
                 || blind(check, "enough of its children stay healthy in an outage to meet its threshold");
     }
 
-    private boolean followsAlarm(CloudResource check) {
+    private boolean followsAlarm(CloudResource check, String region) {
         ResourceAttribute name = check.get("cloudwatch_alarm_name");
         if (!name.isPresent()) {
             return blind(check, "it follows no alarm");
@@ -100,6 +100,23 @@ final class HealthCheckRules {
         CloudResource alarm = ResourceLinks.one(name, sketch.inventory.all(ResourceKind.ALARM))
                 .orElseThrow(() -> name.ask(
                         "its alarm is not in the files; give that file too, or, to simulate no failover", "none"));
+        AlarmResponse response = AlarmResponse.of(alarm);
+        // A lost region publishes no metric, so the status without data decides.
+        boolean failsWithoutData = check.get("insufficient_data_health_status").is("Unhealthy");
+        if (!failsWithoutData && response == AlarmResponse.MISSES_OUTAGE) {
+            return blind(
+                    check,
+                    "an outage does not raise its alarm " + alarm.address()
+                            + ", and missing data does not make it unhealthy");
+        }
+        if (!failsWithoutData && response == AlarmResponse.NO_DATA) {
+            return blind(check, "its alarm " + alarm.address() + " never gets data");
+        }
+        doubt(alarm, response, region, failsWithoutData)
+                .ifPresent(reason -> sketch.report(
+                        "unverified-health-check",
+                        check,
+                        reason + ". It is simulated as a check that detects every outage"));
         probes.put(
                 check, new ProbeTimers(alarm.get("period").whole(1, 604_800), OutageAlarms.datapointsToAlarm(alarm)));
         String assumption =
@@ -107,6 +124,35 @@ final class HealthCheckRules {
         sketch.approximate(check, assumption);
         sketch.approximate(alarm, assumption);
         return true;
+    }
+
+    /** Returns the reason why a check that follows an alarm can miss an outage of a region's endpoint. */
+    private static Optional<String> doubt(
+            CloudResource alarm, AlarmResponse response, String region, boolean failsWithoutData) {
+        String subject = "its alarm " + alarm.address();
+        if (response != AlarmResponse.RAISED) {
+            return Optional.of(
+                    switch (response) {
+                        case MISSES_OUTAGE -> subject + " shows an outage only if its data stops, as in a lost region";
+                        case NO_DATA -> subject + " never gets data, so the check is always unhealthy";
+                        default -> "the files do not show whether an outage raises " + subject;
+                    });
+        }
+        if (alarm.get("watches").isPresent() || !AlarmResponse.watchesDatabase(alarm)) {
+            return Optional.empty();
+        }
+        if (!alarm.mayBeIn(region)) {
+            return Optional.of(subject + " watches " + alarm.region() + ", but its record leads to " + region);
+        }
+        return failsWithoutData || AlarmResponse.breachesWithoutData(alarm)
+                ? Optional.empty()
+                : Optional.of(subject
+                        + " gets no data from a lost region, and missing data does not make the check unhealthy");
+    }
+
+    /** Returns true if a check in the files gives the {@code route53} timers. */
+    boolean hasProbes() {
+        return !probes.isEmpty();
     }
 
     /** {@code blind} is a record or check that keeps a failed endpoint in DNS. The model probes all endpoints or none. */

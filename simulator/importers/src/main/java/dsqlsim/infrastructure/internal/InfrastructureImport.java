@@ -58,6 +58,7 @@ public final class InfrastructureImport {
         }
         DnsRecords dns = new DnsRecords(sketch);
         attempt(() -> dns.translate(choices.dns()));
+        attempt(() -> PrivateEndpoints.report(sketch));
         if (sketch.database.isDsql() && choices.primary().isEmpty()) {
             sketch.routing
                     .filter(each -> each.policy().equals("failover"))

@@ -13,8 +13,6 @@ import java.util.stream.Stream;
 
 /** Translates the CloudWatch alarms that an outage of the database raises into monitors. */
 final class OutageAlarms {
-    private static final Pattern ACTIVITY_METRICS = Pattern.compile(
-            "DatabaseConnections|EngineUptime|CommitThroughput|Queries|TotalTransactions|ClusterConnectionCount");
     private static final Pattern HEALTH_WORDS =
             Pattern.compile("(?i)health|availab|status|success|heartbeat|connect|reachable|alive|active");
     /** The abbreviations count only as words, because "Feedback" and "Cards" contain them. */
@@ -43,20 +41,27 @@ final class OutageAlarms {
     void translate(CloudResource alarm) {
         String namespace = alarm.get("namespace").comparable().orElse("");
         String metric = alarm.get("metric_name").comparable().orElse("");
-        boolean falls = alarm.get("comparison_operator").comparable().orElse("").startsWith("LessThan");
+        boolean falls = AlarmResponse.falls(alarm);
+        AlarmResponse response = AlarmResponse.of(alarm);
         List<CloudResource> named = dimensionTargets(alarm, watchable);
-        if (alarm.get("watches").isPresent()) {
-            monitor(alarm, alarm.get("watches").region(), "");
-        } else if (namespace.equals("AWS/Route53") && falls) {
+        ResourceAttribute watches = alarm.get("watches");
+        if (response == AlarmResponse.NO_DATA) {
+            sketch.inventory.mark(alarm, ResourceFate.IRRELEVANT, "it gets no data");
+            sketch.report(
+                    "alarm-without-data",
+                    alarm,
+                    "Route 53's metrics exist only in " + AlarmResponse.ROUTE53_REGION + ", so this alarm in "
+                            + alarm.region() + " never gets data, and detects no outage");
+        } else if (watches.isPresent()) {
+            monitor(alarm, watches.region(), "");
+        } else if (AlarmResponse.watchesHealthCheck(alarm) && response == AlarmResponse.RAISED) {
             Optional<String> region = dimensionTargets(alarm, sketch.inventory.all(ResourceKind.HEALTH_CHECK)).stream()
                     .flatMap(each -> dns.regionProbedBy(each).stream())
                     .findFirst();
             region.ifPresentOrElse(
                     each -> monitor(alarm, each, "read"), () -> skip(alarm, "the files do not show what it watches"));
-        } else if (namespace.matches("AWS/(RDS|AuroraDSQL)")) {
-            boolean raised = (falls && ACTIVITY_METRICS.matcher(metric).matches())
-                    || alarm.get("treat_missing_data").is("breaching");
-            if (!raised) {
+        } else if (AlarmResponse.watchesDatabase(alarm)) {
+            if (response != AlarmResponse.RAISED) {
                 sketch.inventory.mark(alarm, ResourceFate.IRRELEVANT, "an outage does not raise it");
             } else if (ResourceLinks.in(alarm.region(), named).isEmpty()) {
                 skip(alarm, "its dimensions do not name the database");
@@ -65,7 +70,9 @@ final class OutageAlarms {
             }
         } else if (namespace.isEmpty()) {
             skip(alarm, "it uses metric math, or its metric is unknown");
-        } else if (!namespace.startsWith("AWS/") && HEALTH_WORDS.matcher(metric).find()) {
+        } else if (response == AlarmResponse.UNKNOWN
+                && !namespace.startsWith("AWS/")
+                && HEALTH_WORDS.matcher(metric).find()) {
             custom(
                     alarm,
                     falls,

@@ -41,6 +41,7 @@ enum ResourceKind {
             plain("global_cluster_identifier", "GlobalClusterIdentifier"),
             plain("enable_global_write_forwarding", "EnableGlobalWriteForwarding"),
             plain("storage_type", "StorageType"),
+            plain("publicly_accessible", "PubliclyAccessible"),
             plain("instance_class", "db_cluster_instance_class", "DBClusterInstanceClass"),
             plain("db_subnet_group_name", "DBSubnetGroupName"),
             plain("db_cluster_parameter_group_name", "DBClusterParameterGroupName"),
@@ -73,6 +74,7 @@ enum ResourceKind {
             plain("parameter_group_name", ""),
             plain("engine", "Engine"),
             plain("multi_az", "MultiAZ"),
+            plain("publicly_accessible", "PubliclyAccessible"),
             plain("replication_region", "", "AutomaticBackupReplicationRegion"),
             plain("backup_retention_period", "BackupRetentionPeriod"),
             plain("replicate_source_db", "SourceDBInstanceIdentifier"),
@@ -183,6 +185,7 @@ enum ResourceKind {
             plain("child_healthchecks", "HealthCheckConfig.ChildHealthChecks"),
             plain("child_health_threshold", "HealthCheckConfig.HealthThreshold"),
             plain("cloudwatch_alarm_name", "HealthCheckConfig.AlarmIdentifier.Name"),
+            plain("insufficient_data_health_status", "HealthCheckConfig.InsufficientDataHealthStatus"),
             plain("invert_healthcheck", "HealthCheckConfig.Inverted"),
             plain("disabled", "")),
     DNS_RECORD(
@@ -211,6 +214,7 @@ enum ResourceKind {
             "aws_a?lb",
             "AWS::ElasticLoadBalancingV2::LoadBalancer",
             plain("load_balancer_type", "Type"),
+            plain("internal", "Scheme"),
             plain("client_keep_alive", ""),
             pairs("attributes", "", "LoadBalancerAttributes", "client_keep_alive.seconds")),
     TARGET_GROUP(
