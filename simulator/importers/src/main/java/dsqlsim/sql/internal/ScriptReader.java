@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
 public final class ScriptReader {
     private static final Pattern END_OF_DATA = Pattern.compile("(?md)^\\\\\\.\r?$");
 
+    /** A parenthesis at the start encloses a query, and a single quote starts the name of a file. */
+    private static final Pattern COPY_FROM_STDIN =
+            Pattern.compile("(?i)\\\\copy\\s++(?!\\()[^']*[\\s)\"]from\\s+stdin(?![^\\s;(])");
+
     /**
      * A statement, or a command of psql.
      *
@@ -72,7 +76,9 @@ public final class ScriptReader {
         if (first.is("\\")) {
             int end = lineEnd(first.from());
             lexer.skipTo(end);
-            return piece(first, end, null);
+            boolean takesData =
+                    COPY_FROM_STDIN.matcher(text).region(first.from(), end).lookingAt();
+            return piece(first, end, takesData ? readData(end) : null);
         }
         SqlSplitter splitter = new SqlSplitter();
         boolean takesData = false;
