@@ -138,7 +138,10 @@ public final class Simulation {
         }
     }
 
-    /** Fires events in order until none is left at or before the horizon or {@link #stop} was called, then moves time there. */
+    /**
+     * Fires events in order until none is left at or before the horizon or {@link #stop} was called, then moves time there. With a
+     * horizon after {@link #LAST_NANOS}, time stays at the last event.
+     */
     public void runUntil(long horizonNanos) {
         horizon = Math.min(horizonNanos, LAST_NANOS);
         while (!stopped) {
@@ -147,7 +150,9 @@ public final class Simulation {
                 poll.run();
             }
             if (!step()) {
-                now = Math.max(now, horizonNanos);
+                if (horizonNanos <= LAST_NANOS) {
+                    now = Math.max(now, horizonNanos);
+                }
                 return;
             }
         }

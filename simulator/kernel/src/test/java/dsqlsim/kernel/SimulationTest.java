@@ -106,6 +106,16 @@ class SimulationTest {
     }
 
     @Test
+    void goesOnAfterARunWithoutAHorizon() {
+        simulation.at(7, event(1));
+        simulation.runUntil(Long.MAX_VALUE);
+        simulation.after(3, event(2));
+        simulation.runUntil(Long.MAX_VALUE);
+        assertThat(log).containsExactly(1, 2);
+        assertThat(simulation.now()).isEqualTo(10);
+    }
+
+    @Test
     void aFailureSaysWhichEventFailed() {
         simulation.at(3, event(1));
         simulation.at(10, new RecordedEvent(5, log, () -> {
