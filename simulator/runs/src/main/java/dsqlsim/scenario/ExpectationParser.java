@@ -34,6 +34,9 @@ final class ExpectationParser {
             "([a-z0-9._-]{1,60}) ?(?:\\(([^()]{0,200})\\))? ?(<=|>=|==|!=|<>|<|>|=) ?([^<>=].{0,59}?)(?: during (.{1,120}))?",
             Pattern.CASE_INSENSITIVE);
     private static final Pattern WRITE_LATENCY = Pattern.compile("latency\\.writes?\\.?(.*)");
+    /** A latency as reports label it, such as {@code commit-mean}. */
+    private static final Pattern LATENCY_LABEL = Pattern.compile("(commit|read|write|transaction)s?[-_.](.+)");
+
     private static final Shape<String> TEXT = Shape.of(
             "an expectation such as 'rto(us-east-1, write) < 15s'",
             text -> Optional.of(text).filter(t -> !t.isBlank()),
@@ -90,6 +93,11 @@ final class ExpectationParser {
 
     /** Suggests the nearest metric. A statistic alone gets that of commits, and one of writes gets that of transactions. */
     private static String suggestion(String given) {
+        Matcher label = LATENCY_LABEL.matcher(Keywords.fold(given));
+        if (label.matches() && MetricCatalog.STATISTICS.contains(label.group(2))) {
+            return "; did you mean 'latency." + label.group(1).replace("write", "transaction") + "." + label.group(2)
+                    + "'?";
+        }
         Matcher write = WRITE_LATENCY.matcher(Keywords.fold(given));
         if (write.matches()) {
             String statistic = MetricCatalog.STATISTICS.contains(write.group(1)) ? write.group(1) : "p99";
@@ -134,7 +142,11 @@ final class ExpectationParser {
                 known.addAll(WorkloadRules.transactionNames(specs));
             }
             arguments.set(i, spelled(arguments.get(i), known));
-            if (!known.contains(arguments.get(i))) {
+            if (metric.arguments().get(i) == Metric.Argument.EVENT
+                    && arguments.get(i).equals(EventTypes.ENDPOINT_SWITCHED)) {
+                yaml.refuse("expectations cannot count the event '" + EventTypes.ENDPOINT_SWITCHED
+                        + "', because it is added to the finished result");
+            } else if (!known.contains(arguments.get(i))) {
                 String kind = metric.arguments()
                         .get(i)
                         .name()

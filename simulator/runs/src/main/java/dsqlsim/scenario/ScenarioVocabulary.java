@@ -92,7 +92,10 @@ final class ScenarioVocabulary {
     /** Returns the example of a key with the topology's regions, and then its variants with each of the architecture's roles. */
     private static List<String> examples(String key, Topology topology) {
         List<String> lines = new ArrayList<>(List.of(EXAMPLES.split("\n", -1)));
-        Faults.find(key).ifPresent(kind -> lines.add(0, kind.example().replace("workload: orders, ", "")));
+        // A user copies the example, and a clock that lies can violate safety.
+        Faults.find(key)
+                .ifPresent(kind -> lines.add(
+                        0, kind.example().replace("workload: orders, ", "").replace("lie: -10ms", "bound: 20ms")));
         lines.removeIf(line -> !line.startsWith(key + ": "));
         List<String> regions = topology.places().fullRegionNames();
         List<String> examples = new ArrayList<>();

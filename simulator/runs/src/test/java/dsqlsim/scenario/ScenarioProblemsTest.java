@@ -179,6 +179,9 @@ class ScenarioProblemsTest {
     @Test
     void expectationsInAWrongFormAreToldTheRightOne() {
         assertThat(withExpectation("p99 < 3ms")).contains("unknown metric 'p99'; did you mean 'latency.commit.p99'?");
+        assertThat(withExpectation("commit-mean < 3ms")).contains("did you mean 'latency.commit.mean'?");
+        assertThat(withExpectation("write-mean < 3ms")).contains("did you mean 'latency.transaction.mean'?");
+        assertThat(withExpectation("events(endpoint-switched) > 0")).contains("expectations cannot count");
         assertThat(withExpectation("latency.write.p99 < 3ms")).contains("did you mean 'latency.transaction.p99'?");
         assertThat(withExpectation("latency.write.mean < 3ms")).contains("did you mean 'latency.transaction.mean'?");
         assertThat(withExpectation("rpo = 0")).isEmpty();
