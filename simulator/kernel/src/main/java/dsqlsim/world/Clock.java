@@ -224,6 +224,15 @@ public final class Clock {
     }
 
     /**
+     * Returns true if any fault acts on this clock.
+     *
+     * @hidden
+     */
+    public boolean hasFault() {
+        return !faults().equals(List.of(0L, false, false, 0L, 0.0, 0L));
+    }
+
+    /**
      * Widens the bound to a value until it is released. Drift and steps add to it as usual.
      *
      * @hidden

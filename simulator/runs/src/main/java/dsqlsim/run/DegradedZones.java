@@ -6,6 +6,8 @@ import dsqlsim.workload.internal.ZoneHealth;
 import dsqlsim.world.LinkRule;
 import dsqlsim.world.Node;
 import dsqlsim.world.World;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 
@@ -34,7 +36,34 @@ record DegradedZones(World world) {
                 .distinct()
                 .filter(zone -> working.stream().noneMatch(each -> each.zone == zone))
                 .toList();
-        return new ZoneHealth(uneven, lost);
+        return new ZoneHealth(uneven, uneven ? degraded(clients, working) : List.of(), lost);
+    }
+
+    /** Returns the zones with an impaired server, or with more faulty links than another zone has. */
+    private List<Integer> degraded(List<Node> clients, List<Node> servers) {
+        List<Node> worse =
+                new ArrayList<>(servers.stream().filter(this::isImpaired).toList());
+        for (List<Node> group : List.of(clients, servers)) {
+            List<Long> counts = group.stream().map(this::faultyLinks).toList();
+            for (int i = 0; i < group.size(); i++) {
+                if (counts.get(i) > Collections.min(counts)) {
+                    worse.add(group.get(i));
+                }
+            }
+        }
+        return worse.stream().map(each -> each.zone).distinct().sorted().toList();
+    }
+
+    private long faultyLinks(Node node) {
+        return world.nodes().stream()
+                .filter(server -> server.up()
+                        && !server.outside()
+                        && !faults(node, server).isEmpty())
+                .count();
+    }
+
+    private boolean isImpaired(Node server) {
+        return world.isSlowed(server) || server.diskStalled() || server.clock.hasFault();
     }
 
     private List<Node> zonalNodes(int region) {

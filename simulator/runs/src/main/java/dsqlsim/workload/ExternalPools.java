@@ -6,6 +6,8 @@ import dsqlsim.workload.internal.ZoneHealth;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Divides the pool of external clients among their zones while a zone is degraded, and joins it afterwards.
@@ -34,6 +36,9 @@ final class ExternalPools {
     private boolean repaired;
 
     private long repairedAtNanos;
+
+    /** The indexes of the degraded zones for which the divided pool had no connection. */
+    private final Set<Integer> missedZones = new TreeSet<>();
 
     ExternalPools(ClientSide at, RegionalPools region, int home) {
         this.at = at;
@@ -124,13 +129,26 @@ final class ExternalPools {
         ZoneHealth health = health();
         lostZones = health.lost();
         if (health.uneven()) {
-            regroup(Math.min(at.zones(), at.spec().connections().pool()));
+            int parts = Math.min(at.zones(), at.spec().connections().pool());
+            health.degraded().stream()
+                    .filter(zone -> zone >= parts && zone < at.zones())
+                    .forEach(missedZones::add);
+            regroup(parts);
         } else if (!lostZones.isEmpty()) {
             regroup(1);
         } else if (region.pools.size() > 1 && !repaired) {
             repaired = true;
             repairedAtNanos = at.now();
         }
+    }
+
+    /** Returns a warning for each degraded zone that no request used, because the pool has fewer connections than zones. */
+    List<String> warnings() {
+        List<String> zones = at.places().zoneNames(at.spec().region());
+        return missedZones.stream()
+                .map(zone -> at.spec().name() + ": the pool has no connection in the degraded zone " + zones.get(zone)
+                        + ", so no request met the fault there. To test it, set the workload's 'zone'.")
+                .toList();
     }
 
     /** Returns true if an attempt stalls, or has had no answer since the repair. */

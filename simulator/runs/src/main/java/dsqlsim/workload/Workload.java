@@ -183,6 +183,9 @@ final class Workload {
                     + " round trips. Check connections.connect-timeout.");
         }
         pool.dnsWarning().ifPresent(warnings::add);
+        if (pool.external != null) {
+            warnings.addAll(pool.external.warnings());
+        }
         if (standbyPool != null) {
             warnings.addAll(standbyPool.stale.warnings());
         }
