@@ -185,13 +185,16 @@ public final class Judge {
         if (expectation.verdict() != Verdict.MET) {
             return expectation;
         }
+        String found = expectation.value() == null && expectation.found() != null
+                ? expectation.found()
+                : Figures.value(expectation.value(), expectation.unit());
         return new ExpectationResult(
                 expectation.text(),
                 expectation.value(),
                 Verdict.UNKNOWN,
                 expectation.line(),
                 expectation.unit(),
-                Figures.value(expectation.value(), expectation.unit()) + ", but " + reason);
+                found + ", but " + reason);
     }
 
     /** Returns a fault of an estimate whose RTO or RPO only the exact run can judge. */

@@ -63,6 +63,11 @@ public interface Action {
         return Optional.empty();
     }
 
+    /** The reason why a stated duration does not change it, as a clause; empty if the duration applies. */
+    default Optional<String> whyDurationIsIgnored() {
+        return Optional.empty();
+    }
+
     /** The workload it names, or null. */
     default String workload() {
         return null;

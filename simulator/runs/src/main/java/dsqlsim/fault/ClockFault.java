@@ -8,6 +8,7 @@ import dsqlsim.yaml.Shape;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Clocks of nodes go wrong. A lie or a large drift can put true time outside their bound. */
@@ -132,6 +133,13 @@ public record ClockFault(List<Target> targets, ClockTrouble wrong) implements Ac
             return system.each(targets, node -> node.clock.lie(lie.nanos), node -> node.clock.lie(-lie.nanos));
         }
         return system.each(targets, node -> node.clock.disrupt(), node -> node.clock.undisrupt());
+    }
+
+    @Override
+    public Optional<String> whyDurationIsIgnored() {
+        return wrong instanceof ClockStep
+                ? Optional.of("the next synchronisation corrects a step. To hold an offset, use 'lie'")
+                : Optional.empty();
     }
 
     @Override

@@ -6,7 +6,6 @@ import dsqlsim.txn.Outcome;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
 import java.util.List;
-import java.util.Locale;
 
 /** A share of commits is refused though nothing conflicts, on a deterministic schedule. */
 public record Conflict(double share, Outcome outcome) implements Action {
@@ -52,7 +51,7 @@ public record Conflict(double share, Outcome outcome) implements Action {
 
     @Override
     public String describe() {
-        return String.format(Locale.ROOT, "%.3g %% of commits rejected, %s", share * 100, outcome.label());
+        return Percent.of(share) + " of commits rejected, " + outcome.label();
     }
 
     @Override

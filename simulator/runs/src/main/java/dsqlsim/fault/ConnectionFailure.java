@@ -6,7 +6,6 @@ import dsqlsim.ledger.Settings;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.UnaryOperator;
 
 /** A share of connections is refused, and optionally dropped. {@code endpoints} null is all.
@@ -78,7 +77,7 @@ public record ConnectionFailure(List<Target> endpoints, double share, String mod
     @Override
     public String describe() {
         String where = endpoints == null ? "all endpoints" : Target.list(endpoints);
-        return String.format(Locale.ROOT, "%.3g %% of connections to %s, %s", share * 100, where, mode);
+        return Percent.of(share) + " of connections to " + where + ", " + mode;
     }
 
     @Override

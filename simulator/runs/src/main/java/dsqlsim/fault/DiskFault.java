@@ -7,6 +7,7 @@ import dsqlsim.yaml.Shape;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -74,6 +75,13 @@ public record DiskFault(List<Target> targets, DiskTrouble wrong, double factor) 
             case SLOW -> system.slow(targets, factor, true);
             case LOSE -> system.once(targets, system.deployment()::loseDisk);
         };
+    }
+
+    @Override
+    public Optional<String> whyDurationIsIgnored() {
+        return wrong == DiskTrouble.LOSE
+                ? Optional.of("a lost disk does not return. For a disk that does, use 'stall'")
+                : Optional.empty();
     }
 
     @Override

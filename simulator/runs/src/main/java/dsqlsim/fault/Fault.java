@@ -1,6 +1,7 @@
 package dsqlsim.fault;
 
 import dsqlsim.fault.Action.Healing;
+import dsqlsim.fault.internal.FaultNotes;
 import java.util.function.UnaryOperator;
 
 /**
@@ -13,6 +14,7 @@ import java.util.function.UnaryOperator;
  * @param everyNanos from one injection to the next; 0 for a single one
  * @param count how many injections; at least 1
  * @param line where the scenario says so
+ * @param notes the stated keys that have no effect. The type is internal, and can change in any release.
  */
 public record Fault(
         String id,
@@ -23,10 +25,25 @@ public record Fault(
         int count,
         Disruption disruption,
         Action action,
-        int line) {
+        int line,
+        FaultNotes notes) {
 
     /** {@link #forNanos} of a fault that lasts. */
     public static final long LASTS = -1;
+
+    /** A fault whose keys all have an effect. */
+    public Fault(
+            String id,
+            String kind,
+            long atNanos,
+            long forNanos,
+            long everyNanos,
+            int count,
+            Disruption disruption,
+            Action action,
+            int line) {
+        this(id, kind, atNanos, forNanos, everyNanos, count, disruption, action, line, FaultNotes.NONE);
+    }
 
     /** Injects it now; returns what heals it. */
     public Healing begin(RunningSystem system) {
@@ -35,7 +52,7 @@ public record Fault(
 
     /** The same at other places. */
     public Fault moved(UnaryOperator<Target> places) {
-        return new Fault(id, kind, atNanos, forNanos, everyNanos, count, disruption, action.moved(places), line);
+        return new Fault(id, kind, atNanos, forNanos, everyNanos, count, disruption, action.moved(places), line, notes);
     }
 
     /** True if it is never healed. */

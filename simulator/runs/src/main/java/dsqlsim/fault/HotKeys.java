@@ -5,7 +5,6 @@ import dsqlsim.fault.Targets.FaultScope;
 import dsqlsim.fault.Targets.Workloads;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
-import java.util.Locale;
 
 /** A share of the keys that a workload picks (null: that every workload picks) is replaced by a few hot keys. */
 public record HotKeys(String workload, double share, int keys, String table) implements Action {
@@ -51,14 +50,8 @@ public record HotKeys(String workload, double share, int keys, String table) imp
     @Override
     public String describe() {
         String whose = workload == null ? "every workload" : workload;
-        return String.format(
-                        Locale.ROOT,
-                        "%.3g %% of the keys that %s picks go to %d hot %s",
-                        share * 100,
-                        whose,
-                        keys,
-                        keys == 1 ? "key" : "keys")
-                + (table == null ? "" : " of " + table);
+        return Percent.of(share) + " of the keys that " + whose + " picks go to " + keys
+                + (keys == 1 ? " hot key" : " hot keys") + (table == null ? "" : " of " + table);
     }
 
     @Override

@@ -10,7 +10,6 @@ import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.UnaryOperator;
 
 /** Links get slower, lossy or unreliable. */
@@ -28,19 +27,18 @@ public record Impair(List<Target> side, List<Target> other, Impairment impairmen
     static Action parse(Cursor yaml, FaultScope scope) {
         return yaml.record(fields -> {
             Sides sides = Sides.parse(fields, scope);
+            Cursor delay = fields.optional("delay", "Delay added to each message, in both directions. Default: 0s.");
+            Cursor jitter = fields.optional("jitter", "Further delay, sampled for each message. Default: 0s.");
+            Cursor loss = fields.optional(
+                    "loss", "Share of packets lost. With TCP, a loss causes a retransmission delay. Default: 0%.");
+            Cursor duplicate = fields.optional(
+                    "duplicate",
+                    "Share of packets duplicated. TCP hides duplicates, so it needs `datagrams`. Default: 0%.");
             Impairment impairment = new Impairment(
-                    fields.optional("delay", "Delay added to each message, in both directions. Default: 0s.")
-                            .or(Distribution.ZERO, Shapes.DISTRIBUTION),
-                    fields.optional("jitter", "Further delay, sampled for each message. Default: 0s.")
-                            .or(Distribution.ZERO, Shapes.DISTRIBUTION),
-                    fields.optional(
-                                    "loss",
-                                    "Share of packets lost. With TCP, a loss causes a retransmission delay. Default: 0%.")
-                            .or(0.0, Shape.SHARE),
-                    fields.optional(
-                                    "duplicate",
-                                    "Share of packets duplicated. TCP hides duplicates, so it needs `datagrams`. Default: 0%.")
-                            .or(0.0, Shape.SHARE),
+                    delay.or(Distribution.ZERO, Shapes.DISTRIBUTION),
+                    jitter.or(Distribution.ZERO, Shapes.DISTRIBUTION),
+                    loss.or(0.0, Shape.SHARE),
+                    duplicate.or(0.0, Shape.SHARE),
                     fields.optional("share", "Share of flows affected. Default: 100%.")
                             .or(1.0, Shape.SHARE),
                     fields.optional(
@@ -51,6 +49,15 @@ public record Impair(List<Target> side, List<Target> other, Impairment impairmen
                                     "clients",
                                     "Also affects the links between clients and endpoints. With `isolate`, external clients count as outside the place. Default: false.")
                             .or(false, Shape.SWITCH));
+            boolean hidden = impairment.duplicate() > 0 && !impairment.datagrams();
+            if (hidden) {
+                scope.notes().ignored("duplicate", "with TCP, which hides duplicates. Set 'datagrams: true'.");
+            }
+            // A stated zero is the control point of a sweep, so it counts as tested.
+            boolean stated = delay.present() || jitter.present() || loss.present() || (duplicate.present() && !hidden);
+            if (!stated && !impairment.datagrams() && impairment.share() > 0) {
+                scope.notes().hasNoEffect("it states no 'delay', 'jitter' or 'loss'");
+            }
             return new Impair(sides.side(), sides.other(), impairment);
         });
     }
@@ -87,15 +94,17 @@ public record Impair(List<Target> side, List<Target> other, Impairment impairmen
             how.add("jitter " + impairment.jitter());
         }
         if (impairment.loss() > 0) {
-            how.add(String.format(Locale.ROOT, "loss %.3g %%", impairment.loss() * 100));
+            how.add("loss " + Percent.of(impairment.loss()));
         }
         if (impairment.duplicate() > 0) {
-            how.add(String.format(Locale.ROOT, "duplicates %.3g %%", impairment.duplicate() * 100));
+            how.add("duplicates " + Percent.of(impairment.duplicate()));
         }
         if (impairment.share() < 1) {
-            how.add(String.format(Locale.ROOT, "%.3g %% of flows", impairment.share() * 100));
+            how.add(Percent.of(impairment.share()) + " of flows");
         }
-        return between + ": " + String.join(", ", how) + (impairment.datagrams() ? ", as datagrams" : "")
+        return between
+                + (how.isEmpty() ? "" : ": " + String.join(", ", how))
+                + (impairment.datagrams() ? ", as datagrams" : "")
                 + (impairment.clients() ? ", also on links to clients" : "");
     }
 

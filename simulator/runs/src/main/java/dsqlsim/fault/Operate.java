@@ -6,6 +6,7 @@ import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -46,17 +47,26 @@ public record Operate(String what, Target to, long decisionNanos, boolean derive
     }
 
     private static Action parse(String what, Cursor yaml, FaultScope scope) {
-        return yaml.record(fields -> new Operate(
-                what,
-                // An order cannot choose the zone, so the description must not name one.
-                Target.region(Targets.place(
-                                fields.field(
-                                        "to",
-                                        "Region that becomes primary. If it already is, a failover promotes a reader or standby there."),
-                                scope)
-                        .region()),
-                fields.optional("decision-time", "Delay from the injection to the operator's action. Default: 0s.")
-                        .or(0L, Shape.DURATION)));
+        return yaml.record(fields -> {
+            Target to = Targets.place(
+                    fields.field(
+                            "to",
+                            "Region that becomes primary. If it already is, a failover promotes a reader or standby there."),
+                    scope);
+            if (to.zone() != null) {
+                scope.notes().warn("the zone in 'to' has no effect, because an order chooses only the region.");
+            }
+            return new Operate(
+                    what,
+                    Target.region(to.region()),
+                    fields.optional("decision-time", "Delay from the injection to the operator's action. Default: 0s.")
+                            .or(0L, Shape.DURATION));
+        });
+    }
+
+    @Override
+    public Optional<String> whyDurationIsIgnored() {
+        return Optional.of("the settings determine how long a " + what + " takes, and nothing undoes it");
     }
 
     @Override

@@ -51,8 +51,16 @@ public record Outage(List<Target> targets) implements Action {
             if (!right && (!each.isPlace() || Targets.exists(each, scope))) {
                 yaml.reject("expected a " + (zones ? "zone" : "region") + ", not '" + each + "'");
             }
+            each.nodeKeys()
+                    .forEach(key -> scope.notes()
+                            .ignored(
+                                    key,
+                                    "on an outage, which takes the whole " + (zones ? "zone" : "region")
+                                            + " down. To stop some nodes, use 'crash'."));
         }
-        return places;
+        return places.stream()
+                .map(each -> Target.zone(each.region(), each.zone()))
+                .toList();
     }
 
     @Override

@@ -49,7 +49,7 @@ public record RandomFaults(
                     .or(usual(scope.topology()), each -> each.list(kind -> kind.value(Shape.word(RandomKinds.NAMES))));
             List<Target> units = fields.optional(
                             "places", "Regions or zones that can fail. Default: every failure domain.")
-                    .or(units(scope.topology().places()), each -> Targets.parse(each, scope));
+                    .or(units(scope.topology().places()), each -> places(each, scope, kinds));
             if (kinds.isEmpty()) {
                 fields.reject("expected at least one kind");
             }
@@ -62,19 +62,37 @@ public record RandomFaults(
                 fields.reject("a single region cannot survive a region-outage; remove that kind or set 'budget: any'");
             }
             long settle = scope.topology().multiRegion() ? 90 * SECOND : 5 * SECOND;
+            long mtbf = fields.optional("mtbf", "Mean time between injections. Default: 10s.")
+                    .or(10 * SECOND, Shape.TIME_SPAN);
+            long mttr = fields.optional("mttr", "Mean duration of an injection. Default: 2s.")
+                    .or(2 * SECOND, Shape.TIME_SPAN);
+            Cursor settleField = fields.optional(
+                    "settle",
+                    "Recovery time allowed before another failure domain can fail. Default: 90s for regions, 5s for zones.");
+            if (settleField.present() && budget.equals("any")) {
+                scope.notes().ignored("settle", "with 'budget: any', under which faults can overlap.");
+            }
             return new RandomFaults(
-                    kinds,
-                    units,
-                    fields.optional("mtbf", "Mean time between injections. Default: 10s.")
-                            .or(10 * SECOND, Shape.TIME_SPAN),
-                    fields.optional("mttr", "Mean duration of an injection. Default: 2s.")
-                            .or(2 * SECOND, Shape.TIME_SPAN),
-                    budget.equals("survivable"),
-                    fields.optional(
-                                    "settle",
-                                    "Recovery time allowed before another failure domain can fail. Default: 90s for regions, 5s for zones.")
-                            .or(settle, Shape.DURATION));
+                    kinds, units, mtbf, mttr, budget.equals("survivable"), settleField.or(settle, Shape.DURATION));
         });
+    }
+
+    /** Only partitions and impairments use a whole selector. The other kinds choose their own nodes in its place. */
+    private static List<Target> places(Cursor yaml, FaultScope scope, List<String> kinds) {
+        List<Target> places = Targets.parse(yaml, scope);
+        for (Target each : places) {
+            if (each.region() == null) {
+                yaml.reject("expected a region or a zone, not '" + each + "'");
+            } else if (!List.of("partition", "impair").containsAll(kinds)) {
+                each.nodeKeys()
+                        .forEach(
+                                key -> scope.notes()
+                                        .ignored(
+                                                key,
+                                                "in 'places', except on 'partition' and 'impair'. The other kinds choose their own nodes."));
+            }
+        }
+        return places;
     }
 
     private static List<String> usual(Topology topology) {

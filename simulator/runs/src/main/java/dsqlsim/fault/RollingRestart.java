@@ -9,6 +9,7 @@ import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -69,6 +70,12 @@ public record RollingRestart(Target target, int nodes, long downNanos, long gapN
                 : this;
     }
 
+    /** Returns the planned time from the first crash to the return of the last node. */
+    public double sequenceNanos(Topology topology) {
+        return (double) placesOf(topology).size() * nodes * ((double) downNanos + (double) gapNanos)
+                - (double) gapNanos;
+    }
+
     private static int usual(String role, Topology topology) {
         return switch (role) {
             case Roles.ADJUDICATOR, Roles.JOURNAL -> topology.shards();
@@ -113,6 +120,11 @@ public record RollingRestart(Target target, int nodes, long downNanos, long gapN
             places.zoneNames(region).forEach(zone -> found.add(target.in(region, zone)));
         }
         return found;
+    }
+
+    @Override
+    public Optional<String> whyDurationIsIgnored() {
+        return Optional.of("each node restarts by itself. To set its downtime, use 'down'");
     }
 
     @Override

@@ -65,6 +65,9 @@ public final class RunningSystem {
     private boolean hit;
     private FaultyLinks impairing;
 
+    /** The targets of the current injection that select no node. */
+    private final List<Target> unmatched = new ArrayList<>();
+
     /** Sees the nodes of each injection before it acts on them. */
     private Consumer<List<Node>> beforeStrike = nodes -> {};
 
@@ -112,6 +115,16 @@ public final class RunningSystem {
         aimed = false;
         hit = false;
         impairing = null;
+        unmatched.clear();
+    }
+
+    /**
+     * Returns the targets that have selected no node since {@link #beginOf}.
+     *
+     * @hidden
+     */
+    public List<Target> unmatched() {
+        return List.copyOf(unmatched);
     }
 
     /** True if what was done since {@link #beginOf} was meant for nodes or links. */
@@ -221,6 +234,9 @@ public final class RunningSystem {
         for (Target target : targets) {
             List<Node> nodes = target.among(this);
             aim(!nodes.isEmpty());
+            if (nodes.isEmpty()) {
+                unmatched.add(target);
+            }
             struck.addAll(nodes);
         }
         beforeStrike.accept(struck);
@@ -289,8 +305,14 @@ public final class RunningSystem {
         boolean[] side = new boolean[world.nodes().size()];
         int[] zonesNamed = new int[geography.regions().size()];
         for (Target target : targets) {
-            for (Node node : target.selectsAll() ? world.nodes() : target.among(this)) {
-                side[node.id] |= target.means(node, this);
+            List<Node> nodes = target.selectsAll()
+                    ? world.nodes().stream()
+                            .filter(node -> target.means(node, this))
+                            .toList()
+                    : target.among(this);
+            nodes.forEach(node -> side[node.id] = true);
+            if (nodes.isEmpty()) {
+                unmatched.add(target);
             }
             if (target.isPlace() && target.zone() != null) {
                 zonesNamed[geography.regionIndex(target.region())]++;
@@ -377,7 +399,21 @@ public final class RunningSystem {
         return () -> deployment.injections().remove(refusals);
     }
 
+    /** Notes the regions without an endpoint: a witness, or one that has only backup copies or clients. */
+    private void aimAtEndpoints(List<Target> endpoints, boolean onlyFirst) {
+        if (endpoints != null) {
+            List<String> regions = world.geography().fullRegionNames();
+            List<String> serving = onlyFirst ? regions.subList(0, 1) : regions;
+            List<Target> absent = endpoints.stream()
+                    .filter(each -> !serving.contains(each.region()))
+                    .toList();
+            unmatched.addAll(absent);
+            aim(absent.size() < endpoints.size());
+        }
+    }
+
     private Injections.Refusals refusals(List<Target> endpoints, double share) {
+        aimAtEndpoints(endpoints, oneEndpoint);
         boolean[] regions = new boolean[world.geography().regions().size()];
         for (int region = 0; region < regions.length; region++) {
             String name = world.geography().regionName(oneEndpoint ? 0 : region);
@@ -401,7 +437,11 @@ public final class RunningSystem {
 
     /** DNS gives stale answers ({@code stale}) or health checks stop ({@code health-checks}) for some endpoints (null: all). */
     Healing dns(String what, List<Target> endpoints) {
-        aim(names != null);
+        if (names == null) {
+            aim(false);
+        } else {
+            aimAtEndpoints(endpoints, false);
+        }
         Runnable end = names == null ? () -> {} : names.apply(what, endpoints);
         return end::run;
     }

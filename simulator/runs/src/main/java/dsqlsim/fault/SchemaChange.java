@@ -1,9 +1,12 @@
 package dsqlsim.fault;
 
+import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.fault.Targets.FaultScope;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
-import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * A DDL statement commits. Its effect outlasts the fault: each session keeps its old catalog until it is next used.
@@ -49,26 +52,45 @@ public record SchemaChange(double share, Locking locking) implements Action {
     static Action parse(Cursor yaml, FaultScope scope) {
         Shape<String> tables = scope.tables().isEmpty() ? Shape.TEXT : Shape.known(scope.tables());
         Shape<Long> spanOrNever = Shape.TIME_SPAN.orKeyword("never", Long.MAX_VALUE);
-        return yaml.record(fields -> new SchemaChange(
-                fields.optional(
-                                "share",
-                                "DSQL: share of the sessions that are refused; the others update their catalog silently. Default: 100%.")
-                        .or(1.0, Shape.SHARE),
-                new Locking(
-                        fields.optional("table", "PostgreSQL: the locked table. Default: all tables.")
-                                .or(null, tables),
-                        fields.optional(
-                                        "holds",
-                                        "PostgreSQL: time for which the statement holds its lock. Default: 10ms.")
-                                .or(DEFAULT_HOLD_NANOS, Shape.DURATION),
-                        fields.optional(
-                                        "lock-timeout",
-                                        "PostgreSQL: time after which the statement stops waiting. Default: engine.lock-timeout.")
-                                .or(-1L, spanOrNever),
-                        fields.optional(
-                                        "retry-after",
-                                        "PostgreSQL: pause before the next try after a lock timeout, or never. Default: 10s.")
-                                .or(DEFAULT_RETRY_NANOS, spanOrNever))));
+        Architecture design = scope.topology().design();
+        return yaml.record(fields -> {
+            Cursor share = fields.optional(
+                    "share",
+                    "DSQL: share of the sessions that are refused; the others update their catalog silently. Default: 100%.");
+            double refused = share.or(1.0, Shape.SHARE);
+            if (refused < 1 && design.family() != Family.DSQL) {
+                scope.notes().ignored("share", "on " + design.name() + ". It applies only to the sessions of DSQL.");
+            }
+            BiFunction<String, String, Cursor> ofLock = (key, meaning) -> {
+                Cursor field = fields.optional(key, "PostgreSQL: " + meaning);
+                if (field.present() && design.family() == Family.DSQL) {
+                    scope.notes().ignored(key, "on DSQL, which takes no table lock.");
+                }
+                return field;
+            };
+            return new SchemaChange(
+                    refused,
+                    new Locking(
+                            ofLock.apply("table", "the locked table. Default: all tables.")
+                                    .or(null, tables),
+                            ofLock.apply("holds", "time for which the statement holds its lock. Default: 10ms.")
+                                    .or(DEFAULT_HOLD_NANOS, Shape.DURATION),
+                            ofLock.apply(
+                                            "lock-timeout",
+                                            "time after which the statement stops waiting. Default: engine.lock-timeout.")
+                                    .or(-1L, spanOrNever),
+                            ofLock.apply(
+                                            "retry-after",
+                                            "pause before the next try after a lock timeout, or never. Default: 10s.")
+                                    .or(DEFAULT_RETRY_NANOS, spanOrNever)));
+        });
+    }
+
+    @Override
+    public Optional<String> whyDurationIsIgnored() {
+        return locking == null
+                ? Optional.of("each session is refused only once. To reject commits for that time, set 'per: commit'")
+                : Optional.empty();
     }
 
     @Override
@@ -84,7 +106,7 @@ public record SchemaChange(double share, Locking locking) implements Action {
 
     @Override
     public String describe() {
-        return String.format(Locale.ROOT, "OC001 for %.3g %% of open DSQL sessions", share * 100)
+        return "OC001 for " + Percent.of(share) + " of open DSQL sessions"
                 + (locking == null ? "" : ", or a table lock on PostgreSQL");
     }
 }

@@ -4,7 +4,6 @@ import dsqlsim.world.Geography;
 import dsqlsim.world.Node;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -78,6 +77,34 @@ public record Target(String region, String zone, String role, int shard, int pic
         return pick < 0 && share == 1;
     }
 
+    /** Returns the keys of a selector that state this target. */
+    List<String> keys() {
+        List<String> keys = new ArrayList<>();
+        if (region != null) {
+            keys.add(zone == null ? "region" : "zone");
+        }
+        keys.addAll(nodeKeys());
+        return keys;
+    }
+
+    /** Returns the keys that select some of the nodes of its place. */
+    List<String> nodeKeys() {
+        List<String> keys = new ArrayList<>();
+        if (role != null) {
+            keys.add("role");
+        }
+        if (shard >= 0) {
+            keys.add(Roles.STORAGE.equals(role) ? "partition" : "shard");
+        }
+        if (pick >= 0) {
+            keys.add("pick");
+        }
+        if (share < 1) {
+            keys.add("share");
+        }
+        return keys;
+    }
+
     /** True if a node stands in its place. */
     public boolean contains(Node node, Geography places) {
         boolean inRegion = region == null || places.regionIndex(region) == node.region;
@@ -112,7 +139,7 @@ public record Target(String region, String zone, String role, int shard, int pic
         String place = zone != null ? zone : region;
         List<String> words = new ArrayList<>();
         if (share < 1) {
-            words.add(String.format(Locale.ROOT, "%.3g %% of", share * 100));
+            words.add(Percent.of(share) + " of");
         }
         if (role != null || !selectsAll()) {
             words.add((role != null ? role : pick < 0 ? "the nodes" : "node") + (pick < 0 ? "" : " " + pick));

@@ -1,6 +1,7 @@
 package dsqlsim.fault;
 
 import dsqlsim.architecture.Topology;
+import dsqlsim.fault.internal.FaultNotes;
 import dsqlsim.ledger.AwsRegion;
 import dsqlsim.world.Geography;
 import dsqlsim.yaml.Cursor;
@@ -38,6 +39,9 @@ public final class Targets {
                 "target",
                 "A region, a zone, a node selector or a list of them. The fields of one selector can also be given directly.");
         List<Target> here = List.of(selection(fields, scope, target.present()));
+        if (target.present()) {
+            here.get(0).keys().forEach(key -> scope.notes().ignored(key, "beside 'target'. Move it into the target."));
+        }
         return target.or(here, each -> parse(each, scope));
     }
 
@@ -79,9 +83,11 @@ public final class Targets {
         Cursor zoneField = fields.optional("zone", "Selects the nodes of this zone.");
         Cursor regionField = fields.optional("region", "Selects the nodes of this region.");
         Cursor roleField = fields.optional("role", "Selects the nodes of this role.");
-        Target in = zoneField.or(
-                regionField.or(new Target(null, null, null, -1, -1, 1), each -> region(each, scope)),
-                each -> zone(each, scope));
+        Target region = regionField.or(new Target(null, null, null, -1, -1, 1), each -> region(each, scope));
+        Target in = zoneField.or(region, each -> zone(each, scope));
+        if (zoneField.present() && region.region() != null && !region.region().equals(in.region())) {
+            scope.notes().ignored("region", "beside a zone of another region. Remove one of the two.");
+        }
         String role =
                 roleField.or(null, Shape.known(Roles.known(scope.topology().design())));
         if (!elsewhere && !zoneField.present() && !regionField.present() && !roleField.present()) {
@@ -107,6 +113,9 @@ public final class Targets {
                 .intValue();
         double share = fields.optional("share", "Share of the matching nodes to select. Default: 100%.")
                 .or(1.0, Shape.SHARE);
+        if (pick >= 0 && share > 0 && share < 1) {
+            scope.notes().ignored("share", "beside 'pick', which selects one node. Remove one of the two.");
+        }
         return new Target(in.region(), in.zone(), role, Math.max(shard, partition), pick, share);
     }
 
@@ -148,11 +157,21 @@ public final class Targets {
         return list;
     }
 
-    /** The subjects of a scenario's faults: its places, and its workloads and tables by name. */
-    public record FaultScope(Topology topology, List<String> workloads, List<String> tables) {
+    /**
+     * The subjects of a scenario's faults: its places, and its workloads and tables by name.
+     *
+     * @param notes receives the keys that have no effect. The type is internal, and can change in any release.
+     */
+    public record FaultScope(
+            Topology topology, List<String> workloads, List<String> tables, FaultNotes.Collector notes) {
         public FaultScope {
             workloads = List.copyOf(workloads);
             tables = List.copyOf(tables);
+        }
+
+        /** A scope with its own notes. */
+        public FaultScope(Topology topology, List<String> workloads, List<String> tables) {
+            this(topology, workloads, tables, new FaultNotes.Collector());
         }
 
         /** A scope in which the names of tables are not checked. */

@@ -54,6 +54,9 @@ final class FaultTimeline {
     /** By fault: a clause on the resource that the nodes of an injection lacked, or null. Such an injection is no hit. */
     private final String[] missing;
 
+    /** By fault: the stated targets that have selected no node in any injection so far. */
+    private final List<List<Target>> unmatched = new ArrayList<>();
+
     /** The nodes of the injection that is beginning lack its resource. */
     private boolean lacksResource;
 
@@ -84,6 +87,8 @@ final class FaultTimeline {
         hits = new long[count];
         missing = new String[count];
         usesLinks = new BooleanSupplier[count];
+        scenario.faults()
+                .forEach(each -> unmatched.add(new ArrayList<>(each.action().targets())));
     }
 
     /** {@code changed} is told when a fault has done or undone what it does. */
@@ -195,6 +200,7 @@ final class FaultTimeline {
         if (!used && FaultTraits.impairment(stated).isPresent()) {
             usesLinks[each.fault] = system.usesImpairedLinks();
         }
+        unmatched.get(each.fault).retainAll(system.unmatched());
         aimed[each.fault] |= system.aimed();
         hits[each.fault] += system.hit() && !lacksResource ? 1 : 0;
         system.beforeStrike(nodes -> {});
@@ -208,12 +214,18 @@ final class FaultTimeline {
         }
     }
 
-    /** Returns a warning for each rolling restart that the end of the run cut short. */
-    List<String> unfinishedRestarts() {
+    /** Returns a warning for each target that selected no node beside one that did, and for each rolling restart that was cut short. */
+    List<String> partlyTested() {
         int[] left = new int[hits.length];
         targeted.forEach(each -> left[each.fault] += each.restartsLeft(system));
         List<String> warnings = new ArrayList<>();
         for (int i = 0; i < left.length; i++) {
+            for (Target each : unmatched.get(i)) {
+                if (hits[i] > 0 && each.share() > 0) {
+                    warnings.add("fault '" + scenario.faults().get(i).id() + "': the target '" + each
+                            + "' selected no node, so it was not tested.");
+                }
+            }
             if (hits[i] > 0 && left[i] > 0) {
                 warnings.add("fault '" + scenario.faults().get(i).id() + "': the run ended after " + hits[i]
                         + " of " + (hits[i] + left[i])
@@ -281,6 +293,13 @@ final class FaultTimeline {
             return Optional.of(inapplicable);
         }
         String noEffect = fault.kind() + " (" + fault.action().describe() + ") had no effect: ";
+        if (fault.notes().noEffect() != null) {
+            return Optional.of(noEffect + fault.notes().noEffect());
+        }
+        // A stated share of zero is the control point of a sweep.
+        if (fault.action().targets().stream().anyMatch(each -> each.share() == 0)) {
+            return Optional.empty();
+        }
         if (hits[index] > 0 && usesLinks[index] != null && !usesLinks[index].getAsBoolean()) {
             return Optional.of(noEffect + "the model sent no message over these links during the fault");
         }

@@ -136,7 +136,7 @@ final class QualifiedVerdicts {
 
     /**
      * Withholds the verdict of each expectation on downtime or loss that covers a fault which verifies nothing. In a run that stands
-     * alone, it does the same if no covered fault had an effect.
+     * alone, it does the same for every expectation that rests only on faults which were not tested.
      */
     List<ExpectationResult> expectations(
             List<ExpectationResult> measured, List<FaultResult> faults, boolean standsAlone) {
@@ -148,27 +148,16 @@ final class QualifiedVerdicts {
                     && count > 0
                     && stated.get(i).arguments().stream().anyMatch(FAILURE_EVENTS::contains);
         }
+        UntestedFaults untested = new UntestedFaults(scenario, faults, run.faults.idle(), intended);
         List<ExpectationResult> judged = new ArrayList<>();
         for (int i = 0; i < stated.size(); i++) {
             String reason = whyUnverified(stated.get(i), faults, intended);
-            if (reason == null && standsAlone && coversOnlyUntested(stated.get(i), faults)) {
-                reason = "no fault that it covers had an effect";
+            if (reason == null && standsAlone) {
+                reason = untested.whyUnverified(stated.get(i).phase()).orElse(null);
             }
             judged.add(reason == null ? measured.get(i) : Judge.unverified(measured.get(i), reason));
         }
         return judged;
-    }
-
-    /** A rejected operation is idle too, but {@link #whyUnverified} judges it. */
-    private boolean coversOnlyUntested(Expectation expectation, List<FaultResult> faults) {
-        List<String> idle = run.faults.idle().stream().map(Trial.Idle::fault).toList();
-        List<FaultResult> covered =
-                faults.stream().filter(fault -> covers(expectation, fault)).toList();
-        return (DOWNTIME_METRICS.contains(expectation.metric()) || LOSS_METRICS.contains(expectation.metric()))
-                && !covered.isEmpty()
-                && covered.stream()
-                        .allMatch(fault ->
-                                idle.contains(fault.id()) && fault.findings().notCompleted() == null);
     }
 
     private static boolean covers(Expectation expectation, FaultResult fault) {

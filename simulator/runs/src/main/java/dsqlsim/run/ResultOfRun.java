@@ -342,7 +342,10 @@ final class ResultOfRun implements Names {
         warnings.addAll(of.surroundings.findings());
         warnings.addAll(of.operators.refused());
         warnings.addAll(of.faults.maintenance.warnings());
-        warnings.addAll(of.faults.unfinishedRestarts());
+        warnings.addAll(of.faults.partlyTested());
+        if (!of.driven) {
+            warnings.addAll(UntestedFaults.warnings(scenario, faults));
+        }
         of.faults.idle().forEach(each -> warnings.add("fault '" + each.fault() + "': " + each.reason()));
         return warnings;
     }

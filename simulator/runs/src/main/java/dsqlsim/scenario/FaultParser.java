@@ -12,6 +12,7 @@ import dsqlsim.fault.Operate;
 import dsqlsim.fault.RandomFaults;
 import dsqlsim.fault.RollingRestart;
 import dsqlsim.fault.Targets.FaultScope;
+import dsqlsim.kernel.Durations;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
 import java.util.Arrays;
@@ -52,7 +53,7 @@ final class FaultParser {
         Topology largest = topology.sized(
                 topology.autoShards() ? TopologyParser.SHARDS_MAX : topology.shards(),
                 topology.autoPartitions() ? TopologyParser.PARTITIONS_MAX : topology.partitions());
-        return new FaultScope(largest, scope.workloads(), scope.tables());
+        return new FaultScope(largest, scope.workloads(), scope.tables(), scope.notes());
     }
 
     Fault parse(Cursor yaml) {
@@ -95,7 +96,7 @@ final class FaultParser {
                             .refuse("not valid for " + what.kind + ": " + reason));
         }
         boolean endless = lasts == Fault.LASTS && !(what.action instanceof MaintenanceAction);
-        if (every > 0 && (endless || lasts > every)) {
+        if (every > 0 && (endless || lasts > every) && !(what.action instanceof RollingRestart)) {
             everyField.reject(
                     "expected a 'for' of at most 'every', so that each injection ends before the next starts");
         }
@@ -106,20 +107,57 @@ final class FaultParser {
             fields.reject("expected at most " + COUNT_MAX + " injections, not about " + active / random.mtbfNanos()
                     + "; raise 'mtbf'");
         }
-        Action action = what.action instanceof Operate order
-                ? new Operate(order.what(), order.to(), order.decisionNanos(), !disruptionField.present())
-                : what.action;
+        Action action = what.action;
+        if (action instanceof Operate order) {
+            action = new Operate(order.what(), order.to(), order.decisionNanos(), !disruptionField.present());
+        } else if (action instanceof RollingRestart restart) {
+            action = restart.sizedFor(initial);
+        }
         String disruption = disruptionField.or(what.action.disruption().label(), Shape.word(DISRUPTIONS));
+        int count = count(countField, everyField, at, every);
+        // The other kinds need 'for' in order to repeat.
+        if (forField.present() && (every == 0 || action instanceof RollingRestart)) {
+            action.whyDurationIsIgnored()
+                    .ifPresent(reason -> scope.notes().ignored("for", "on this fault, because " + reason + "."));
+        }
+        if (every > 0) {
+            checkRepetition(action, at, every, count, countField.present());
+        }
         return new Fault(
                 id,
                 what.kind,
                 at,
                 lasts,
                 every,
-                count(countField, everyField, at, every),
+                count,
                 Disruption.valueOf(disruption.toUpperCase(Locale.ROOT)),
-                what.action instanceof RollingRestart restart ? restart.sizedFor(initial) : action,
-                fields.line());
+                action,
+                fields.line(),
+                scope.notes().take());
+    }
+
+    /** Warns of repetitions that do not fit into the run, and of rolling restarts that overlap. */
+    private void checkRepetition(Action action, long at, long every, int count, boolean countStated) {
+        long fitting = injectionsToTheEnd(at, every);
+        if (countStated && count > fitting) {
+            scope.notes()
+                    .warn("the run ends after " + fitting + " of the " + count
+                            + " injections of 'count', so the rest is not tested. Raise 'duration'.");
+        } else if (!countStated && fitting == 1) {
+            scope.notes().ignored("every", "in this run, which ends before the second injection. Raise 'duration'.");
+        }
+        if (action instanceof RollingRestart restart
+                && Math.min(count, fitting) > 1
+                && restart.sequenceNanos(initial) > every) {
+            scope.notes()
+                    .warn(
+                            "one sequence of restarts takes " + Durations.format(restart.sequenceNanos(initial))
+                                    + ", which is longer than 'every'. The sequences overlap, so several nodes can be down at once.");
+        }
+    }
+
+    private long injectionsToTheEnd(long at, long every) {
+        return Math.max(1, (durationNanos - at + every - 1) / every);
     }
 
     private long at(Cursor yaml) {
@@ -138,7 +176,7 @@ final class FaultParser {
             yaml.or(1L, Shape.integer(1, COUNT_MAX));
             return 1;
         }
-        long toTheEnd = Math.max(1, (durationNanos - at + every - 1) / every);
+        long toTheEnd = injectionsToTheEnd(at, every);
         if (!yaml.present() && isBounded(durationNanos - at) && toTheEnd > COUNT_MAX) {
             everyField.reject("expected at most " + COUNT_MAX + " injections, not " + toTheEnd
                     + "; raise 'every' or set 'count'");

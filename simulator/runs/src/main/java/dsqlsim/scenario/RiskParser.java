@@ -5,12 +5,14 @@ import dsqlsim.fault.Action;
 import dsqlsim.fault.FaultKind;
 import dsqlsim.fault.Faults;
 import dsqlsim.fault.Targets.FaultScope;
+import dsqlsim.fault.internal.FaultNotes;
 import dsqlsim.kernel.Distribution;
 import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.Shapes;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,16 @@ final class RiskParser {
             yaml.reject("expected at least one kind of failure");
         }
         return entries.stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns a warning for each key without effect in the entries that were read. */
+    List<String> warnings() {
+        FaultNotes notes = scope.notes().take();
+        List<String> warnings = new ArrayList<>(notes.warnings());
+        if (notes.noEffect() != null) {
+            warnings.add("a failure has no effect: " + notes.noEffect() + ".");
+        }
+        return warnings.stream().map(each -> "risk: " + each).toList();
     }
 
     private List<FailureRate> entry(Cursor fields) {

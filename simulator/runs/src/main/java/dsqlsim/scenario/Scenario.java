@@ -426,6 +426,7 @@ public record Scenario(
         ValueOrigin.formerGuessWarning(this).ifPresent(warnings::add);
         warnings.addAll(new UnusedSettings(this).withoutForeign().warnings());
         warnings.addAll(ObjectivesParser.droppedLimits(objectives));
+        faults.forEach(each -> warnings.addAll(each.notes().warningsOf(each.id())));
         warnings.addAll(caveats);
         warnings.addAll(ServiceWarnings.of(this));
         return warnings;

@@ -164,13 +164,16 @@ final class ScenarioParser {
                         repeat))
                 .sweep(yaml.optional("sweep", "A parameter study.").or(null, sweeps::parse));
         Cursor riskField = yaml.optional("risk", "Annual rates and durations of failures, for the `risk` command.");
-        Scenario scenario = builder.risk(
-                        riskField.or(List.of(), each -> new RiskParser(topology, settings, workloads).parse(each)))
+        RiskParser risks = new RiskParser(topology, settings, workloads);
+        List<FailureRate> rates = riskField.or(List.of(), risks::parse);
+        List<String> caveats = new ArrayList<>(yaml.optional(
+                        "caveats", "Known limits of this scenario. Every result repeats them as warnings.")
+                .or(List.<String>of(), each -> each.list(caveat -> caveat.value(Shape.TEXT))));
+        caveats.addAll(risks.warnings());
+        Scenario scenario = builder.risk(rates)
                 .around(around)
                 .source(source)
-                .caveats(yaml.optional(
-                                "caveats", "Known limits of this scenario. Every result repeats them as warnings.")
-                        .or(List.of(), each -> each.list(caveat -> caveat.value(Shape.TEXT))))
+                .caveats(caveats)
                 .imported(yaml.optional("imported", "The findings of `import log`, which `assess` takes into account.")
                         .or(ImportFindings.NONE, ImportFindings::parse))
                 .build();

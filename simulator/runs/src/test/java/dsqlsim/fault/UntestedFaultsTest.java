@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architectures;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.RunStatus;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
@@ -107,7 +108,16 @@ class UntestedFaultsTest {
                 "dsql-single-region | slow: {role: adjudicator-standby, factor: x10} | MET",
                 "dsql-single-region | clock: {role: query-processor, bound: 1us} | UNKNOWN",
                 "aurora-multi-az | random: {kinds: [clock], mtbf: 100ms, mttr: 100ms} | UNKNOWN",
-                "aurora-multi-az | disk: {role: writer, lose: true} | UNKNOWN"
+                "aurora-multi-az | disk: {role: writer, lose: true} | UNKNOWN",
+                "aurora-multi-az | impair: {isolate: us-east-1a} | UNKNOWN",
+                "aurora-multi-az | impair: {isolate: us-east-1a, share: 30%, clients: true} | UNKNOWN",
+                "aurora-multi-az | impair: {isolate: us-east-1a, duplicate: 30%} | UNKNOWN",
+                "aurora-multi-az | impair: {isolate: us-east-1a, loss: 0%} | MET",
+                "aurora-multi-az | impair: {isolate: us-east-1a, duplicate: 0%} | MET",
+                "aurora-multi-az | impair: {isolate: us-east-1a, share: 0%} | MET",
+                "aurora-multi-az | crash: {role: writer, share: 0%} | MET",
+                "aurora-multi-az | slow: {role: writer, factor: x1} | MET",
+                "aurora-multi-az | load: {factor: x1} | MET"
             })
     void objectivesAndExpectationsNeedATestedFault(String design, String fault, Verdict expected) throws Exception {
         RunResult result = SmallSystems.runPlain(
@@ -118,7 +128,7 @@ class UntestedFaultsTest {
         assertThat(result.faults().get(0).objective().verdict()).isEqualTo(expected);
         assertThat(result.expectations())
                 .extracting(each -> each.verdict())
-                .containsExactly(expected, expected, Verdict.MET);
+                .containsExactly(expected, expected, expected);
     }
 
     @Test
@@ -129,6 +139,79 @@ class UntestedFaultsTest {
         assertThat(result.expectations())
                 .extracting(each -> each.verdict())
                 .containsExactly(Verdict.MET, Verdict.UNKNOWN, Verdict.MISSED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"availability > 50%", "latency.commit.p99 < 1s", "abort-rate < 50%"})
+    void everyMetricNeedsTheFaultOfItsPhase(String limit) throws Exception {
+        RunResult result = SmallSystems.runPlain(
+                "faults=[" + STALL + ", {id: crash, at: 3s, for: 1s, crash: {role: adjudicator-standby}}]",
+                "expect=[L during stall, L during settled stall, L during crash, L during before, L]"
+                        .replace("L", limit));
+        assertThat(result.expectations())
+                .extracting(each -> each.verdict())
+                .containsExactly(Verdict.UNKNOWN, Verdict.UNKNOWN, Verdict.MET, Verdict.MET, Verdict.MET);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "dsql-single-region | disk: {role: storage, stall: true} | repeat=1 | UNKNOWN",
+                "dsql-single-region | random: {mtbf: 10h} | repeat=1 | UNKNOWN",
+                "dsql-single-region | random: {mtbf: 10h} | repeat=100 | UNKNOWN",
+                "dsql-single-region | random: {mtbf: 10h} | repeat=100000 | PASS",
+                "aurora-multi-az | failover: {to: us-east-1} | settings.aurora.readers=0 | UNKNOWN"
+            })
+    void aRunThatTestsNoFaultIsNoPass(String design, String fault, String edit, RunStatus expected) throws Exception {
+        RunResult result = SmallSystems.runPlain(
+                "topology.architecture=" + design,
+                "faults=[{at: 1s, " + fault + "}]",
+                "expect=[availability > 50%, safety(one-leader-per-epoch) == ok]",
+                edit);
+        assertThat(RunStatus.of(result)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "for: 2s, rolling-restart: {role: journal} | To set its downtime, use 'down'",
+                "every: 2s, rolling-restart: {role: journal} | takes 12s, which is longer than 'every'",
+                "zone-outage: {zone: us-east-1a, share: 30%} | To stop some nodes, use 'crash'",
+                "for: 1s, every: 2s, count: 9, pause: {role: crossbar} | after 3 of the 9 injections",
+                "for: 1s, every: 1m, pause: {role: crossbar} | 'every' has no effect",
+                "pause: [{role: crossbar, pick: 0}, {role: journal, pick: 7}] | 'journal 7' selected no node",
+                "every: 2s, rolling-restart: {role: journal, down: 100ms, gap: 100ms} |"
+            })
+    void aPartOfAFaultThatIsNotTestedGetsAWarning(String fault, String warning) throws Exception {
+        List<String> warnings =
+                SmallSystems.runPlain("faults=[{id: f, at: 1s, " + fault + "}]").warnings();
+        if (warning == null) {
+            assertThat(warnings).noneMatch(each -> each.startsWith("fault 'f'"));
+        } else {
+            assertThat(warnings).anyMatch(each -> each.startsWith("fault 'f'") && each.contains(warning));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, a, false", "1, b, true", "2, b, false", "2, c, true", "3, c, false"})
+    void aPoolWithoutAConnectionInTheDegradedZoneGetsAWarning(int pool, String zone, boolean warned) throws Exception {
+        for (String fault : List.of(
+                "partition: {between: [{role: adjudicator-leader}, {role: query-processor, zone: us-east-1Z}]}",
+                "impair: {isolate: us-east-1Z, delay: 20ms}",
+                "slow: {zone: us-east-1Z, factor: x10}",
+                "clock: {zone: us-east-1Z, lose-sync: true}")) {
+            RunResult result = SmallSystems.runPlain(
+                    "duration=1s",
+                    "workload.app.connections.pool=" + pool,
+                    "faults=[{at: 500ms, " + fault.replace("Z", zone) + "}]");
+            assertThat(result.warnings().stream().filter(each -> each.contains("no connection in the degraded zone")))
+                    .as(fault)
+                    .hasSize(warned ? 1 : 0)
+                    .allMatch(each -> each.contains("us-east-1" + zone));
+        }
     }
 
     @ParameterizedTest

@@ -156,7 +156,8 @@ public final class OrderTypes {
                 fault.count(),
                 type,
                 fault.action(),
-                fault.line());
+                fault.line(),
+                fault.notes());
     }
 
     /** A file that limits only regional disruptions means that limit for its failovers, which nothing else would judge. */
