@@ -83,7 +83,7 @@ final class Repair {
         return Optional.empty();
     }
 
-    /** Reports the state of the repair. Before the restore has begun, the deadline includes the time that the restore takes. */
+    /** Reports the state of the repair. The deadline includes the later steps of a restore that no client can notice. */
     Outlook outlook() {
         boolean down = !working() || !site.primary.accepts() || step == RepairStep.REPOINTING;
         long deadline = site.primary.readyAtNanos();
@@ -100,7 +100,7 @@ final class Repair {
         if (!working() || step == RepairStep.REPOINTING) {
             long stepEnds = step == RepairStep.NONE ? check.dueNanos() : done.dueNanos();
             if (step.compareTo(RepairStep.PROVISIONING) > 0 || standbyFit() && step != RepairStep.PROVISIONING) {
-                deadline = Math.min(deadline, stepEnds);
+                deadline = Math.min(deadline, stepEnds == Outlook.NONE ? stepEnds : stepEnds + laterStepsNanos());
             } else if (canRestore() && stepEnds != Outlook.NONE) {
                 deadline = Math.min(deadline, stepEnds + config.copyNanos());
             }
@@ -111,6 +111,24 @@ final class Repair {
             deadline = desk.world().now();
         }
         return new Outlook(down, false, deadline);
+    }
+
+    /** Returns the length of the steps that must follow the current one before a client can notice the restore. */
+    private long laterStepsNanos() {
+        if (step != RepairStep.RESTORING && step != RepairStep.VALIDATING) {
+            return 0;
+        }
+        long next = steps + 1;
+        long validation =
+                step == RepairStep.RESTORING ? config.validate.length().sample(keyOf(next++)) : 0;
+        // Clients can return before they are repointed if a proxy follows the lease, or if the machine is their old
+        // one.
+        boolean repoints = snapshot.usable && desk.sees(replacement) && agents == null && replacement != site.primary;
+        return validation + (repoints ? config.repoint.length().sample(keyOf(next)) : 0);
+    }
+
+    private long keyOf(long stepNumber) {
+        return Randomness.key(Randomness.key(Randomness.key(desk.world().seed(), "repair"), incidents), stepNumber);
     }
 
     void addDeadlines(List<Deadline> all) {
@@ -184,8 +202,7 @@ final class Repair {
     private void go(RepairStep next, TimerSetting takes) {
         setting = takes.id();
         step = next;
-        long key = Randomness.key(desk.world().seed(), "repair");
-        done.set(desk.world().timers().start(takes, Randomness.key(Randomness.key(key, incidents), ++steps)));
+        done.set(desk.world().timers().start(takes, keyOf(++steps)));
     }
 
     private void go(RepairStep next, long takes) {
