@@ -109,6 +109,11 @@ public final class Station {
         if (simulatedWork >= realWork) {
             return 0;
         }
+        // The exponent below is at least 1, and at least 2 from four servers on. So most jobs need no power.
+        double bound = servers < 4 ? utilization : utilization * utilization;
+        if (1 - uniform >= 1.001 * bound) {
+            return 0;
+        }
         double waiting = FastMath.pow(utilization, Math.sqrt(2.0 * (servers + 1)) - 1);
         if (1 - uniform >= waiting) {
             return 0;

@@ -113,6 +113,7 @@ final class ClientCounts implements Observer {
     @Override
     public void sent(Attempt attempt) {
         emptyStarts[attempt.plan.workload].acquired(weights.of(attempt.plan), attempt.beganAt, !router.hasSeenFault());
+        duplicates.sent(attempt);
     }
 
     /** Whole transactions are timed in {@link #finished}, not here. */
@@ -159,11 +160,10 @@ final class ClientCounts implements Observer {
         int workload = attempt.plan.workload;
         long weight = weights.of(attempt.plan, attempt.offeredAt);
         for (int phase : phases.at(attempt.startedAt)) {
-            of(workload, phase).ended(attempt.outcome, attempt.plan.writes(), weight);
-
-            of(workload, phase).aborts.add(attempt, weight);
-
-            of(workload, phase).errors.count(attempt, weight, 0);
+            Tally tally = of(workload, phase);
+            tally.ended(attempt.outcome, attempt.plan.writes(), weight);
+            tally.aborts.add(attempt, weight);
+            tally.errors.count(attempt, weight, 0);
         }
         timeline.of(workload).ended(attempt);
         if (attempt.outcome == Outcome.COMMITTED && !attempt.plan.readOnly()) {

@@ -36,7 +36,7 @@ final class Duplicates {
     }
 
     private final Consumer<Attempt> listener;
-    /** The open writing attempts of transactions without an unknown outcome so far. */
+    /** The open writing attempts that were sent, of transactions without an unknown outcome so far. */
     private final LongMap open = new LongMap();
     /** The effects of the other open transactions. */
     private final LongObjectMap<Effects> byTransaction = new LongObjectMap<>();
@@ -57,7 +57,12 @@ final class Duplicates {
         if (effects != null) {
             retriedUnknown = true;
             await(attempt, effects);
-        } else if (!attempt.plan.readOnly()) {
+        }
+    }
+
+    /** Most attempts of an outage never get a connection, and so cannot take effect. */
+    void sent(Attempt attempt) {
+        if (!attempt.plan.readOnly() && byTransaction.get(transactionOf(attempt)) == null) {
             open.put(attempt.id, NOT_APPLIED);
         }
     }
@@ -73,9 +78,11 @@ final class Duplicates {
     }
 
     void ended(Attempt attempt) {
-        long state = open.remove(attempt.id);
+        long state = attempt.beganAt < 0 ? LongMap.ABSENT : open.remove(attempt.id);
         if (attempt.outcome != Outcome.UNKNOWN) {
-            resolve(attempt.id, attempt.outcome == Outcome.COMMITTED);
+            if (byTransaction.get(transactionOf(attempt)) != null) {
+                resolve(attempt.id, attempt.outcome == Outcome.COMMITTED);
+            }
         } else if (state != LongMap.ABSENT) {
             Effects effects = new Effects(attempt);
             byTransaction.put(transactionOf(attempt), effects);

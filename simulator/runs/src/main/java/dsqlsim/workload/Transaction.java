@@ -89,7 +89,9 @@ final class Transaction extends Chain.ChainLink<Transaction> {
     }
 
     private void attempt(int number) {
+        Attempt previous = attempt;
         attempt = new Attempt(Ids.attempt(id, number), plan, number, at.region(), offeredAt, at.now());
+        attempt.failures = previous == null ? null : previous.failures;
         if (at.fleet() == null) {
             pool = workload.pool().external.of(this);
         }

@@ -48,9 +48,24 @@ class DuplicatesTest {
         assertThat(found).isEmpty();
     }
 
+    @Test
+    void anAttemptWithoutAConnectionDoesNotHideADuplicate() {
+        Attempt first = attempt(1, 1);
+        duplicates.applied(1);
+        duplicates.ended(end(first, Outcome.UNKNOWN));
+        Attempt refused = new Attempt(2, plan, 2, 0, 0, 0);
+        duplicates.started(refused);
+        duplicates.ended(end(refused, Outcome.FAILED_CONNECTION));
+        assertThat(found).isEmpty();
+        duplicates.ended(end(attempt(3, 3), Outcome.COMMITTED));
+        assertThat(found).containsExactly(first);
+    }
+
     private Attempt attempt(long id, int number) {
         Attempt attempt = new Attempt(id, plan, number, 0, 0, 0);
         duplicates.started(attempt);
+        attempt.beganAt = 0;
+        duplicates.sent(attempt);
         return attempt;
     }
 

@@ -116,6 +116,11 @@ final class TypeEvidence implements Observer {
         /** The counts after the failure, by the second in which the requests were offered. */
         final Map<Long, Counts> bySecond = new TreeMap<>();
 
+        /** The entry of {@link #bySecond} that was used last. */
+        long latestSecond = -1;
+
+        Counts latest;
+
         /** The highest latency before the failure; negative without a sample. */
         long usualNanos = -1;
 
@@ -210,9 +215,14 @@ final class TypeEvidence implements Observer {
 
     private Counts counts(Plan plan, long offeredAt) {
         TypeHistory type = types.get(plan.workload).get(plan.kind);
-        return offeredAt < failureNanos
-                ? type.before
-                : type.bySecond.computeIfAbsent(offeredAt / SECOND, second -> new Counts());
+        if (offeredAt < failureNanos) {
+            return type.before;
+        }
+        if (type.latestSecond != offeredAt / SECOND) {
+            type.latestSecond = offeredAt / SECOND;
+            type.latest = type.bySecond.computeIfAbsent(type.latestSecond, second -> new Counts());
+        }
+        return type.latest;
     }
 
     @Override

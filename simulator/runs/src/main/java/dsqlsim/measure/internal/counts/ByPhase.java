@@ -1,13 +1,12 @@
 package dsqlsim.measure.internal.counts;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** One accumulator for each phase, created on first use. That of a settled phase is the sum of its slices. */
 public final class ByPhase<T> {
-    private final List<T> values = new ArrayList<>();
+    private Object[] values = {};
     private final Supplier<T> empty;
     private final BiConsumer<T, T> addition;
 
@@ -27,21 +26,24 @@ public final class ByPhase<T> {
         });
     }
 
+    @SuppressWarnings("unchecked") // Only values of the supplier are stored.
     public T get(int phase) {
-        while (values.size() <= phase) {
-            values.add(null);
+        Object value = phase < values.length ? values[phase] : null;
+        return value == null ? create(phase) : (T) value;
+    }
+
+    private T create(int phase) {
+        if (values.length <= phase) {
+            values = Arrays.copyOf(values, 2 * phase + 1);
         }
-        T value = values.get(phase);
-        if (value == null) {
-            value = empty.get();
-            values.set(phase, value);
-        }
+        T value = empty.get();
+        values[phase] = value;
         return value;
     }
 
     void clear(int phase) {
-        if (phase < values.size()) {
-            values.set(phase, null);
+        if (phase < values.length) {
+            values[phase] = null;
         }
     }
 

@@ -20,6 +20,9 @@ final class Occupancy {
 
     private long[] weightedTimes = new long[0];
     private int size;
+    /** The position that the last search found. */
+    private int latest;
+
     private long widthMillis = 50;
 
     /** Adds a request that was in the state for an interval. */
@@ -90,6 +93,13 @@ final class Occupancy {
             widen();
         }
         long cell = millis / widthMillis;
+        int guess = guess(cell, size - 1);
+        if (guess < 0) {
+            guess = guess(cell, latest);
+        }
+        if (guess >= 0) {
+            return guess;
+        }
         // Most changes are recent, so the search steps back from the end in growing steps.
         int low = size;
         int high = size;
@@ -105,7 +115,14 @@ final class Occupancy {
             weightedTimes = inserted(weightedTimes, low, 0);
             size++;
         }
+        latest = low;
         return low;
+    }
+
+    /** Returns the position of a cell if all cells between it and a known position are stored, as during an outage; otherwise -1. */
+    private int guess(long cell, int known) {
+        long position = size == 0 ? -1 : known + cell - cells[known];
+        return position >= 0 && position < size && cells[(int) position] == cell ? (int) position : -1;
     }
 
     private long[] inserted(long[] values, int position, long value) {
@@ -129,6 +146,7 @@ final class Occupancy {
             }
         }
         size = kept;
+        latest = 0;
         widthMillis *= 2;
     }
 }

@@ -61,10 +61,9 @@ public final class RequestRouter {
 
     private final long[] lastSuccessAt;
     private final boolean[] writesRecovered;
-    /** The numbers of open requests in their series: of attempts and connections at endpoints, and of connections at their origin. */
-    private final LongMap attempts = new LongMap();
-
+    /** The numbers of open connections in their series, at endpoints and at their origin. */
     private final LongMap connections = new LongMap();
+
     private final LongMap connects = new LongMap();
     /** The numbers of open transactions in their first and second subset. */
     private final LongMap[] inSubset = {new LongMap(), new LongMap()};
@@ -310,7 +309,7 @@ public final class RequestRouter {
             long work = WorkloadProgress.workNanos(attempt.plan);
             long number = series.begin(kind(attempt.plan), work, attempt.startedAt, measured(attempt.startedAt));
             if (number >= 0) {
-                attempts.put(attempt.id, number * plan.regions().size() + attempt.endpoint);
+                attempt.numberAtEndpoint = number * plan.regions().size() + attempt.endpoint;
             }
         }
     }
@@ -326,8 +325,8 @@ public final class RequestRouter {
         WorkloadProgress workload = progress.get(attempt.plan.workload);
         workload.ended(attempt);
         withStallFinders(attempt, each -> each.ended(attempt, workload));
-        long known = attempts.remove(attempt.id);
-        if (known != LongMap.ABSENT) {
+        long known = attempt.numberAtEndpoint;
+        if (known >= 0) {
             boolean answered =
                     (attempt.outcome == Outcome.COMMITTED || attempt.outcome.aborted()) && !attempt.wrongData;
             int endpoint = (int) (known % plan.regions().size());

@@ -6,10 +6,8 @@ import dsqlsim.measure.internal.counts.NotedEvents;
 import dsqlsim.measure.internal.outage.WaitLog.WaitState;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
-import dsqlsim.txn.Plan;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +32,7 @@ public final class WaitRecorder {
     /** An error that is retried weighs this fraction of one that ends the request. */
     private static final int RETRIED_FRACTION = 10;
 
-    private record TransactionKey(Plan plan, long offeredAt) {}
-
     private final long lateNanos;
-    /** The failed attempts of each open transaction. */
-    private final Map<TransactionKey, List<Attempt>> failures = new HashMap<>(); // Looked up, never iterated.
 
     private final List<Long> recoveries = new ArrayList<>();
     /** The queues inside the database by name. */
@@ -66,16 +60,22 @@ public final class WaitRecorder {
 
     void ended(Attempt attempt) {
         if (attempt.outcome != Outcome.COMMITTED) {
-            failures.computeIfAbsent(new TransactionKey(attempt.plan, attempt.offeredAt), key -> new ArrayList<>())
-                    .add(attempt);
+            if (attempt.failures == null) {
+                attempt.failures = new ArrayList<>();
+            }
+            attempt.failures.add(attempt);
         }
     }
 
     /** Ends a transaction. Returns its attempts if it failed or was late, and otherwise none. */
     List<Attempt> finished(Attempt last) {
         boolean committed = last.outcome == Outcome.COMMITTED;
-        List<Attempt> attempts =
-                committed && last.number == 1 ? null : failures.remove(new TransactionKey(last.plan, last.offeredAt));
+        List<Attempt> attempts = last.failures;
+        if (attempts != null) {
+            // Other observers keep single attempts, which must not keep the whole transaction in memory.
+            last.failures = null;
+            attempts.forEach(each -> each.failures = null);
+        }
         if (committed && !last.wrongData && last.endedAt - last.offeredAt - last.plan.workNanos <= lateNanos) {
             return List.of();
         }
@@ -90,8 +90,7 @@ public final class WaitRecorder {
 
     /** Returns the attempts of a transaction that is open at the end of the run. */
     List<Attempt> unfinished(Attempt last) {
-        List<Attempt> attempts =
-                new ArrayList<>(failures.getOrDefault(new TransactionKey(last.plan, last.offeredAt), List.of()));
+        List<Attempt> attempts = new ArrayList<>(last.failures == null ? List.of() : last.failures);
         attempts.add(last);
         return attempts;
     }
