@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,10 +31,17 @@ record MeasuredCommand(Path jar, List<String> jvmOptions, List<String> arguments
      * The cost of a command.
      *
      * @param cpuSeconds CPU time of the whole process, including start-up, JIT compilation and garbage collection
+     * @param wallSeconds the time from the start of the process to its end
+     * @param peakMegabytes the highest resident memory, or NaN on a system other than Linux
      * @param firstTableSeconds wall time until the first row of a comparison table, or NaN if there was none
      * @param stageCpuSeconds CPU time until each stage that an assessment saved before its last one
      */
-    record CommandCost(double cpuSeconds, double firstTableSeconds, List<Double> stageCpuSeconds) {}
+    record CommandCost(
+            double cpuSeconds,
+            double wallSeconds,
+            double peakMegabytes,
+            double firstTableSeconds,
+            List<Double> stageCpuSeconds) {}
 
     /** Runs the command in a directory. {@code prefix} precedes {@code java}, for example to pin it to a core. */
     CommandCost run(Path directory, List<String> prefix) throws IOException, InterruptedException {
@@ -64,7 +72,8 @@ record MeasuredCommand(Path jar, List<String> jvmOptions, List<String> arguments
             }
         }
         MeasuredProcess measured = MeasuredProcess.read(process.waitFor(), output.toString(), arguments);
-        return new CommandCost(measured.seconds(), firstTable, stages);
+        double wall = (System.nanoTime() - started) / 1e9;
+        return new CommandCost(measured.seconds(), wall, measured.amount(), firstTable, stages);
     }
 
     /** The jar comes first, so that it supplies every class and resource of the simulator. */
@@ -79,10 +88,22 @@ record MeasuredCommand(Path jar, List<String> jvmOptions, List<String> arguments
     static final class CommandProcess {
         private CommandProcess() {}
 
-        public static void main(String[] arguments) {
+        public static void main(String[] arguments) throws IOException {
             int status = Main.run(null, arguments);
-            MeasuredProcess.print(1);
+            MeasuredProcess.print(peakMegabytes());
             System.exit(status == USAGE_ERROR || status == INTERNAL_ERROR ? status : 0);
+        }
+
+        private static double peakMegabytes() throws IOException {
+            Path status = Path.of("/proc/self/status");
+            if (!Files.exists(status)) {
+                return Double.NaN;
+            }
+            return Files.readAllLines(status).stream()
+                    .filter(line -> line.startsWith("VmHWM:"))
+                    .mapToDouble(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024.0)
+                    .findFirst()
+                    .orElse(Double.NaN);
         }
     }
 }

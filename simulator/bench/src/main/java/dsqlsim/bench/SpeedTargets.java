@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
         footer = "Exit status: 0 all targets met; 1 a target missed or a command failed; 2 invalid arguments.")
 public final class SpeedTargets implements Callable<Integer> {
     private static final String DECIDE = "decide --regions us-east-1,us-east-2 --rto 60s --rpo 0s --load ";
+    private static final String SLOW_DECIDE = "decide --regions us-east-1,us-east-2 --rto 5m --rpo 5s --load ";
     private static final List<String> SCENARIOS = List.of(
             "plain",
             "speed",
@@ -66,7 +67,8 @@ public final class SpeedTargets implements Callable<Integer> {
             description =
                     "Rows to measure: decide, first-table, decide-5000, compare, risk, risk-bounds, passing, plain, speed, "
                             + "steps, inserts, assess, large, search, phold, estimate, property. Default: all of these. "
-                            + "These run only if named: light, against 0.4.0; page and catch-up, against 0.9.0; verdicts, against 0.10.0.")
+                            + "These run only if named: light, against 0.4.0; page and catch-up, against 0.9.0; verdicts, against 0.10.0; "
+                            + "decide-cpu, two-threads and assess-cpu, against 0.11.0.")
     private List<String> selected = new ArrayList<>();
 
     @Option(
@@ -86,6 +88,12 @@ public final class SpeedTargets implements Callable<Integer> {
             paramLabel = "TIME",
             description = "Simulated time of plain, speed and steps. Default: 5m.")
     private String duration = "5m";
+
+    @Option(
+            names = "--load",
+            paramLabel = "RATE",
+            description = "The load of decide in verdicts, decide-cpu and two-threads. Default: 500/s.")
+    private String load = "500/s";
 
     @Option(names = "--large", paramLabel = "FILE", description = "A system for the row large. Repeatable.")
     private List<Path> large = new ArrayList<>();
@@ -136,6 +144,9 @@ public final class SpeedTargets implements Callable<Integer> {
         rows.put("light", this::lightRuns);
         rows.put("page", this::pages);
         rows.put("verdicts", this::verdicts);
+        rows.put("decide-cpu", () -> decideWithLongRto(0.85));
+        rows.put("two-threads", this::twoThreads);
+        rows.put("assess-cpu", () -> assessments(1.05, 1.05));
         rows.put("catch-up", () -> againstBaseline("`telemetry --estimate`", 0.5, "run telemetry.yaml --estimate"));
         return rows;
     }
@@ -157,7 +168,9 @@ public final class SpeedTargets implements Callable<Integer> {
             System.out.println(
                     "| Benchmark | Reference | This build | Ratio | Target | Met |\n|---|---|---|---|---|---|");
             if (selected.isEmpty()) {
-                rows.keySet().removeAll(List.of("light", "page", "catch-up", "verdicts"));
+                rows.keySet()
+                        .removeAll(List.of(
+                                "light", "page", "catch-up", "verdicts", "decide-cpu", "two-threads", "assess-cpu"));
             }
             for (String name : selected.isEmpty() ? rows.keySet() : selected) {
                 measure(name, rows.get(name));
@@ -325,12 +338,37 @@ public final class SpeedTargets implements Callable<Integer> {
     }
 
     private void verdicts() throws IOException, InterruptedException {
-        inOneGigabyte(1.2, "assess shop --until advice");
-        inOneGigabyte(2.3, "assess production.yaml --until matrix");
-        againstBaseline(
-                "`decide` with an RTO of 5 min",
-                1.5,
-                "decide --regions us-east-1,us-east-2 --load 500/s --rto 5m --rpo 5s");
+        assessments(1.2, 2.3);
+        decideWithLongRto(1.5);
+    }
+
+    private void decideWithLongRto(double target) throws IOException, InterruptedException {
+        againstBaseline("`decide` with an RTO of 5 min", target, SLOW_DECIDE + load);
+    }
+
+    /** This row needs two idle cores, so the builds run in turn and are never pinned. */
+    private void twoThreads() throws IOException, InterruptedException {
+        List<String> arguments = words(SLOW_DECIDE + load + " --threads 2");
+        double[] busyCores = new double[rounds];
+        double[][] megabytes = new double[2][rounds];
+        for (int round = 0; round < rounds; round++) {
+            CommandCost own =
+                    new MeasuredCommand(null, MeasuredProcess.OPTIMISING, arguments).run(directory, List.of());
+            CommandCost other =
+                    new MeasuredCommand(baseline, MeasuredProcess.OPTIMISING, arguments).run(directory, List.of());
+            busyCores[round] = own.cpuSeconds() / own.wallSeconds();
+            megabytes[0][round] = other.peakMegabytes();
+            megabytes[1][round] = own.peakMegabytes();
+        }
+        double busy = median(busyCores);
+        String ratio = String.format(Locale.ROOT, "%.2f", busy);
+        print("`decide`, two threads: CPU time divided by wall time", "", "", ratio, "at least 1.80", busy >= 1.8);
+        printRatio("`decide`, two threads: peak memory", median(megabytes[0]), median(megabytes[1]), "MB", 1.3);
+    }
+
+    private void assessments(double shop, double production) throws IOException, InterruptedException {
+        inOneGigabyte(shop, "assess shop --until advice");
+        inOneGigabyte(production, "assess production.yaml --until matrix");
     }
 
     /** Each command is measured once and gets a new folder, because it would resume from an earlier one. */
