@@ -13,18 +13,21 @@ import dsqlsim.cli.Terminal.Progress;
 import dsqlsim.compare.Fit;
 import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
+import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.ComposedReport;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.report.Gist;
 import dsqlsim.report.RiskResult;
+import dsqlsim.report.StatedObjective;
 import dsqlsim.report.Verdict;
 import dsqlsim.risk.RiskFolder;
 import dsqlsim.risk.RiskStudy;
 import dsqlsim.run.ModelId;
 import dsqlsim.run.Workers;
 import dsqlsim.run.internal.ModelOrigin;
+import dsqlsim.run.internal.StageStatus;
 import dsqlsim.run.internal.scale.ScaleModel;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
@@ -243,10 +246,11 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
 
     private AssessmentResult assess(AssessmentRequest request, AssessmentFolder store)
             throws IOException, InterruptedException, InvalidScenario {
-        Progress progress = options.progress(request.scenario().name());
+        StageProgress progress = options.stages();
 
         AssessmentFiles files = store == null ? null : store.finished(request).orElse(null);
-        StageWriter writer = new StageWriter(progress, store);
+        StageWriter writer = new StageWriter(
+                progress, store, request.scenario().topology().design().name());
         if (files != null) {
             Output.warnOfOrigin(
                     spec,
@@ -281,21 +285,35 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         return measured.addDrills(files, folder);
     }
 
-    /** Shows the progress, and writes the document of each stage. */
+    /** Shows the progress and the finished rows, and writes the document of each stage. */
     private final class StageWriter implements AssessmentListener {
-        private final Progress progress;
+        private final StageProgress progress;
         private final AssessmentFolder store;
+        private final String ownArchitecture;
+        private String shownArchitecture = "";
 
-        StageWriter(Progress progress, AssessmentFolder store) {
+        StageWriter(StageProgress progress, AssessmentFolder store, String ownArchitecture) {
             this.progress = progress;
             this.store = store;
+            this.ownArchitecture = ownArchitecture;
         }
 
         @Override
-        public void progress(double share, String stage) {
-            if (!options.quiet()) {
-                progress.accept(share);
+        public void status(StageStatus status) {
+            progress.show(status);
+        }
+
+        @Override
+        public void verdict(MatrixCell cell, List<StatedObjective> objectives) {
+            if (!cell.architecture().equals(shownArchitecture)) {
+                shownArchitecture = cell.architecture();
+                progress.print(shownArchitecture + "\n" + AssessmentReport.header());
             }
+            boolean drilled = shownArchitecture.equals(ownArchitecture) && measured.has(cell.failure());
+            progress.print(
+                    drilled && cell.verdict() != Verdict.MISSED
+                            ? "  " + cell.failure() + ": simulated; the verdict also depends on its drill"
+                            : AssessmentReport.line(cell, objectives, false));
         }
 
         @Override
@@ -315,6 +333,7 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
             if (replaceable.isEmpty()) {
                 return;
             }
+            progress.close(); // Storing can print warnings.
             try {
                 AssessmentResult result = review.addTo(stored(store == null ? files : store.latest(files), store));
                 for (DocumentFile each : replaceable) {
@@ -326,7 +345,6 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
                 throw new IllegalStateException("the assessment wrote an invalid scenario", e);
             }
             if (!options.quiet()) {
-                progress.close();
                 AssessmentStage stage = files.result().stage();
                 String saved = stage == AssessmentStage.END ? "assessment without the annual risk" : stage.label();
                 Output.error(spec.commandLine().getErr(), "saved the " + saved + "; Ctrl-C keeps this document");
@@ -353,7 +371,7 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
             refuse(RiskFolder.refusal(folder.resolve("risk"), study.plan(fits)));
             study.storedIn(RiskFolder.open(folder.resolve("risk"), study.plan(fits)));
         }
-        Progress progress = options.progress("annual risk");
+        Progress progress = options.progress("annual risk").untimed();
         try {
             return study.run(fits, "", options.threads(), options.watched(progress));
         } catch (UncheckedIOException e) {

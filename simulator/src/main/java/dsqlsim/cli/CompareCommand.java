@@ -1,7 +1,6 @@
 package dsqlsim.cli;
 
 import dsqlsim.cli.ScenarioOptions.ScenarioNames;
-import dsqlsim.cli.Terminal.Progress;
 import dsqlsim.compare.DesignComparison;
 import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.compare.Fit;
@@ -107,10 +106,10 @@ public final class CompareCommand implements Callable<Integer> {
         if (handedOn.isPresent()) {
             return handedOn.getAsInt();
         }
-        Progress progress = options.progress(scenario.name());
+        StageProgress progress = options.stages();
         Comparison comparison;
         try {
-            comparison = designs.ranged(designs.run(options.threads(), options.watched(progress)), options.threads());
+            comparison = designs.runWithRanges(options.threads(), new ComparisonRows(progress, each -> each), null);
         } finally {
             progress.close();
         }

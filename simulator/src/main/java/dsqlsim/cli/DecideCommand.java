@@ -1,6 +1,5 @@
 package dsqlsim.cli;
 
-import dsqlsim.cli.Terminal.Progress;
 import dsqlsim.compare.DecisionFile;
 import dsqlsim.compare.DesignComparison;
 import dsqlsim.compare.DesignComparison.Depth;
@@ -178,17 +177,17 @@ public final class DecideCommand implements Callable<Integer> {
     }
 
     private Comparison run(DesignComparison designs, Scenario scenario) throws InterruptedException {
-        Progress progress = options.progress("decision");
-        Comparison comparison;
+        StageProgress progress = options.stages();
         try {
-            comparison = designs.run(options.threads(), options.watched(progress), first -> {
-                progress.close();
-                preliminary(first, scenario);
-            });
+            Comparison comparison = designs.runWithRanges(
+                    options.threads(), new ComparisonRows(progress, Comparison::withoutPrimary), first -> {
+                        progress.close();
+                        preliminary(first, scenario);
+                    });
+            return LostRegions.costing(comparison, scenario);
         } finally {
             progress.close();
         }
-        return designs.ranged(LostRegions.costing(comparison, scenario), options.threads());
     }
 
     /** Shows the first replication on standard error, as progress. Standard output carries only final figures. */

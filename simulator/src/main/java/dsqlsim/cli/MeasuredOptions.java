@@ -130,6 +130,11 @@ final class MeasuredOptions {
                 && row.drill.measured() != null;
     }
 
+    /** Returns true if a drill has measured a row. */
+    boolean has(String failure) {
+        return results.containsKey(failure) || kept.containsKey(failure);
+    }
+
     boolean isEmpty() {
         return results.isEmpty() && kept.isEmpty();
     }

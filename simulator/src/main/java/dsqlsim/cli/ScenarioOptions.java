@@ -2,6 +2,8 @@ package dsqlsim.cli;
 
 import dsqlsim.cli.Terminal.Progress;
 import dsqlsim.scenario.Library;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.util.Iterator;
 import picocli.CommandLine.Option;
 
@@ -34,6 +36,14 @@ final class ScenarioOptions extends GoverningOptions {
     /** A line that says how far it is, where somebody watches; its {@code close} takes it away. */
     Progress progress(String name) {
         return new Progress(spec.commandLine().getErr(), name, System::nanoTime, Terminal.isWatched());
+    }
+
+    /** Returns the progress of a study with stages and rows. With {@code --quiet}, it prints nothing. */
+    StageProgress stages() {
+        PrintWriter err = quiet
+                ? new PrintWriter(Writer.nullWriter())
+                : spec.commandLine().getErr();
+        return new StageProgress(err, System::nanoTime, Terminal.isWatched());
     }
 
     /** The given progress; null where nobody wants to know. */

@@ -17,6 +17,8 @@ import java.util.regex.Pattern;
  * Java is asked.
  */
 final class Terminal {
+    static final String CLEAR_LINE = "\r\033[K";
+
     private static final int USUAL_WIDTH = 100;
     private static final int WIDEST = 160;
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\\n\\t]]");
@@ -97,8 +99,6 @@ final class Terminal {
         /** From one line of a log to the next; later a tenth of the time that has passed, so that a day does not fill it. */
         private static final long LINES_NANOS = Duration.ofMinutes(1).toNanos();
 
-        private static final String CLEAR = "\r\033[K";
-
         private final PrintWriter to;
         private final String name;
         private final LongSupplier clock;
@@ -130,6 +130,12 @@ final class Terminal {
             return this;
         }
 
+        /** Omits the time left, for work whose parts differ much in cost. */
+        synchronized Progress untimed() {
+            timed = false;
+            return this;
+        }
+
         /** The share that is done; several threads may tell. */
         @Override
         public synchronized void accept(double done) {
@@ -150,7 +156,7 @@ final class Terminal {
                 return;
             }
             said = true;
-            to.print(String.format(Locale.ROOT, "%s%s: %.0f %%%s", CLEAR, name, share * 100, suffix(left)));
+            to.print(String.format(Locale.ROOT, "%s%s: %.0f %%%s", CLEAR_LINE, name, share * 100, suffix(left)));
             to.flush();
         }
 
@@ -168,7 +174,7 @@ final class Terminal {
         /** Takes the line away. */
         synchronized void close() {
             if (said) {
-                to.print(CLEAR);
+                to.print(CLEAR_LINE);
                 to.flush();
             }
         }

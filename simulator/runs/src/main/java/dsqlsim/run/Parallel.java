@@ -1,5 +1,7 @@
 package dsqlsim.run;
 
+import dsqlsim.run.internal.RunPermits;
+import dsqlsim.run.internal.RunScheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -23,6 +25,11 @@ public final class Parallel {
             public <T> List<T> map(int count, IntFunction<T> task, DoubleConsumer progress)
                     throws InterruptedException {
                 return Parallel.map(count, threads, task, progress);
+            }
+
+            @Override
+            public RunScheduler scheduler() {
+                return new RunPermits(threads);
             }
         };
     }

@@ -1,11 +1,13 @@
 package dsqlsim.run;
 
+import dsqlsim.run.internal.RunScheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleConsumer;
 import java.util.function.IntFunction;
 
 /** Whoever carries out independent tasks: several threads, as {@link Parallel#on}, or one after the other where there are none. */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public interface Tasks {
     /** One after the other. */
     Tasks IN_TURN = new TasksInTurn();
@@ -16,6 +18,15 @@ public interface Tasks {
      * @param progress is told the share that is done; null for nobody
      */
     <T> List<T> map(int count, IntFunction<T> task, DoubleConsumer progress) throws InterruptedException;
+
+    /**
+     * Returns the scheduler of one study on this executor.
+     *
+     * @hidden
+     */
+    default RunScheduler scheduler() {
+        return () -> this;
+    }
 
     /** Carries them out one after the other. */
     final class TasksInTurn implements Tasks {

@@ -49,6 +49,11 @@ final class Composition {
         this.depth = depth;
     }
 
+    /** Returns the composition of one of the architectures. */
+    Composition only(Fit fit) {
+        return new Composition(scenario, List.of(fit), seed, asWritten, depth);
+    }
+
     /** Combines all runs, which are in the order of their replications. Throws if the simulation of every architecture failed. */
     Comparison of(List<DesignRun> all, List<StrikeVerdict> verdicts, int repeat) {
         List<DesignRuns> designs = new ArrayList<>();

@@ -1,6 +1,7 @@
 package dsqlsim.compare;
 
-import dsqlsim.compare.DesignRun.Task;
+import dsqlsim.compare.ComparisonSchedule.ComparisonRules;
+import dsqlsim.compare.internal.ComparisonListener;
 import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.failure.internal.WorkEstimate;
 import dsqlsim.report.Comparison;
@@ -13,10 +14,10 @@ import dsqlsim.run.Parallel;
 import dsqlsim.run.Tasks;
 import dsqlsim.run.internal.MeasuredOutage;
 import dsqlsim.run.internal.RangeStudy;
+import dsqlsim.run.internal.RunScheduler;
 import dsqlsim.run.internal.scale.ScaleModel;
 import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +29,7 @@ import java.util.function.DoubleConsumer;
  * Runs one scenario against several architectures with the same seeds, so that all receive the same load. The faults fail each full
  * region in turn, because the result of an architecture with a home region depends on which region fails.
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public final class DesignComparison {
     /** The share of a comparison's runs that is simulated to the end. Verdicts, RTOs and losses are the same at every depth. */
     public enum Depth {
@@ -105,51 +107,30 @@ public final class DesignComparison {
 
     /** Runs the comparison on the given executor. */
     public Comparison run(Tasks by, DoubleConsumer progress, Consumer<Comparison> early) throws InterruptedException {
+        return schedule(by, new ComparisonListener() {}, progress).run(early);
+    }
+
+    /**
+     * Runs the comparison with its ranges, and reports each verdict when it is final. A range uses the threads that the verdicts leave idle.
+     *
+     * @hidden
+     */
+    public Comparison runWithRanges(int threads, ComparisonListener listener, Consumer<Comparison> early)
+            throws InterruptedException {
+        return schedule(Parallel.on(threads), listener, null).runWithRanges(early, this::ranged);
+    }
+
+    private ComparisonSchedule schedule(Tasks by, ComparisonListener listener, DoubleConsumer progress) {
         List<RunPlanner> planners = fits.stream()
+                .filter(Fit::fits)
                 .map(each -> new RunPlanner(each, strikes(each), depth, model(each)))
                 .toList();
-        double replicated = byShare && !scenario.objectives().isEmpty() ? 0.3 : 1;
-        double planned = depth == Depth.WORST_IN_FULL ? replicated / 2 : replicated;
-        List<Task> tasks = new ArrayList<>();
-        for (RunPlanner each : planners) {
-            tasks.addAll(each.first());
-        }
-        List<DesignRun> first = run(tasks, by, progress, 0, planned / repeat);
-        Composition composition = new Composition(scenario, fits, seed, asWritten, depth);
-        if (early != null) {
-            early.accept(composition.of(first, List.of(), 1));
-        }
-
-        tasks = new ArrayList<>();
-        for (int replication = 1; replication < repeat; replication++) {
-            for (RunPlanner each : planners) {
-                tasks.addAll(each.later(replication, first));
-            }
-        }
-        List<DesignRun> all = new ArrayList<>(first);
-        all.addAll(run(tasks, by, progress, planned / repeat, planned));
-
-        List<DesignRun> incomplete = new ArrayList<>();
-        planners.forEach(each -> incomplete.addAll(each.toComplete(all)));
-        List<DesignRun> complete =
-                run(incomplete.stream().map(each -> each.task().inFull()).toList(), by, progress, planned, replicated);
-        IdentityHashMap<DesignRun, DesignRun> replacements = new IdentityHashMap<>(); // Looked up, never iterated.
-        for (int i = 0; i < complete.size(); i++) {
-            replacements.put(incomplete.get(i), complete.get(i));
-        }
-        all.replaceAll(each -> replacements.getOrDefault(each, each));
-        List<DesignRun> judged = new ArrayList<>();
-        if (byShare) {
-            planners.forEach(each -> judged.addAll(each.judged(all)));
-        }
-        DoubleConsumer rest = progress == null ? null : done -> progress.accept(replicated + done * (1 - replicated));
-        return composition.of(
-                all,
-                by.map(
-                        judged.size(),
-                        i -> StrikeVerdict.of(judged.get(i).task(), all, seed, depth != Depth.FULL),
-                        rest),
-                repeat);
+        return new ComparisonSchedule(
+                new Composition(scenario, fits, seed, asWritten, depth),
+                planners,
+                new ComparisonRules(seed, repeat, options, depth, byShare),
+                by.scheduler(),
+                new ComparisonProgress(listener, progress, planners.size()));
     }
 
     private synchronized ScaleModel model(Fit fit) {
@@ -188,13 +169,6 @@ public final class DesignComparison {
         return fit.fits() ? StruckScenario.of(fit, asWritten) : List.of();
     }
 
-    /** Runs tasks that take the progress from one share to another. */
-    private List<DesignRun> run(List<Task> tasks, Tasks by, DoubleConsumer progress, double from, double to)
-            throws InterruptedException {
-        DoubleConsumer share = progress == null ? null : done -> progress.accept(from + done * (to - from));
-        return by.map(tasks.size(), i -> DesignRun.of(tasks.get(i), seed, options), share);
-    }
-
     /** Returns a comparison with the range of each RTO over the seeds and the unpublished parameters. */
     public Comparison ranged(Comparison done, int threads) throws InterruptedException {
         return ranged(done, Parallel.on(threads));
@@ -203,10 +177,11 @@ public final class DesignComparison {
     /** Adds the ranges on the given executor. */
     public Comparison ranged(Comparison done, Tasks by) throws InterruptedException {
         List<WorstCase> worst = done.worst();
-        return done.with(by.map(worst.size(), i -> ranged(done, worst.get(i)), null));
+        RunScheduler scheduler = by.scheduler();
+        return done.with(scheduler.run(worst.size(), i -> ranged(done, worst.get(i), scheduler, () -> {})));
     }
 
-    private WorstCase ranged(Comparison done, WorstCase worst) {
+    private WorstCase ranged(Comparison done, WorstCase worst, RunScheduler scheduler, Runnable onRun) {
         if (!worst.ran()
                 || !worst.recovered()
                 || worst.rto() == null
@@ -226,7 +201,7 @@ public final class DesignComparison {
             seeds.clear();
         }
         RunRequest request = RunRequest.recovery(model(fit)).forRangeOf(typical);
-        return worst.ranging(RangeStudy.of(fit.scenario(), typical, seeds, (variation, replication) -> {
+        RangeStudy.Rerun rerun = (variation, replication) -> {
             Fit changed =
                     new Fit(fit.architecture(), RecoveryRanges.varied(fit.scenario(), variation), List.of(), null);
             List<StruckScenario> strikes = strikes(changed);
@@ -234,8 +209,11 @@ public final class DesignComparison {
                     .filter(each -> Objects.equals(each.region(), worst.struck()))
                     .findFirst()
                     .orElse(strikes.get(0));
-            return RecoveryRanges.longest(
-                    RecoveryRanges.follow(strike.scenario(), Experiment.seedOf(seed, replication), request));
-        }));
+            MeasuredOutage outage = scheduler.simulateLast(() -> RecoveryRanges.longest(
+                    RecoveryRanges.follow(strike.scenario(), Experiment.seedOf(seed, replication), request)));
+            onRun.run();
+            return outage;
+        };
+        return worst.ranging(RangeStudy.of(fit.scenario(), typical, seeds, rerun, scheduler.nested()));
     }
 }

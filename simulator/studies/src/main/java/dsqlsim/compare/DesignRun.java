@@ -16,6 +16,7 @@ import dsqlsim.scenario.Scenario;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 
 /**
  * One run of a comparison. If the simulation failed, only {@code task} and {@code failure} are set.
@@ -59,7 +60,7 @@ record DesignRun(
     static DesignRun of(Task task, long seed, Options options) {
         try {
             return simulate(task, Experiment.seedOf(seed, task.replication()), options);
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError | CancellationException e) {
             throw e;
         } catch (RuntimeException | Error e) {
             return new DesignRun(task, null, null, null, false, null, null, null, List.of(), e);

@@ -32,6 +32,10 @@ final class RunPlanner {
                 : strikes.stream().filter(this::canAffect).toList();
     }
 
+    Fit fit() {
+        return fit;
+    }
+
     /** Returns the first replication of every strike. */
     List<Task> first() {
         return strikes.stream().map(each -> task(each)).toList();
@@ -65,7 +69,7 @@ final class RunPlanner {
                 .toList();
     }
 
-    private List<DesignRun> own(List<DesignRun> all) {
+    List<DesignRun> own(List<DesignRun> all) {
         return all.stream().filter(each -> each.task().isOf(fit)).toList();
     }
 

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -42,7 +43,12 @@ record StrikeVerdict(Task first, ShareVerdict<DesignRun> tested, List<DesignRun>
             new RunSample(Verdict.UNKNOWN, 0, CauseKind.OTHER, true, false, "a run failed");
 
     /** Counts the replications that are among {@code all}, and adds runs until the verdict is settled. */
-    static StrikeVerdict of(Task first, List<DesignRun> all, long seed, boolean shorten) {
+    static StrikeVerdict of(
+            Task first,
+            List<DesignRun> all,
+            boolean shorten,
+            Tasks tasks,
+            BiFunction<Task, Options, DesignRun> simulate) {
         List<DesignRun> made = all.stream().filter(each -> covers(first, each)).toList();
         Scenario scenario = first.strike().scenario();
         Options options = FailureRun.checkedIfUnsafe(scenario);
@@ -50,13 +56,13 @@ record StrikeVerdict(Task first, ShareVerdict<DesignRun> tested, List<DesignRun>
                 .map(each -> request.in(each.task().request().fidelity()))
                 .orElse(request);
         Function<RunRequest, DesignRun> execute = request -> reusable(made, request)
-                .orElseGet(() -> DesignRun.of(new Task(first.fit(), first.strike(), request), seed, options)
+                .orElseGet(() -> simulate.apply(new Task(first.fit(), first.strike(), request), options)
                         .figuresOnly());
         RunRequest report = RunRequest.report(first.request().model());
         RunRequest start = shorten ? report.loaded() : report.whole();
         ShareVerdict<DesignRun> tested = new FidelityLadder(
                         RunPurpose.VERDICT, start, ShareTest.required(scenario.settings()), made.size())
-                .run(Tasks.IN_TURN, execute, each -> each.failed() ? FAILED : each.sample(), raise);
+                .run(tasks, execute, each -> each.failed() ? FAILED : each.sample(), raise);
         List<DesignRun> added = ComparedExpectations.added(made, tested.runs(), execute);
         return new StrikeVerdict(
                 first,

@@ -2,6 +2,7 @@ package dsqlsim.run.internal;
 
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.internal.RecoveryPhase;
+import dsqlsim.run.Tasks;
 import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,6 +12,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.util.FastMath;
@@ -25,6 +28,8 @@ import org.apache.commons.math3.util.FastMath;
  * short to notice.
  *
  * <p>Phases only suggest a cause. A parameter is named only if two runs that differ in nothing else have different outages.
+ *
+ * <p>The study reads its runs in a fixed order. Steps that are certain and independent make their runs in advance, in parallel.
  */
 public final class RangeStudy {
     /** A smaller share of an outage is not worth a run or a mention. It also limits the allowance for the seeds at each end. */
@@ -75,6 +80,7 @@ public final class RangeStudy {
     private final Scenario scenario;
     private final MeasuredOutage typical;
     private final Rerun rerun;
+    private final Tasks tasks;
     private final List<Double> seeds;
     private final Set<String> varied = new LinkedHashSet<>();
     private final Set<String> named = new LinkedHashSet<>();
@@ -83,16 +89,17 @@ public final class RangeStudy {
     private double low = Double.POSITIVE_INFINITY;
     private double high;
 
-    private record RangeRun(Variation variation, int replication) {}
+    record RangeRun(Variation variation, int replication) {}
 
     /** A parameter of a run whose outage moved. {@code weight} grows with the movement of its phase. */
     private record SuspectParameter(String id, boolean slow, int replication, double weight) {}
 
-    private RangeStudy(Scenario scenario, MeasuredOutage typical, List<Double> seeds, Rerun rerun) {
+    private RangeStudy(Scenario scenario, MeasuredOutage typical, List<Double> seeds, Rerun rerun, Tasks tasks) {
         this.scenario = scenario;
         this.typical = typical;
         this.seeds = new ArrayList<>(seeds);
         this.rerun = rerun;
+        this.tasks = tasks;
     }
 
     /**
@@ -102,12 +109,19 @@ public final class RangeStudy {
      * @param seeds the outage in seconds of the replications from 0 that have run; infinite for one that did not recover
      */
     public static RecoveryRange of(Scenario scenario, MeasuredOutage typical, List<Double> seeds, Rerun rerun) {
-        return new RangeStudy(scenario, typical, seeds, rerun).range(BRIEF_SEEDS, BRIEF_END_SEEDS, BRIEF_SUSPECTS);
+        return of(scenario, typical, seeds, rerun, Tasks.IN_TURN);
+    }
+
+    /** Does the same with independent runs as {@code tasks}, whose calls nest. The executor changes neither the runs nor the range. */
+    public static RecoveryRange of(
+            Scenario scenario, MeasuredOutage typical, List<Double> seeds, Rerun rerun, Tasks tasks) {
+        return new RangeStudy(scenario, typical, seeds, new SharedReruns(rerun), tasks)
+                .range(BRIEF_SEEDS, BRIEF_END_SEEDS, BRIEF_SUSPECTS);
     }
 
     /** Does the same with more seeds, and names more parameters. */
     public static RecoveryRange thorough(Scenario scenario, MeasuredOutage typical, List<Double> seeds, Rerun rerun) {
-        return new RangeStudy(scenario, typical, seeds, rerun)
+        return new RangeStudy(scenario, typical, seeds, new SharedReruns(rerun), Tasks.IN_TURN)
                 .range(THOROUGH_SEEDS, THOROUGH_END_SEEDS, THOROUGH_SUSPECTS);
     }
 
@@ -206,7 +220,20 @@ public final class RangeStudy {
         return values;
     }
 
+    /** Makes the runs of some steps in advance. Each step works on a copy of this study, so a run counts only once this study reads it. */
+    private <T> void prepare(List<T> steps, BiConsumer<RangeStudy, T> step) {
+        RunScheduler.each(tasks, steps.size(), i -> {
+            RangeStudy copy = new RangeStudy(scenario, typical, seeds, rerun, tasks);
+            copy.varied.addAll(varied);
+            step.accept(copy, steps.get(i));
+            return copy;
+        });
+    }
+
     private void addSeeds(int count) {
+        prepare(
+                IntStream.range(seeds.size(), count).boxed().toList(),
+                (copy, seed) -> copy.outage(Variation.NONE, seed));
         while (seeds.size() < count) {
             seeds.add(outage(Variation.NONE, seeds.size()).seconds());
         }
@@ -248,9 +275,13 @@ public final class RangeStudy {
         double median = sorted.get(sorted.size() / 2);
         double most = Math.max(typical.seconds(), sorted.get(sorted.size() - 1));
         boolean wide = Double.isFinite(most) && most > WIDE_SPREAD * least;
-        double slow = end(true, wide ? extremeSeed(List.copyOf(varied), true, endSeeds) : middleSeed());
         int fastest = seedsDiffer() ? seeds.indexOf(sorted.get(0)) : 0;
-        double fast = least == 0 ? 0 : end(false, wide ? extremeSeed(List.copyOf(varied), false, endSeeds) : fastest);
+        BiFunction<RangeStudy, Boolean, Double> end = (study, toSlow) -> study.end(
+                toSlow,
+                wide ? study.extremeSeed(List.copyOf(varied), toSlow, endSeeds) : toSlow ? middleSeed() : fastest);
+        prepare(least == 0 ? List.of(true) : List.of(true, false), end::apply);
+        double slow = end.apply(this, true);
+        double fast = least == 0 ? 0 : end.apply(this, false);
         List.of(least, most, slow, fast).forEach(this::cover);
         coverSlowEnd(slow);
         if (Double.isFinite(fast)) {
@@ -299,7 +330,9 @@ public final class RangeStudy {
                 .sorted(Comparator.comparing(seeds::get))
                 .toList();
         int from = slow ? (ranked.size() - count + 1) / 2 : 0;
-        return Collections.max(ranked.subList(from, from + count), slow ? byEnd : byEnd.reversed());
+        List<Integer> candidates = ranked.subList(from, from + count);
+        prepare(candidates, (copy, each) -> copy.run(ids, slow, each));
+        return Collections.max(candidates, slow ? byEnd : byEnd.reversed());
     }
 
     private static boolean differ(double one, double other) {
@@ -375,6 +408,7 @@ public final class RangeStudy {
     /** Varies the likeliest parameters alone, and names those that move the outage. */
     private void nameSuspects(int limit) {
         suspects.sort(Comparator.comparingDouble(each -> -each.weight));
+        prepare(certainSuspects(limit), RangeStudy::alone);
         int tried = 0;
         for (SuspectParameter each : suspects) {
             if (!named.isEmpty() && (tried >= limit || each.weight == 0)) {
@@ -384,19 +418,39 @@ public final class RangeStudy {
                 continue;
             }
             tried++;
-            List<String> ids =
-                    Variation.coupled(each.id).stream().filter(varied::contains).toList();
-            double alone = outage(Variation.toEnd(scenario, ids, each.slow), each.replication)
-                    .seconds();
+            double alone = alone(each);
             cover(alone);
             if (each.slow) {
                 coverSlowEnd(alone);
             }
             // The caller's own run of this seed may have had another load.
             if (differ(alone, outage(Variation.NONE, each.replication).seconds())) {
-                named.addAll(ids);
+                named.addAll(coupled(each));
             }
         }
+    }
+
+    /** Returns the suspects that are tried whatever those before them show. */
+    private List<SuspectParameter> certainSuspects(int limit) {
+        List<SuspectParameter> certain = new ArrayList<>();
+        Set<String> nameable = new LinkedHashSet<>();
+        for (SuspectParameter each : suspects.subList(0, Math.min(limit, suspects.size()))) {
+            if (each.weight > 0 && !nameable.contains(each.id)) {
+                certain.add(each);
+            }
+            nameable.addAll(coupled(each));
+        }
+        return certain;
+    }
+
+    private List<String> coupled(SuspectParameter suspect) {
+        return Variation.coupled(suspect.id).stream().filter(varied::contains).toList();
+    }
+
+    /** Returns the outage in seconds with only this parameter at its end. */
+    private double alone(SuspectParameter suspect) {
+        return outage(Variation.toEnd(scenario, coupled(suspect), suspect.slow), suspect.replication)
+                .seconds();
     }
 
     /** Varies together the parameters whose phases did not move. If the outage stays, none of them needs a run of its own. */

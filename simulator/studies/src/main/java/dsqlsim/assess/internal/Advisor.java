@@ -25,6 +25,7 @@ import java.util.List;
 /** Gives the advice on the file's own system: confirmed causes, remedies and options. */
 final class Advisor {
     private final Trials trials;
+    private final AssessmentProgress progress;
     private final SystemFile system;
     private final List<RowTrial> column;
     private final List<Symptom> symptoms;
@@ -34,14 +35,16 @@ final class Advisor {
     private final OptionSearch options;
 
     /** Confirms the causes, and screens the remedies. */
-    Advisor(Trials trials, SystemFile system, List<RowTrial> column) {
+    Advisor(Trials trials, SystemFile system, List<RowTrial> column, AssessmentProgress progress) {
         this.trials = trials;
+        this.progress = progress;
         this.system = system;
         this.column = column;
         symptoms = Symptom.ofColumn(column).stream()
                 .sorted(SymptomGroup.WORST_FIRST)
                 .toList();
         findings = CauseSearch.findings(trials, symptoms);
+        progress.search("remedies");
         remedies = new RemedySearch(trials, system, symptoms);
         singles = remedies.singles(findings);
         options = new OptionSearch(
@@ -58,8 +61,10 @@ final class Advisor {
 
     /** Adds the findings and options to a draft. {@code verdict} adds the work of the last stage. */
     AssessmentAdvice addTo(AssessmentDraft draft, boolean verdict) {
+        progress.search(verdict ? "verdicts of the options" : "search for a fix");
         OptionChoice choice = options.choose(verdict);
         choice.options().forEach((option, merits) -> addOption(draft, option, merits, verdict));
+        progress.search("other remedies");
         draft.addFindings(findings, trials.each(findings, each -> remediesOf(each, choice)));
         return new AssessmentAdvice(
                 AssessmentScope.rule(system),
@@ -103,11 +108,17 @@ final class Advisor {
         SystemFile changed = option.set().system();
         Trials judging = option.settled() && (verdict || !option.isProved()) ? trials : trials.screening(symptoms);
         boolean recommended = verdict && option.isProved() && draft.options().isEmpty();
-        List<RowTrial> after = trials.each(
+        String name = "option " + (draft.options().size() + 1);
+        List<RowTrial> after = progress.rows(
+                recommended ? name + " with its ranges" : name,
+                trials,
                 changed.failures(),
                 row -> recommended && row.isJudged()
                         ? RowTrial.of(trials, changed, row).ranged(trials)
                         : RowTrial.plain(row.isJudged() ? judging : trials, changed, row));
+        if (recommended) {
+            progress.search("margins of " + name);
+        }
         List<String> passedBefore = column.stream()
                 .filter(RowTrial::passes)
                 .map(each -> each.worst().row().name())

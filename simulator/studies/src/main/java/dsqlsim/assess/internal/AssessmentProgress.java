@@ -1,8 +1,16 @@
 package dsqlsim.assess.internal;
 
+import dsqlsim.assess.internal.matrix.Trials;
 import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.StatedObjective;
+import dsqlsim.run.internal.StageStatus;
+import java.util.List;
+import java.util.function.Function;
 
-/** Estimates the progress of an assessment. The number of runs is unknown in advance, so each stage approaches its end gradually. */
+/**
+ * Reports the progress of an assessment, as counted rows and as an estimated share. The number of runs is unknown in advance, so the share
+ * of each stage approaches its end gradually.
+ */
 final class AssessmentProgress {
     private final AssessmentListener listener;
     private String stage = "";
@@ -10,6 +18,10 @@ final class AssessmentProgress {
     private double stageEnd;
     private double expectedRuns;
     private int runs;
+    private String step = "";
+    private int finishedRows;
+    private int totalRows;
+    private int allRuns;
 
     AssessmentProgress(AssessmentListener listener) {
         this.listener = listener;
@@ -29,6 +41,43 @@ final class AssessmentProgress {
         runs++;
         double share = runs <= expectedRuns ? 0.8 * runs / expectedRuns : 1 - 0.2 * expectedRuns / runs;
         listener.progress(stageStart + share * (stageEnd - stageStart), stage);
+        allRuns++;
+        report();
+    }
+
+    /** Begins a step of a stage whose length is unknown. */
+    void search(String name) {
+        step(name, 0);
+    }
+
+    /** Runs a step of a stage that has one task for each row. */
+    <A, B> List<B> rows(String name, Trials trials, List<A> rows, Function<A, B> task) {
+        step(name, rows.size());
+        return trials.each(rows, row -> {
+            B result = task.apply(row);
+            rowEnded();
+            return result;
+        });
+    }
+
+    private synchronized void step(String name, int rows) {
+        step = name;
+        finishedRows = 0;
+        totalRows = rows;
+        report();
+    }
+
+    private synchronized void rowEnded() {
+        finishedRows++;
+        report();
+    }
+
+    private void report() {
+        listener.status(new StageStatus(step, finishedRows, totalRows, allRuns));
+    }
+
+    synchronized void verdict(MatrixCell cell, List<StatedObjective> objectives) {
+        listener.verdict(cell, objectives);
     }
 
     synchronized void stageEnded(AssessmentFiles files) {

@@ -8,6 +8,7 @@ import dsqlsim.assess.internal.matrix.CellMeasurement;
 import dsqlsim.assess.internal.matrix.CellRun;
 import dsqlsim.assess.internal.matrix.FailureRow;
 import dsqlsim.assess.internal.matrix.RowTrial;
+import dsqlsim.assess.internal.matrix.StandardFailures;
 import dsqlsim.assess.internal.matrix.Symptom;
 import dsqlsim.assess.internal.matrix.SystemFile;
 import dsqlsim.assess.internal.matrix.Trials;
@@ -75,8 +76,9 @@ public final class Assessor {
                     "remedies for " + own.architecture().name(),
                     share(AssessmentStage.ADVICE),
                     RUNS_PER_TARGET * targets(own));
+            progress.search("causes");
             columns.replaceAll(column -> RowTrial.followed(trials, column));
-            Advisor advisor = new Advisor(trials, own, columns.get(0));
+            Advisor advisor = new Advisor(trials, own, columns.get(0), progress);
             files = advice(advisor, AssessmentStage.ADVICE);
             if (request.until() == AssessmentStage.END) {
                 progress.stageEnded(files);
@@ -84,7 +86,8 @@ public final class Assessor {
                         "ranges, margins and the recommended option",
                         1,
                         RUNS_PER_TARGET * (targets(own) + systems.size()));
-                columns.replaceAll(column -> trials.each(column, row -> row.ranged(trials)));
+                columns.replaceAll(column ->
+                        progress.rows("ranges of " + name(column), trials, column, row -> row.ranged(trials)));
                 files = advice(advisor, AssessmentStage.END);
             }
         }
@@ -126,11 +129,13 @@ public final class Assessor {
         }
         AssessmentAdvice advice = advisor.addTo(draft, stage == AssessmentStage.END);
         for (int i = 1; i < systems.size(); i++) {
+            progress.search("remedies for " + name(columns.get(i)));
             List<Symptom> symptoms = Symptom.ofColumn(columns.get(i));
             List<SymptomGroup> findings = CauseSearch.findings(trials, symptoms);
             draft.addFindings(findings, new RemedySearch(trials, systems.get(i), symptoms).singles(findings));
         }
         if (stage == AssessmentStage.END) {
+            progress.search("margins");
             columns.forEach(column -> draft.addMargins(Advisor.margins(trials, column, List.of())));
         }
         return draft.finish(systems, advice, stage);
@@ -158,6 +163,10 @@ public final class Assessor {
         return seconds;
     }
 
+    private static String name(List<RowTrial> column) {
+        return column.get(0).worst().system().architecture().name();
+    }
+
     private static int targets(SystemFile system) {
         return system.failures().stream()
                 .mapToInt(each -> each.targets().size())
@@ -170,14 +179,17 @@ public final class Assessor {
         return (stages.indexOf(stage) + 1.0) / (stages.indexOf(request.until()) + 1);
     }
 
-    /** Runs every row of a system. Rows finish in any order, and are reported in the order of the matrix. */
+    /** Runs every row of a system. Verdicts are reported as they finish, and cells in the order of the matrix. */
     private List<RowTrial> column(SystemFile system, AssessmentDraft draft) {
         List<FailureRow> rows = system.failures();
         Map<Integer, RowTrial> waiting = new TreeMap<>();
         List<RowTrial> column = new ArrayList<>();
-        trials.each(IntStream.range(0, rows.size()).boxed().toList(), index -> {
+        List<Integer> indexes = IntStream.range(0, rows.size()).boxed().toList();
+        progress.rows("verdicts of " + system.architecture().name(), trials, indexes, index -> {
             RowTrial targets = RowTrial.of(trials, system, rows.get(index));
             synchronized (waiting) {
+                progress.verdict(
+                        new ColumnRecords(trials).cell(targets, ""), StandardFailures.objectives(systems.get(0)));
                 waiting.put(index, targets);
                 while (waiting.containsKey(column.size())) {
                     RowTrial next = waiting.remove(column.size());

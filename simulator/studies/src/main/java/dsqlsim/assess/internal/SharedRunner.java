@@ -7,30 +7,24 @@ import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import dsqlsim.assess.internal.matrix.CellMeasurement;
 import dsqlsim.assess.internal.matrix.CellRun;
-import dsqlsim.run.Parallel;
-import dsqlsim.run.Tasks;
 import dsqlsim.run.Workers;
+import dsqlsim.run.internal.RunPermits;
 import dsqlsim.study.StudyStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
 /** Makes the measurements of an assessment on a limited number of threads or on workers, and keeps them in a store. */
 public final class SharedRunner implements Function<CellRun, CellMeasurement> {
-    /** The threads of one level of the search. Most of them only wait for a permit to simulate. */
-    private static final int WAITING_THREADS = 32;
-
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
             .build();
 
-    private final int parallelism;
     private final Workers workers;
     private final StudyStore store;
-    private final Semaphore permits;
+    private final RunPermits permits;
 
     /** A batch of the store: one measurement, and the hash of its run. */
     record StoredMeasurement(String run, CellMeasurement measurement) {}
@@ -49,18 +43,16 @@ public final class SharedRunner implements Function<CellRun, CellMeasurement> {
 
     /** Creates a runner. With {@code workers} null, it simulates on {@code threads} threads of this process. */
     public SharedRunner(int threads, Workers workers, StudyStore store) {
-        this.parallelism = workers == null ? threads : workers.tasksAtOnce();
         this.workers = workers;
         this.store = store;
-        this.permits = new Semaphore(parallelism, true);
+        this.permits = new RunPermits(workers == null ? threads : workers.tasksAtOnce());
     }
 
     /** Runs an assessment. An {@link IOException} means that the store failed. */
     public AssessmentFiles assess(AssessmentRequest request, AssessmentListener listener)
             throws IOException, InterruptedException {
-        Tasks tasks = parallelism == 1 ? Tasks.IN_TURN : Parallel.on(WAITING_THREADS);
         try {
-            return new Assessor(request, this, tasks, listener).run();
+            return new Assessor(request, this, permits.nested(), listener).run();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } catch (CancellationException e) {
@@ -106,16 +98,6 @@ public final class SharedRunner implements Function<CellRun, CellMeasurement> {
     }
 
     private byte[] simulate(RemoteCellRun task) {
-        try {
-            permits.acquire();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("the assessment was interrupted");
-        }
-        try {
-            return workers == null ? task.answer() : workers.answer(task);
-        } finally {
-            permits.release();
-        }
+        return permits.simulate(() -> workers == null ? task.answer() : workers.answer(task));
     }
 }

@@ -5,10 +5,10 @@ import dsqlsim.report.Judge;
 import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.Tasks;
+import dsqlsim.run.internal.RunScheduler;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.apache.commons.math3.util.FastMath;
@@ -190,12 +190,7 @@ public final class ShareTest {
 
     /** Makes the runs from {@code from} up to {@code to} as independent tasks. An interruption cancels the test. */
     public static <T> List<T> each(Tasks tasks, int from, int to, IntFunction<T> run) {
-        try {
-            return tasks.map(to - from, i -> run.apply(from + i), null);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("the runs were interrupted");
-        }
+        return RunScheduler.each(tasks, to - from, i -> run.apply(from + i));
     }
 
     /** Repeats a failure that has only one form until its verdict is settled. */

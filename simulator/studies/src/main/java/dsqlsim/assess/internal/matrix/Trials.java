@@ -319,7 +319,8 @@ public final class Trials {
                         : OperatorPolicy.withoutFaults(scenario).answered(List.of()),
                 trial.measured().outage(),
                 seeds,
-                (variation, replication) -> varied(trial, variation, replication));
+                (variation, replication) -> varied(trial, variation, replication),
+                tasks);
     }
 
     /** Returns true if the system has an alarm with an action, and no run of the verdict raised one. A range need not wait for it. */

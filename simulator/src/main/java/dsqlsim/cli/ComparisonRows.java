@@ -1,0 +1,45 @@
+package dsqlsim.cli;
+
+import dsqlsim.compare.internal.ComparisonListener;
+import dsqlsim.report.Comparison;
+import dsqlsim.report.internal.study.ComparisonColumns;
+import dsqlsim.report.internal.study.ComparisonColumns.SummaryColumn;
+import dsqlsim.run.internal.StageStatus;
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+import java.util.function.UnaryOperator;
+
+/**
+ * Prints the progress of a comparison, and each architecture when its verdict is final. The cells are those of the final table.
+ *
+ * @param asReported makes the changes that the command makes to the final result
+ */
+record ComparisonRows(StageProgress progress, UnaryOperator<Comparison> asReported) implements ComparisonListener {
+    private static final List<String> FIGURES = List.of("Runs met", "RTO", "Data loss", "Availability by time");
+
+    @Override
+    public void status(StageStatus status) {
+        progress.show(status);
+    }
+
+    @Override
+    public void verdict(String architecture, Comparison alone) {
+        String row = alone == null ? "error" : cells(asReported.apply(alone));
+        progress.print(String.format(Locale.ROOT, "  %-20s %s", architecture, row));
+    }
+
+    private static String cells(Comparison alone) {
+        String result = "";
+        StringJoiner figures = new StringJoiner("; ");
+        for (SummaryColumn column : new ComparisonColumns(alone).main()) {
+            String text = column.text(alone.worst().get(0)).replace("*", ""); // Only the table has the footnote.
+            if (column.title().equals("Result")) {
+                result = String.format(Locale.ROOT, "%-10s ", text);
+            } else if (FIGURES.contains(column.title())) {
+                figures.add(column.title() + ": " + text);
+            }
+        }
+        return result + figures;
+    }
+}

@@ -1,0 +1,57 @@
+package dsqlsim.compare;
+
+import dsqlsim.compare.internal.ComparisonListener;
+import dsqlsim.report.Comparison;
+import dsqlsim.run.internal.StageStatus;
+import java.util.function.DoubleConsumer;
+
+/** Counts the finished runs and rows of a comparison, and reports them. */
+final class ComparisonProgress {
+    private final ComparisonListener listener;
+    private final DoubleConsumer shares;
+    private final int rows;
+    private double share;
+    private int runs;
+    private int verdicts;
+    private int ranges;
+
+    /** {@code shares} receives the estimated share of the work before the ranges, and may be null. */
+    ComparisonProgress(ComparisonListener listener, DoubleConsumer shares, int rows) {
+        this.listener = listener;
+        this.shares = shares;
+        this.rows = rows;
+    }
+
+    synchronized void advance(double part) {
+        if (shares != null && part > 0 && share < 1) {
+            share = Math.min(1, share + part);
+            shares.accept(share);
+        }
+    }
+
+    synchronized void runEnded() {
+        runs++;
+        report();
+    }
+
+    synchronized void judged(String architecture, Comparison alone) {
+        listener.verdict(architecture, alone);
+        listener.status(new StageStatus("verdicts", ++verdicts, rows, runs));
+        if (verdicts == rows) {
+            report();
+        }
+    }
+
+    synchronized void ranged() {
+        ranges++;
+        report();
+    }
+
+    /** A range can end before the last verdict, if a thread had nothing else to do. */
+    synchronized void report() {
+        listener.status(
+                verdicts < rows
+                        ? new StageStatus("verdicts", verdicts, rows, runs)
+                        : new StageStatus("ranges", ranges, rows, runs));
+    }
+}
