@@ -32,7 +32,6 @@ workload:
 faults:
   - id: switch-over
     at: 40s
-    for: 60s
     switchover: {to: us-east-2}
 
 objectives:

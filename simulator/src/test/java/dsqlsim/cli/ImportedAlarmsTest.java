@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An alarm or a health check that cannot detect an outage does not import as a working one, from either format. */
+@Tag("slow")
 class ImportedAlarmsTest {
     private static final String PLAN = """
             {'format_version': '1.2', 'planned_values': {'root_module': {'resources': [

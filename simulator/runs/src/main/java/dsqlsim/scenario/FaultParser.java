@@ -117,8 +117,9 @@ final class FaultParser {
         int count = count(countField, everyField, at, every);
         // The other kinds need 'for' in order to repeat.
         if (forField.present() && (every == 0 || action instanceof RollingRestart)) {
+            String effect = action instanceof RollingRestart ? "has no effect" : "only ends the measured phase";
             action.whyDurationIsIgnored()
-                    .ifPresent(reason -> scope.notes().ignored("for", "on this fault, because " + reason + "."));
+                    .ifPresent(reason -> scope.notes().warn("'for' " + effect + ", because " + reason + "."));
         }
         if (every > 0) {
             checkRepetition(action, at, every, count, countField.present());
