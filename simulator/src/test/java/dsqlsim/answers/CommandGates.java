@@ -44,6 +44,7 @@ final class CommandGates {
     static final List<Gate> STUDIES = List.of(
             Gate.of("assess", CommandGates::assess, "assess"),
             Gate.of("explore --objectives", CommandGates::explore, "explore"),
+            Gate.of("decide --workload", CommandGates::decide, "decide"),
             Gate.of("risk", CommandGates::risk, "risk"));
 
     static final List<Gate> WEB_UI = List.of(
@@ -147,6 +148,15 @@ final class CommandGates {
         assertThat(answer.status())
                 .as("the counterexample passes:%n%s", answer.text())
                 .isNotZero();
+    }
+
+    /** The command takes its failure and its objectives from its options, so only an expectation can be planted. */
+    private static void decide(PlantedMiss miss, Path folder) throws IOException {
+        if (miss.kind() == MissKind.EXPECTATION) {
+            List<String> formats = List.of("html", "json", "markdown");
+            CommandAnswer answer = study(miss.text(), "decide", formats, folder, "--architectures=active-active-lww", "--repeat=1");
+            assertFailsOrNames(miss, answer.status() == 0, outputs(answer, formats, folder));
+        }
     }
 
     /** The exit status of {@code risk} is 0 whatever its verdicts are. */

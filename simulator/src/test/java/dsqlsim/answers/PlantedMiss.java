@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +38,9 @@ record PlantedMiss(
     /** Some gates draw their own seeds, so the measurements behind a miss cover several. */
     private static final int SEEDS = 4;
 
+    /** A third of a shorter downtime lies within the latency that counts as served. */
+    private static final double MIN_DOWNTIME_SECONDS = 3;
+
     private static final String[] IMPOSSIBLE = {
         "latency.transaction.p99 < 1us",
         "latency.transaction.mean <= 2us during before",
@@ -58,7 +60,7 @@ record PlantedMiss(
         List<Double> downtimes = downtimes(system, kind == MissKind.OBJECTIVE ? SEEDS : 1);
         double longest = downtimes.stream().reduce(0.0, Math::max);
         double shortest = downtimes.stream().reduce(longest, Math::min);
-        if (Double.isInfinite(longest) || (kind == MissKind.OBJECTIVE && shortest < 3)) {
+        if (Double.isInfinite(longest) || (kind == MissKind.OBJECTIVE && shortest < MIN_DOWNTIME_SECONDS)) {
             return Optional.empty();
         }
         long passing = 1_000 * Math.round(3 * longest + 12);
@@ -92,12 +94,12 @@ record PlantedMiss(
     }
 
     private static List<Double> downtimes(OrdinarySystem system, int seeds) {
-        return IntStream.range(0, seeds)
-                .mapToObj(i -> downtime(Dsqlsim.yaml(system.text() + settings(system))
-                        .seed(system.seed() + i)
-                        .run()
-                        .result()))
-                .toList();
+        List<Double> downtimes = new ArrayList<>();
+        while (downtimes.size() < seeds && downtimes.stream().allMatch(each -> each >= MIN_DOWNTIME_SECONDS)) {
+            Dsqlsim run = Dsqlsim.yaml(system.text() + settings(system)).seed(system.seed() + downtimes.size());
+            downtimes.add(downtime(run.run().result()));
+        }
+        return downtimes;
     }
 
     static double downtime(RunResult result) {

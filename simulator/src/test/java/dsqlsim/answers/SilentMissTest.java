@@ -54,10 +54,10 @@ class SilentMissTest {
 
     /**
      * These judge something else than a scenario's objectives and expectations, and have their own tests: a real database, a served
-     * cluster, a history, a failure that the options describe, and the safety checks.
+     * cluster, a history, and the safety checks.
      */
     private static final List<String> OTHER_SUBJECTS =
-            List.of("drill", "serve", "history", "decide", "RunOutcome.hasNoViolation");
+            List.of("drill", "serve", "history", "RunOutcome.hasNoViolation");
 
     private static final Map<Integer, PlantedMiss> PLANTED = new ConcurrentHashMap<>();
 
@@ -85,8 +85,9 @@ class SilentMissTest {
                 .containsExactlyInAnyOrderElementsOf(known);
     }
 
+    /** {@code -Ddsqlsim.gates.named=REGEX} selects some gates. */
     static Stream<Arguments> gates() {
-        return GATES.stream().map(each -> Arguments.of(Named.of(each.name(), each)));
+        return GATES.stream().filter(each -> each.name().matches(System.getProperty("dsqlsim.gates.named", ".*"))).map(each -> Arguments.of(Named.of(each.name(), each)));
     }
 
     /** {@code -Ddsqlsim.answers.seed=N} selects other systems, and {@code -Ddsqlsim.gates.only=7,9} some of them. */

@@ -4,6 +4,7 @@ import static dsqlsim.yaml.internal.YamlScalar.number;
 
 import dsqlsim.architecture.Topology;
 import dsqlsim.failure.internal.OverrideEdit;
+import dsqlsim.failure.internal.VerdictScope;
 import dsqlsim.ledger.Settings.Setting;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.ArrivalsSpec;
@@ -133,6 +134,7 @@ public final class OwnWorkload {
                                 source.settings().written(each.assumption().id())));
         overrides.forEach((id, value) -> sections.map("settings").put(id, value));
         source.caveats().forEach(each -> sections.list("caveats").add(each));
+        VerdictScope.unjudgedExpectations(source).forEach(each -> sections.list("caveats").add(each + "."));
         sections.list("caveats")
                 .add(
                         "decide splits the load equally over the regions, and lets every client fail over to the others. It does not use the clients' own regions, routing and 'application', so 'assess' and 'compare' can give another verdict.");
