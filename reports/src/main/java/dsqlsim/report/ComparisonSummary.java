@@ -183,9 +183,14 @@ public final class ComparisonSummary {
     private String choice() {
         List<WorstCase> passing = comparison.passing();
         if (passing.isEmpty()) {
+            boolean byExpectation = comparison.results().stream()
+                    .anyMatch(each -> each.run().architecture().equals(comparison.primary())
+                            && Story.expectations(each, Verdict.MET)
+                                    < each.expectations().size());
             return (worst.stream().anyMatch(each -> each.verdict() == Verdict.UNKNOWN)
-                            ? "No architecture was shown to meet the objectives."
-                            : "No architecture meets the objectives.")
+                            ? "No architecture was shown to meet the objectives"
+                            : "No architecture meets the objectives")
+                    + (byExpectation ? " and expectations." : ".")
                     + closest();
         }
         String count = passing.size() + " of " + Figures.counted(worst.size(), "architecture");

@@ -154,7 +154,8 @@ final class CommandGates {
     private static void decide(PlantedMiss miss, Path folder) throws IOException {
         if (miss.kind() == MissKind.EXPECTATION) {
             List<String> formats = List.of("html", "json", "markdown");
-            CommandAnswer answer = study(miss.text(), "decide", formats, folder, "--architectures=active-active-lww", "--repeat=1");
+            CommandAnswer answer =
+                    study(miss.text(), "decide", formats, folder, "--architectures=active-active-lww", "--repeat=1");
             assertFailsOrNames(miss, answer.status() == 0, outputs(answer, formats, folder));
         }
     }

@@ -87,7 +87,9 @@ class SilentMissTest {
 
     /** {@code -Ddsqlsim.gates.named=REGEX} selects some gates. */
     static Stream<Arguments> gates() {
-        return GATES.stream().filter(each -> each.name().matches(System.getProperty("dsqlsim.gates.named", ".*"))).map(each -> Arguments.of(Named.of(each.name(), each)));
+        return GATES.stream()
+                .filter(each -> each.name().matches(System.getProperty("dsqlsim.gates.named", ".*")))
+                .map(each -> Arguments.of(Named.of(each.name(), each)));
     }
 
     /** {@code -Ddsqlsim.answers.seed=N} selects other systems, and {@code -Ddsqlsim.gates.only=7,9} some of them. */

@@ -134,7 +134,8 @@ public final class OwnWorkload {
                                 source.settings().written(each.assumption().id())));
         overrides.forEach((id, value) -> sections.map("settings").put(id, value));
         source.caveats().forEach(each -> sections.list("caveats").add(each));
-        VerdictScope.unjudgedExpectations(source).forEach(each -> sections.list("caveats").add(each + "."));
+        VerdictScope.unjudgedExpectations(source)
+                .forEach(each -> sections.list("caveats").add(each + "."));
         sections.list("caveats")
                 .add(
                         "decide splits the load equally over the regions, and lets every client fail over to the others. It does not use the clients' own regions, routing and 'application', so 'assess' and 'compare' can give another verdict.");

@@ -52,6 +52,8 @@ class ComparedExpectationsTest {
                 .as("a shortened run without safety checks decides neither")
                 .allMatch(each -> each.verdict() == Verdict.MET && each.runs().equals(new DecidingRuns(1, 0)));
         assertThat(new ComparisonSummary(comparison, false).primaryMisses()).isTrue();
+        assertThat(new ComparisonSummary(comparison, false).headline())
+                .startsWith("No architecture meets the objectives and expectations.");
         assertThat(VerdictReasons.of(comparison))
                 .singleElement()
                 .asString()
