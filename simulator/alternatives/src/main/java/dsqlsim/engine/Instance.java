@@ -21,20 +21,20 @@ import dsqlsim.txn.internal.OpenWaits;
 import dsqlsim.world.Message;
 import dsqlsim.world.Node;
 import dsqlsim.world.World;
+import dsqlsim.world.internal.ForgottenConnections;
 import dsqlsim.world.internal.LockingDatabase;
 import dsqlsim.world.internal.LockingDatabase.LockingDdl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A database process: sessions, row locks and versions in one memory. Where its log goes, when it may write and what its readers
  * see is the design's.
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a member can be hidden.
 public abstract class Instance extends Node implements LockingDatabase {
-    /** When clients that wait for an answer have sent their packet again to a host that is back, and are reset. */
-    private static final long RETRANSMITTED_AFTER = 200_000_000L;
-
     public final EngineConfig config;
     final RowLocks locks = new RowLocks();
     final TableLocks tableLocks = new TableLocks(this);
@@ -56,7 +56,7 @@ public abstract class Instance extends Node implements LockingDatabase {
     private final CpuShares cpuShares = new CpuShares();
     private final List<SqlSession> sessions = new ArrayList<>();
     /** Connections whose clients do not know yet that power was lost. */
-    private final List<SqlSession> forgotten = new ArrayList<>();
+    private final ForgottenConnections forgotten = new ForgottenConnections(world, this);
 
     protected Instance(World world, EngineConfig config, String role, String name, int region, int zone, int capacity) {
         super(world, role, name, region, zone, -1);
@@ -335,9 +335,10 @@ public abstract class Instance extends Node implements LockingDatabase {
             if (isSilent()) {
                 session.die();
                 session.connection.silent |= session.origin == null;
-                DeadConnection.afterPowerLoss(
-                        world, session.peer, this, silence(session.connection), new ConnectionBroken(session));
-                forgotten.add(session);
+                long limitNanos = silence(session.connection);
+                Supplier<Event> broken = () -> new ConnectionBroken(session);
+                DeadConnection.afterPowerLoss(world, session.peer, this, limitNanos, broken.get());
+                forgotten.add(session.peer, limitNanos, () -> session.connection.attempt != null, broken);
             } else {
                 session.die(world.nominalDelay(this, session.peer));
             }
@@ -353,14 +354,18 @@ public abstract class Instance extends Node implements LockingDatabase {
         resetForgottenSessions();
     }
 
-    /** Resets the connections whose clients have not noticed a loss of power. */
+    /** Resets the connections whose clients have not noticed a loss of power, unless this host is still silent. */
     protected final void resetForgottenSessions() {
-        if (!isSilent()) {
-            for (SqlSession session : forgotten) {
-                world.simulation().after(RETRANSMITTED_AFTER, new ConnectionBroken(session));
-            }
-        }
-        forgotten.clear();
+        forgotten.hostReturned();
+    }
+
+    /**
+     * Closes those connections from a proxy, which needs no answer from this host.
+     *
+     * @hidden
+     */
+    protected final void closeForgottenSessions() {
+        forgotten.closeAll();
     }
 
     // ---- for sessions

@@ -16,6 +16,7 @@ import dsqlsim.world.Message;
 import dsqlsim.world.Node;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
+import dsqlsim.world.internal.ForgottenConnections;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -210,16 +211,14 @@ final class Replica extends Node {
 
     /** The connections that end at a replica. */
     static final class Sessions {
-        /** When clients that wait for an answer have sent their packet again to a node that is back, and are reset. */
-        private static final long RETRANSMITTED_AFTER = 200_000_000L;
-
         private final Replica at;
         private final List<ReplicaSession> open = new ArrayList<>();
         /** Connections whose clients do not know yet that power was lost. */
-        private final List<ReplicaSession> forgotten = new ArrayList<>();
+        private final ForgottenConnections forgotten;
 
         Sessions(Replica at) {
             this.at = at;
+            this.forgotten = new ForgottenConnections(at.world(), at);
         }
 
         ReplicaSession open(Connection connection, ClientSite site) {
@@ -254,8 +253,7 @@ final class Replica extends Node {
             for (ReplicaSession session : open) {
                 session.end();
                 if (silently) {
-                    session.goSilent();
-                    forgotten.add(session);
+                    session.goSilent(forgotten);
                 } else {
                     session.breakAfter(at.world().nominalDelay(at, session.site));
                 }
@@ -264,10 +262,7 @@ final class Replica extends Node {
         }
 
         void restarted() {
-            for (ReplicaSession session : forgotten) {
-                session.breakAfter(RETRANSMITTED_AFTER);
-            }
-            forgotten.clear();
+            forgotten.hostReturned();
         }
     }
 

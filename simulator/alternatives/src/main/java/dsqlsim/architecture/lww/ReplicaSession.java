@@ -15,6 +15,7 @@ import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
 import dsqlsim.world.Timer;
+import dsqlsim.world.internal.ForgottenConnections;
 
 /**
  * One connection at its replica. Statements read from a quorum of the region; writes are kept and go out together with COMMIT.
@@ -195,9 +196,10 @@ final class ReplicaSession implements ServerEnd {
     }
 
     /** The replica lost power, so nothing tells the client. */
-    void goSilent() {
+    void goSilent(ForgottenConnections forgotten) {
         connection.silent = true;
         DeadConnection.afterPowerLoss(at.world(), site, at, silenceLimit(), broken());
+        forgotten.add(site, silenceLimit(), () -> connection.attempt != null, this::broken);
     }
 
     private long silenceLimit() {

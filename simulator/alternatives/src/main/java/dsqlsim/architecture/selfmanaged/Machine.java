@@ -223,7 +223,7 @@ final class Machine extends Instance {
     /** The proxy closes every connection. Clients learn of it even if this machine is silent. */
     void closeSessions() {
         dropAll();
-        resetForgottenSessions();
+        closeForgottenSessions();
     }
 
     // ---- the engine's questions

@@ -7,7 +7,6 @@ import dsqlsim.architecture.dsql.internal.cluster.DsqlNode;
 import dsqlsim.architecture.dsql.internal.cluster.Kinds;
 import dsqlsim.architecture.dsql.internal.cluster.Layout;
 import dsqlsim.architecture.dsql.internal.cluster.ShardMap;
-import dsqlsim.architecture.dsql.internal.queryprocessor.SessionMessages.Broken;
 import dsqlsim.architecture.dsql.internal.storage.PartitionMap;
 import dsqlsim.architecture.dsql.internal.storage.PartitionMessages.MapHolder;
 import dsqlsim.kernel.Randomness;
@@ -18,6 +17,7 @@ import dsqlsim.txn.internal.OpenWaits;
 import dsqlsim.txn.internal.WaitKind;
 import dsqlsim.world.Timer;
 import dsqlsim.world.World;
+import dsqlsim.world.internal.ForgottenConnections;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,9 +26,6 @@ import java.util.List;
  * timestamp from its clock, reads from storage near it, writes kept until commit. It holds no durable state.
  */
 public final class QueryProcessor extends DsqlNode implements MapHolder {
-    /** When clients that wait for an answer have sent their packet again to a host that is back, and are reset. */
-    private static final long RETRANSMITTED_AFTER = 200_000_000L;
-
     private static final long CLOSE_AGAIN = 1_000_000_000L;
     static final long SUSPECT_FOR = 1_000_000_000L;
 
@@ -41,7 +38,7 @@ public final class QueryProcessor extends DsqlNode implements MapHolder {
 
     final List<Session> sessions = new ArrayList<>();
     /** Connections whose clients do not know yet that power was lost. */
-    private final List<Session> forgotten = new ArrayList<>();
+    final ForgottenConnections forgotten = new ForgottenConnections(world, this);
 
     public final ReadRouting routing = new ReadRouting(this);
     final ResendBudget resendBudget = new ResendBudget(this);
@@ -246,9 +243,6 @@ public final class QueryProcessor extends DsqlNode implements MapHolder {
                 session.moveTo(other);
             } else {
                 session.die(lostPower());
-                if (lostPower()) {
-                    forgotten.add(session);
-                }
             }
         }
         sessions.clear();
@@ -256,9 +250,6 @@ public final class QueryProcessor extends DsqlNode implements MapHolder {
 
     @Override
     protected void onRestart() {
-        for (Session session : forgotten) {
-            world.simulation().after(RETRANSMITTED_AFTER, new Broken(session));
-        }
-        forgotten.clear();
+        forgotten.hostReturned();
     }
 }

@@ -208,8 +208,9 @@ public final class Session implements ServerEnd {
         reset();
         if (silently) {
             connection.silent = true;
-            DeadConnection.afterPowerLoss(
-                    world, site, host, connection.silenceLimit(layout.connectionTimeout), new Broken(this));
+            long limitNanos = connection.silenceLimit(layout.connectionTimeout);
+            DeadConnection.afterPowerLoss(world, site, host, limitNanos, new Broken(this));
+            host.forgotten.add(site, limitNanos, () -> connection.attempt != null, () -> new Broken(this));
         } else {
             world.simulation().after(world.nominalDelay(host, site), new Broken(this));
         }
