@@ -233,6 +233,16 @@ public final class Clock {
     }
 
     /**
+     * Returns a time within which a synchronization corrects a step; 0 if there is no step, or no synchronization is due.
+     *
+     * @hidden
+     */
+    public long stepCorrectedWithinNanos() {
+        boolean syncs = lostHolds == 0 && setting.syncInterval > 0 && setting.syncInterval != Long.MAX_VALUE;
+        return syncs && stepAt > lastSync(simulation.now()) ? setting.syncInterval : 0;
+    }
+
+    /**
      * Widens the bound to a value until it is released. Drift and steps add to it as usual.
      *
      * @hidden

@@ -11,8 +11,14 @@ import java.util.function.Predicate;
 final class FaultyLinks implements LinkRule {
     private static final String CLIENT = "client";
 
-    private final Predicate<Node> side;
-    private final Predicate<Node> other;
+    /** The nodes on one side of the links. */
+    interface Side {
+        /** Returns true if a node is on this side. For a regional service, {@code zone} selects its part in one zone; -1 is the whole. */
+        boolean has(Node node, int zone);
+    }
+
+    private final Side side;
+    private final Side other;
     private final Direction direction;
     private final boolean clients;
     private final Impairment impairment;
@@ -24,13 +30,7 @@ final class FaultyLinks implements LinkRule {
 
     /** {@code other} null is everything but the first side; {@code impairment} null cuts. */
     FaultyLinks(
-            Predicate<Node> side,
-            Predicate<Node> other,
-            Direction direction,
-            boolean clients,
-            Impairment impairment,
-            long key,
-            long endsAt) {
+            Side side, Side other, Direction direction, boolean clients, Impairment impairment, long key, long endsAt) {
         this.side = side;
         this.other = other;
         this.direction = direction;
@@ -63,6 +63,11 @@ final class FaultyLinks implements LinkRule {
 
     @Override
     public boolean matches(Node from, Node to) {
+        return matches(from, from.zone, to, to.zone);
+    }
+
+    /** Returns the same for the parts of two nodes in the given zones. */
+    boolean matches(Node from, int fromZone, Node to, int toZone) {
         if (clients && other == null && isolatesEndpoint(from, to)) {
             return true;
         }
@@ -72,16 +77,17 @@ final class FaultyLinks implements LinkRule {
         if (!clients && !isolatesInstance && !(from.failsWithPlace() && to.failsWithPlace())) {
             return false;
         }
-        boolean out = within(from) && opposite(to);
-        boolean in = opposite(from) && within(to);
+        boolean out = within(from, fromZone) && opposite(to, toZone);
+        boolean in = opposite(from, fromZone) && within(to, toZone);
         return out && direction != Direction.INBOUND || in && direction != Direction.OUTBOUND;
     }
 
     /** True for the link between an isolated server and any client, including an application instance in the same place. */
     private boolean isolatesEndpoint(Node from, Node to) {
         boolean inbound = from.role.equals(CLIENT);
+        Node server = inbound ? to : from;
         return joinsClientAndServer(from, to)
-                && within(inbound ? to : from)
+                && within(server, server.zone)
                 && direction != (inbound ? Direction.OUTBOUND : Direction.INBOUND);
     }
 
@@ -90,12 +96,12 @@ final class FaultyLinks implements LinkRule {
     }
 
     /** Clients are outside of what is isolated, though they live there: they can turn elsewhere. Between two sides they stand where they are. */
-    private boolean within(Node node) {
-        return side.test(node) && (other != null || node.failsWithPlace());
+    private boolean within(Node node, int zone) {
+        return side.has(node, zone) && (other != null || node.failsWithPlace());
     }
 
-    private boolean opposite(Node node) {
-        return other == null ? !within(node) : other.test(node);
+    private boolean opposite(Node node, int zone) {
+        return other == null ? !within(node, zone) : other.has(node, zone);
     }
 
     @Override

@@ -52,6 +52,7 @@ public final class RunningSystem {
     private final Orders orders;
     private final BiFunction<String, List<Target>, Runnable> names;
     private final PowerSupply power;
+    private final JointCuts cuts;
     /** The number of nodes at the start of the run. Later nodes have higher ids. */
     private final int initialNodes;
 
@@ -84,6 +85,7 @@ public final class RunningSystem {
         this.orders = orders;
         this.names = names;
         this.power = new PowerSupply(world);
+        this.cuts = new JointCuts(world);
         this.initialNodes = world.nodes().size();
     }
 
@@ -260,7 +262,15 @@ public final class RunningSystem {
             List<Target> side, List<Target> other, Direction direction, boolean withClients, Impairment impairment) {
         FaultyLinks links = faultyLinks(side, other, direction, withClients, impairment);
         impairing = impairment == null ? null : links;
-        return install(links);
+        if (impairment != null) {
+            return install(links);
+        }
+        cuts.add(links);
+        Healing own = install(links);
+        return () -> {
+            cuts.remove(links);
+            own.heal();
+        };
     }
 
     /** Cuts only the links between two sides that have a client at one end. An isolated zone also loses its application instances. */
@@ -274,7 +284,22 @@ public final class RunningSystem {
     private FaultyLinks faultyLinks(
             List<Target> side, List<Target> other, Direction direction, boolean withClients, Impairment impairment) {
         return new FaultyLinks(
-                side(side), other == null ? null : side(other), direction, withClients, impairment, nextKey(), endsAt);
+                withZones(side),
+                other == null ? null : withZones(other),
+                direction,
+                withClients,
+                impairment,
+                nextKey(),
+                endsAt);
+    }
+
+    /** Returns a side that also has the parts of regional services in the zones that it names. */
+    private FaultyLinks.Side withZones(List<Target> targets) {
+        Predicate<Node> nodes = side(targets);
+        List<String> zones =
+                targets.stream().filter(Target::isPlace).map(Target::zone).toList();
+        return (node, zone) -> nodes.test(node)
+                || (zone != node.zone && zones.contains(world.geography().zoneName(node.region, zone)));
     }
 
     private Healing install(LinkRule rule) {

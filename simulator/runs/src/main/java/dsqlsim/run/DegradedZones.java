@@ -91,7 +91,16 @@ record DegradedZones(World world) {
         return !world.linkFaults().isEmpty()
                 && world.nodes().stream()
                         .filter(server -> server.up() && !server.outside())
-                        .anyMatch(server -> differ(group, each -> faults(each, server)));
+                        .anyMatch(server -> differ(group, each -> linkState(each, server)));
+    }
+
+    /** Returns a value that is equal for two links if the faults have the same effect on them, whichever faults cut them. */
+    private List<?> linkState(Node one, Node other) {
+        boolean out = world.isCut(one, other);
+        boolean in = world.isCut(other, one);
+        List<LinkRule> impairing =
+                faults(one, other).stream().filter(each -> !each.cuts()).toList();
+        return List.of(out, in, out && in ? List.of() : impairing);
     }
 
     /** Returns the faults that drop or delay packets between two nodes. */
