@@ -294,10 +294,20 @@ final class FaultExperiments {
                             allowedNanos, plan.faults().get(each.fault()).rtoNanos());
                 }
             }
+            long from = run.onset(series.id(), outage);
+            if (causes.size() == 1 && prolonged && from < own.at() - entry.withinNanos()) {
+                // Alone, the first part of a partial outage can be too brief to count, so no earlier fault is charged.
+                for (Injection each : suspects) {
+                    if (firstAt[each.fault()] < firstAt[fault] && each.healed() > from) {
+                        causes.add(each);
+                        allowedNanos = Math.max(
+                                allowedNanos, plan.faults().get(each.fault()).rtoNanos());
+                    }
+                }
+            }
             if (causes.size() == 1) {
                 return null;
             }
-            long from = run.onset(series.id(), outage);
             long to = Math.min(outage.to(), run.runEnd());
             return to - from > allowedNanos && (prolonged || to - actualStart(series, outage, from) > allowedNanos)
                     ? new Charge(series.profile().part(outage, from, outage.to()), causes, NEVER)

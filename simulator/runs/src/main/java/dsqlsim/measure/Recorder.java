@@ -202,6 +202,7 @@ public final class Recorder implements Observer {
     public void explainWith(ScenarioTraits traits) {
         this.traits = traits;
         windows.describeWith(traits);
+        router.describeWith(traits);
         for (int fault = 0; fault < plan.faults().size(); fault++) {
             audit.loss(fault).mild = traits.mildFaults().test(fault);
             audit.loss(fault).restores = plan.faults().get(fault).kind().equals("restore");

@@ -249,12 +249,24 @@ final class ExperimentSteps {
         faults.pending().faultsChanged();
         faults.places().note();
         system.surroundings().application.faultsChanged();
-        clients.adaptPools(new DegradedZones(system.world())::in);
+        adaptPools(system.world(), clients);
         if (recorder != null) {
             recorder.faultsChanged(system.world().now());
         }
         if (system.restores() != null) {
             system.restores().faultsChanged();
+        }
+    }
+
+    /** Adapts the pools now, and again when a clock's step has been corrected. No fault ends at that time. */
+    private static void adaptPools(World world, Clients clients) {
+        Runnable adapt = () -> clients.adaptPools(new DegradedZones(world)::in);
+        adapt.run();
+        long correctedNanos = world.nodes().stream()
+                .mapToLong(each -> each.clock.stepCorrectedWithinNanos())
+                .reduce(0, Math::max);
+        if (correctedNanos > 0) {
+            world.simulation().after(correctedNanos, FaultTimeline.event(-1, adapt));
         }
     }
 
@@ -279,7 +291,7 @@ final class ExperimentSteps {
         recorder.onCommit(run.places.routes::committed);
         recorder.onAttempt(run.places.routes::ended);
         recorder.places(node -> run.world.node(node).region);
-        recorder.explainWith(facts.traits(run.keyspace, run.architecture, run.world.timers()));
+        recorder.explainWith(facts.traits(run.keyspace, run.architecture, run.world));
         recorder.watchBlockers(new BlockerLog(run.blockers));
         if (run.options.settledPhases()
                 || scenario.expectations().stream()

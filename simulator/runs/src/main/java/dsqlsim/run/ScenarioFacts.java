@@ -6,7 +6,6 @@ import dsqlsim.architecture.Topology;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.Target;
 import dsqlsim.fault.internal.FaultTrait;
-import dsqlsim.kernel.internal.TimerLog;
 import dsqlsim.ledger.Settings;
 import dsqlsim.measure.MeasurePlan;
 import dsqlsim.measure.MeasurePlan.Engine;
@@ -23,14 +22,18 @@ import dsqlsim.scenario.Scenario.Objective;
 import dsqlsim.scenario.internal.OrderTypes;
 import dsqlsim.scenario.internal.RdsInstance;
 import dsqlsim.trace.Tracer.Labels;
+import dsqlsim.txn.Attempt;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.Keyspace;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import dsqlsim.world.Geography;
+import dsqlsim.world.Node;
+import dsqlsim.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /** The contents of a scenario, in the words of those who are told them: the world, the design, the clients, the measures. */
 final class ScenarioFacts {
@@ -139,7 +142,7 @@ final class ScenarioFacts {
         };
     }
 
-    ScenarioTraits traits(Keyspace keyspace, Architecture architecture, TimerLog timers) {
+    ScenarioTraits traits(Keyspace keyspace, Architecture architecture, World world) {
         List<ClientTraits> clients = scenario.workloads().stream()
                 .map(each -> new ClientTraits(
                         geography.regionIndex(each.routing().home()),
@@ -153,11 +156,30 @@ final class ScenarioFacts {
                 keyspace::label,
                 !architecture.span().several(),
                 scenario.faults().stream().map(Fault::everyNanos).toList(),
-                index -> index < scenario.faults().size()
-                        && FaultTrait.MILD.holdsFor(scenario.faults().get(index)),
+                faultsWith(FaultTrait.MILD),
                 index -> index < scenario.faults().size()
                         && scenario.faults().get(index).action().effect().fluctuates(),
-                timers);
+                faultsWith(FaultTrait.INJECTS_SLOWNESS),
+                faultsWith(FaultTrait.SURGE),
+                attempt -> roundTripNanos(world, attempt),
+                world.timers());
+    }
+
+    /** Selects faults by their index in the plan. The operations that follow them there have no trait. */
+    private IntPredicate faultsWith(FaultTrait trait) {
+        List<Boolean> holds = scenario.faults().stream().map(trait::holdsFor).toList();
+        return index -> index < holds.size() && holds.get(index);
+    }
+
+    private static long roundTripNanos(World world, Attempt attempt) {
+        if (attempt.answeredBy >= 0 && world.node(attempt.answeredBy).region != attempt.region) {
+            for (Node each : world.nodes()) {
+                if (each.region == attempt.region) {
+                    return 2 * world.nominalDelay(each, world.node(attempt.answeredBy));
+                }
+            }
+        }
+        return 0;
     }
 
     /** The index of the only full region that a fault names; -1 if there is none. */

@@ -27,6 +27,12 @@ public enum FaultTrait {
     /** Its nodes keep running, but work badly. */
     DEGRADES_NODES,
 
+    /** It delays requests that still succeed. Such slowness never counts as steady service. */
+    INJECTS_SLOWNESS,
+
+    /** It raises or concentrates the load. The slowness that follows can count as steady service. */
+    SURGE,
+
     /** It cuts or impairs links, and leaves the nodes running. */
     AFFECTS_LINKS,
 

@@ -12,11 +12,13 @@ import static dsqlsim.fault.internal.FaultTrait.ENDS_BY_ITSELF;
 import static dsqlsim.fault.internal.FaultTrait.FITS_EVERY_COPY;
 import static dsqlsim.fault.internal.FaultTrait.HAS_STEPS;
 import static dsqlsim.fault.internal.FaultTrait.HINDERS_CONNECTING;
+import static dsqlsim.fault.internal.FaultTrait.INJECTS_SLOWNESS;
 import static dsqlsim.fault.internal.FaultTrait.MILD;
 import static dsqlsim.fault.internal.FaultTrait.NEEDS_SCENARIO;
 import static dsqlsim.fault.internal.FaultTrait.NEEDS_SPARE_CONNECTIONS;
 import static dsqlsim.fault.internal.FaultTrait.ORDER;
 import static dsqlsim.fault.internal.FaultTrait.STOPS_NODES;
+import static dsqlsim.fault.internal.FaultTrait.SURGE;
 import static dsqlsim.fault.internal.FaultTrait.TRUSTED_AT_SMALLER_LOAD;
 
 import dsqlsim.fault.Action;
@@ -67,10 +69,13 @@ public final class FaultTraits {
     /** The largest slowdown on which sparse heartbeats are shown to agree. A slower server may fall behind the real ones. */
     private static final double AGREEING_SLOWDOWN = 20;
 
+    /** The kinds of random fault that can generate an action with {@link FaultTrait#INJECTS_SLOWNESS}. */
+    private static final List<String> SLOWING_RANDOM_KINDS = List.of("slow", "impair", "disk", "clock");
+
     private static final List<TraitRow<?>> ROWS = List.of(
             row(Crash.class, STOPS_NODES, ALLOWS_SPARSE_HEARTBEATS, TRUSTED_AT_SMALLER_LOAD),
             row(Pause.class, STOPS_NODES, FITS_EVERY_COPY, TRUSTED_AT_SMALLER_LOAD),
-            row(Slow.class, DEGRADES_NODES, NEEDS_SPARE_CONNECTIONS, HINDERS_CONNECTING)
+            row(Slow.class, DEGRADES_NODES, INJECTS_SLOWNESS, NEEDS_SPARE_CONNECTIONS, HINDERS_CONNECTING)
                     .when(slow -> slow.factor() <= MILD_FACTOR, MILD)
                     .when(
                             slow -> slow.factor() <= AGREEING_SLOWDOWN,
@@ -80,10 +85,12 @@ public final class FaultTraits {
             row(ClockFault.class, DEGRADES_NODES, AFFECTS_CLOCKS, NEEDS_SPARE_CONNECTIONS)
                     .when(
                             clock -> clock.wrong() instanceof ClockFault.LoseSync,
+                            INJECTS_SLOWNESS,
                             FITS_EVERY_COPY,
                             TRUSTED_AT_SMALLER_LOAD),
-            row(HeldClockBound.class, DEGRADES_NODES, AFFECTS_CLOCKS, NEEDS_SPARE_CONNECTIONS),
+            row(HeldClockBound.class, DEGRADES_NODES, INJECTS_SLOWNESS, AFFECTS_CLOCKS, NEEDS_SPARE_CONNECTIONS),
             row(DiskFault.class, DEGRADES_NODES, NEEDS_SPARE_CONNECTIONS, FITS_EVERY_COPY, TRUSTED_AT_SMALLER_LOAD)
+                    .when(disk -> disk.wrong() != DiskFault.DiskTrouble.LOSE, INJECTS_SLOWNESS)
                     .when(disk -> disk.wrong() == DiskFault.DiskTrouble.SLOW && disk.factor() <= MILD_FACTOR, MILD),
             row(Partition.class, AFFECTS_LINKS, CONFINED_TO_PLACES, FITS_EVERY_COPY, TRUSTED_AT_SMALLER_LOAD)
                     .isolates(cut -> cut.other() == null ? cut.side() : List.of())
@@ -99,9 +106,14 @@ public final class FaultTraits {
                     HINDERS_CONNECTING,
                     ALLOWS_SPARSE_HEARTBEATS,
                     TRUSTED_AT_SMALLER_LOAD),
-            row(Load.class, MILD, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS, TRUSTED_AT_SMALLER_LOAD),
-            row(HotKeys.class, MILD, NEEDS_SPARE_CONNECTIONS, NEEDS_SCENARIO),
-            row(Conflict.class, NEEDS_SPARE_CONNECTIONS, ALLOWS_SPARSE_HEARTBEATS, TRUSTED_AT_SMALLER_LOAD),
+            row(Load.class, SURGE, MILD, NEEDS_SCENARIO, ALLOWS_SPARSE_HEARTBEATS, TRUSTED_AT_SMALLER_LOAD),
+            row(HotKeys.class, SURGE, MILD, NEEDS_SPARE_CONNECTIONS, NEEDS_SCENARIO),
+            row(
+                    Conflict.class,
+                    INJECTS_SLOWNESS,
+                    NEEDS_SPARE_CONNECTIONS,
+                    ALLOWS_SPARSE_HEARTBEATS,
+                    TRUSTED_AT_SMALLER_LOAD),
             row(SchemaChange.class, ALLOWS_SPARSE_HEARTBEATS, TRUSTED_AT_SMALLER_LOAD),
             row(
                     Mistake.class,
@@ -145,6 +157,7 @@ public final class FaultTraits {
                     ALLOWS_SPARSE_HEARTBEATS,
                     TRUSTED_AT_SMALLER_LOAD),
             row(RandomFaults.class, AFFECTS_CLOCKS, NEEDS_SPARE_CONNECTIONS)
+                    .when(random -> random.kinds().stream().anyMatch(SLOWING_RANDOM_KINDS::contains), INJECTS_SLOWNESS)
                     .isolates(random -> random.kinds().contains("partition")
                                     || random.kinds().contains("impair")
                             ? random.units()
@@ -218,7 +231,7 @@ public final class FaultTraits {
         /** States that the action delays or loses messages, and adds the traits that follow from that. */
         private TraitRow<A> impairs(Function<A, Impairment> links) {
             impairment = links;
-            return when(action -> true, AFFECTS_LINKS, NEEDS_SPARE_CONNECTIONS, HINDERS_CONNECTING)
+            return when(action -> true, AFFECTS_LINKS, INJECTS_SLOWNESS, NEEDS_SPARE_CONNECTIONS, HINDERS_CONNECTING)
                     .when(action -> links.apply(action).clients(), AFFECTS_CLIENT_LINKS)
                     .when(action -> isMild(links.apply(action)), MILD)
                     .when(

@@ -1,9 +1,11 @@
 package dsqlsim.measure.internal;
 
 import dsqlsim.kernel.internal.TimerLog;
+import dsqlsim.txn.Attempt;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.function.ToLongFunction;
 
 /**
  * The facts of a scenario that explain an outage and decide which remedies are left.
@@ -15,6 +17,9 @@ import java.util.function.IntPredicate;
  * @param faultPeriods by fault, the nanoseconds between its occurrences, or 0 if it does not repeat
  * @param mildFaults true for the index of a load or a slight degradation
  * @param fluctuatingFaults true for the index of a fault whose outage can pause without a recovery
+ * @param slowingFaults true for the index of a fault that injects slowness
+ * @param surges true for the index of a fault that raises or concentrates the load
+ * @param roundTripNanos the round trip between the regions of a successful attempt's client and server; 0 within one region
  * @param timers the recovery timers that the run starts
  */
 public record ScenarioTraits(
@@ -25,6 +30,9 @@ public record ScenarioTraits(
         List<Long> faultPeriods,
         IntPredicate mildFaults,
         IntPredicate fluctuatingFaults,
+        IntPredicate slowingFaults,
+        IntPredicate surges,
+        ToLongFunction<Attempt> roundTripNanos,
         TimerLog timers) {
     public static final ScenarioTraits UNKNOWN = new ScenarioTraits(
             List.of(),
@@ -34,6 +42,9 @@ public record ScenarioTraits(
             List.of(),
             fault -> false,
             fault -> false,
+            fault -> false,
+            fault -> false,
+            attempt -> 0,
             new TimerLog(() -> 0));
 
     /**

@@ -9,6 +9,7 @@ import dsqlsim.report.FaultResult.FaultWindow;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /** The times at which each fault was injected and healed. An operator's response to another fault is no injection of its own. */
 public final class FaultWindows {
@@ -156,11 +157,31 @@ public final class FaultWindows {
         return all.stream().anyMatch(each -> each.healed >= from && each.healed <= to && each.healed != NEVER);
     }
 
-    /** True if a fault is injected more than once in an interval, or again after it healed there. */
+    /** Returns the injections of slowness that last at some time of an interval, in the order of time. */
+    public List<Injection> slowing(long from, long to) {
+        return lasting(traits.slowingFaults(), from, to);
+    }
+
+    /** Returns the surges that last at some time of an interval, in the order of time. */
+    public List<Injection> surges(long from, long to) {
+        return lasting(traits.surges(), from, to);
+    }
+
+    private List<Injection> lasting(IntPredicate selected, long from, long to) {
+        return all.stream()
+                .filter(each -> each.at <= to && each.healed > from && selected.test(each.fault))
+                .toList();
+    }
+
+    public boolean isMild(Injection injection) {
+        return traits.mildFaults().test(injection.fault);
+    }
+
+    /** True if a fault that injects no slowness is injected more than once in an interval, or again after it healed there. */
     public boolean repeatsWithin(long from, long to) {
         boolean[] found = new boolean[faults.size()];
         for (Injection each : all) {
-            if (each.at < to && each.healed >= from) {
+            if (each.at < to && each.healed >= from && !traits.slowingFaults().test(each.fault)) {
                 if (found[each.fault] && each.at > from) {
                     return true;
                 }

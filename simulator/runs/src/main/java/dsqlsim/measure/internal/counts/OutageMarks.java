@@ -6,6 +6,7 @@ import dsqlsim.measure.internal.counts.NotedEvents.Mark;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -94,6 +95,17 @@ public final class OutageMarks {
         return lasting.isEmpty()
                 ? null
                 : plan.faults().get(lasting.get(lasting.size() - 1)).kind();
+    }
+
+    /** Returns true if a shard elected three leaders while one of the selected faults lasted. Such elections are symptoms, and no recovery. */
+    public boolean electsRepeatedly(IntPredicate faults) {
+        List<Integer> shards = marks.stream()
+                .filter(each -> each.type().equals(EventTypes.LEADER_ELECTED))
+                .filter(each -> lasting(each.at()).stream().anyMatch(faults::test))
+                .map(Mark::shard)
+                .toList();
+        return shards.stream()
+                .anyMatch(each -> shards.stream().filter(each::equals).count() > 2);
     }
 
     /** The period around a time in which no fault began or ended. */

@@ -442,11 +442,12 @@ final class RecoveryParts {
     /** The steps by which the database or its operators replaced what had failed. */
     private void database() {
         long evicted = marks.evicted();
-        long elected = marks.elected();
+        long removed = marks.removedAsDegraded();
+        boolean unstable = removed == NONE && evicted == NONE && all.electsRepeatedly(traits.slowingFaults());
+        long elected = unstable ? NONE : marks.elected();
         long rebuilt = marks.lastUpTo(end, EventTypes.RESTORED, EventTypes.REPLICA_REPLACED);
         decided(end);
         step(RecoveryPhase.SWITCHOVER, marks.first(EventTypes.PRIMARY_STOPPED));
-        long removed = marks.removedAsDegraded();
         if (removed != NONE) {
             step(RecoveryPhase.SUSPECT, removed);
             step(EVICT, marks.first(EventTypes.EVICTION_DECIDED));

@@ -1,5 +1,7 @@
 package dsqlsim.measure.internal.downtime;
 
+import static dsqlsim.measure.internal.counts.OutageRules.RULES;
+
 import dsqlsim.measure.internal.counts.FaultWindows;
 import dsqlsim.measure.internal.counts.FaultWindows.Injection;
 import dsqlsim.measure.internal.downtime.Attribution.Charge;
@@ -9,6 +11,7 @@ import dsqlsim.measure.internal.outage.ServiceProfile;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The outages of one series that are charged to a fault, in the order of time. The outages of one occurrence of the fault add up. */
 record SeriesCharges(SeriesId series, List<Charge> charges) {
@@ -73,6 +76,37 @@ record SeriesCharges(SeriesId series, List<Charge> charges) {
         all.set(all.indexOf(started.get(0)), new Charge(whole, longest.causes(), longest.certainUntil()));
         started.subList(1, started.size()).forEach(all::remove);
         return new SeriesCharges(series, all);
+    }
+
+    /**
+     * Joins the outages of one injection that are less than 10 s apart. The detectors keep them apart if another fault begins in the pause,
+     * but that fault did not end the first outage or cause the second alone.
+     */
+    SeriesCharges withPauses(ServiceProfile profile) {
+        List<Charge> all = new ArrayList<>();
+        for (Charge each : charges) {
+            Charge last = all.isEmpty() ? null : all.get(all.size() - 1);
+            if (last != null && continues(last, each, profile.windows())) {
+                List<Injection> causes = Stream.concat(last.causes().stream(), each.causes().stream())
+                        .distinct()
+                        .toList();
+                ServiceOutage whole = profile.part(
+                        each.outage(), last.outage().from(), each.outage().to());
+                all.set(all.size() - 1, new Charge(whole, causes, FaultWindows.NEVER));
+            } else {
+                all.add(each);
+            }
+        }
+        return new SeriesCharges(series, all);
+    }
+
+    private static boolean continues(Charge first, Charge second, FaultWindows windows) {
+        long from = first.outage().to();
+        long to = second.outage().from();
+        return first.causes().get(0).equals(second.causes().get(0))
+                && Math.min(first.certainUntil(), second.certainUntil()) == FaultWindows.NEVER
+                && to - from < RULES.lastingNanos()
+                && windows.separates(from, to + RULES.windowNanos());
     }
 
     /** Returns the outages of the occurrence with the most downtime. */

@@ -61,9 +61,14 @@ final class Baseline {
         return all.total() >= FEWEST;
     }
 
+    /** Returns true if a request of a kind succeeded. */
+    boolean knows(int kind) {
+        return kind < kinds.length && kinds[kind] != null;
+    }
+
     /** The median latency of a kind, or of all kinds if that kind never succeeded. */
     long medianNanos(int kind) {
-        if (kind >= kinds.length || kinds[kind] == null) {
+        if (!knows(kind)) {
             return median;
         }
         // The few requests of a rare kind may have come before a queue formed.

@@ -12,6 +12,7 @@ final class OperationLog {
 
     private int[] kinds = new int[16];
     private boolean[] queued = new boolean[16];
+    private boolean[] distant = new boolean[16];
     private long[] works = new long[16];
     private long first;
     private long next;
@@ -45,8 +46,22 @@ final class OperationLog {
         return queued[slot(number)];
     }
 
+    /** Returns true if a longer path after a failover explains its latency. */
+    boolean distant(long number) {
+        return distant[slot(number)];
+    }
+
     /** Marks the operations that started at a time as {@link #queued}. */
     void markQueued(long start) {
+        mark(queued, start);
+    }
+
+    /** Marks the operations that started at a time as {@link #distant}. */
+    void markDistant(long start) {
+        mark(distant, start);
+    }
+
+    private void mark(boolean[] marks, long start) {
         long low = first;
         for (long high = next; low < high; ) {
             long middle = (low + high) >>> 1;
@@ -56,8 +71,8 @@ final class OperationLog {
                 high = middle;
             }
         }
-        for (; low < next && start(low) == start && !queued(low); low++) {
-            queued[slot(low)] = true;
+        for (; low < next && start(low) == start && !marks[slot(low)]; low++) {
+            marks[slot(low)] = true;
         }
     }
 
@@ -87,6 +102,7 @@ final class OperationLog {
         works[slot] = workNanos;
         longestWorkNanos = Math.max(longestWorkNanos, workNanos);
         queued[slot] = false;
+        distant[slot] = false;
         return next++;
     }
 
@@ -113,8 +129,9 @@ final class OperationLog {
         ends = Arrays.copyOf(ends, 2 * size);
         kinds = Arrays.copyOf(kinds, 2 * size);
         queued = Arrays.copyOf(queued, 2 * size);
+        distant = Arrays.copyOf(distant, 2 * size);
         works = Arrays.copyOf(works, 2 * size);
-        for (Object each : new Object[] {starts, ends, kinds, queued, works}) {
+        for (Object each : new Object[] {starts, ends, kinds, queued, distant, works}) {
             System.arraycopy(each, 0, each, size, size);
         }
     }

@@ -101,6 +101,11 @@ final class RecoverySeries {
         log.markQueued(start);
     }
 
+    /** Notes that a longer path explains the latency of the request that started at a time. */
+    void distant(long start) {
+        log.markDistant(start);
+    }
+
     /**
      * Starts judging requests at the first fault.
      *
@@ -163,8 +168,16 @@ final class RecoverySeries {
                         RULES.lastingNanos())
                 : before.windowNanos();
         double share = Math.min(RULES.windowShare(), fault.servedShare());
+        boolean observed = windows.next(0) - plan.warmupNanos() >= RULES.windowNanos();
+        InjectedSlowness injected = new InjectedSlowness(
+                log, windows, kind -> observed && !before.knows(kind) && PlanQueries.isOfMix(plan, kind));
         SlowPeriods slow = new SlowPeriods(
-                log, limits, windows, before.windowNanos(), fault.slowIsServed() ? PlanQueries.timeouts(plan) : null);
+                log,
+                limits,
+                windows,
+                injected,
+                before.windowNanos(),
+                fault.slowIsServed() ? PlanQueries.timeouts(plan) : null);
         long origin = log.first() < log.next() ? Math.min(log.start(log.first()), windows.next(0)) : windows.next(0);
         ServiceGrid grid = new ServiceGrid(origin, id.clients(), before.rate());
         SearchRules rules =

@@ -5,6 +5,7 @@ import dsqlsim.measure.MeasurePlan;
 import dsqlsim.measure.MeasurePlan.MeasuredWorkload;
 import dsqlsim.measure.MetricCatalog;
 import dsqlsim.measure.internal.NormalRun;
+import dsqlsim.measure.internal.ScenarioTraits;
 import dsqlsim.measure.internal.counts.FaultWindows;
 import dsqlsim.measure.internal.counts.FaultWindows.Injection;
 import dsqlsim.measure.internal.counts.OutageRules;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
 
 /**
@@ -68,6 +70,7 @@ public final class RequestRouter {
     /** The numbers of open transactions in their first and second subset. */
     private final LongMap[] inSubset = {new LongMap(), new LongMap()};
 
+    private LongerPaths paths;
     private boolean injected;
 
     /** {@code firstWrite} receives a fault when the writes of a region first recover from it. */
@@ -100,6 +103,11 @@ public final class RequestRouter {
             }
         }
         this.endpoints = byPlace(SeriesSource.ENDPOINT);
+        describeWith(ScenarioTraits.UNKNOWN);
+    }
+
+    public void describeWith(ScenarioTraits traits) {
+        paths = new LongerPaths(plan, traits.roundTripNanos());
     }
 
     private RecoverySeries[] byPlace(SeriesSource source) {
@@ -227,6 +235,9 @@ public final class RequestRouter {
     /** A transaction ends with this attempt. */
     public void finished(Attempt last, boolean succeeded) {
         if (!injected) {
+            if (succeeded && !idle()) {
+                paths.succeededBeforeFaults(last);
+            }
             return;
         }
         if (succeeded) {
@@ -234,7 +245,11 @@ public final class RequestRouter {
             if (last.endpoint >= 0) {
                 lastSuccessAt[last.endpoint] = last.endedAt;
             }
-            markIfQueued(last);
+            if (waitedInBacklog(last)) {
+                mark(last, RecoverySeries::queued);
+            } else if (isLate(last.plan, last.endedAt - last.offeredAt) && paths.explains(last)) {
+                mark(last, RecoverySeries::distant);
+            }
         }
         logWaits(last, waits.finished(last), last.endedAt);
     }
@@ -253,18 +268,21 @@ public final class RequestRouter {
     }
 
     /** Closed-loop clients that share a pool wait for it in normal operation too. */
-    private void markIfQueued(Attempt last) {
+    private boolean waitedInBacklog(Attempt last) {
         long ownNanos = last.endedAt - last.beganAt;
-        if (last.beganAt >= 0
+        return last.beganAt >= 0
                 && last.endedAt - last.startedAt > OutageRules.RULES.latencySpread() * ownNanos
-                && plan.workloads().get(last.plan.workload).clients() == 0) {
-            origins[index(last.region, last.plan)].queued(last.offeredAt);
-            for (RecoverySeries each : subsetsOf(last.plan)) {
-                each.queued(last.offeredAt);
-            }
-            if (last.endpoint >= 0) {
-                endpoints[index(last.endpoint, last.plan)].queued(last.startedAt);
-            }
+                && plan.workloads().get(last.plan.workload).clients() == 0;
+    }
+
+    /** Passes each series of a transaction to an action, with the start of its request in that series. */
+    private void mark(Attempt last, ObjLongConsumer<RecoverySeries> action) {
+        action.accept(origins[index(last.region, last.plan)], last.offeredAt);
+        for (RecoverySeries each : subsetsOf(last.plan)) {
+            action.accept(each, last.offeredAt);
+        }
+        if (last.endpoint >= 0) {
+            action.accept(endpoints[index(last.endpoint, last.plan)], last.startedAt);
         }
     }
 

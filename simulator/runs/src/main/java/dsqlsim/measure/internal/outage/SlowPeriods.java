@@ -3,6 +3,7 @@ package dsqlsim.measure.internal.outage;
 import static dsqlsim.measure.internal.counts.OutageRules.RULES;
 
 import dsqlsim.measure.internal.counts.FaultWindows;
+import dsqlsim.measure.internal.counts.FaultWindows.Injection;
 import dsqlsim.measure.internal.counts.Period;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.List;
  * Distinguishes slow service from a stall. During a stall, waiting times fall by one second per second, because all requests are
  * answered when it ends. During slow service they stay level. Late requests that succeed during slow service count as served.
  * A backlog that drains slowly after a stall looks level too, so a request that mostly waited for a connection is never slow service.
+ * {@link InjectedSlowness} excludes the slowness that a fault injects.
  */
 final class SlowPeriods {
     private static final long CHECK_EVERY_NANOS = 1_000_000_000L;
@@ -19,11 +21,23 @@ final class SlowPeriods {
 
     private static final int FEWEST_LEVEL = 3;
 
-    private record SlowPeriod(long from, long to, long limitNanos) {}
+    /**
+     * A period of slow service.
+     *
+     * @param slowedAt the first injection of slowness after the period's first request
+     * @param slowedLimitNanos the limit of the requests that meet this injection
+     */
+    private record SlowPeriod(long from, long to, long limitNanos, long slowedAt, long slowedLimitNanos) {
+        boolean covers(long start, long nanos) {
+            return from <= start && nanos <= (start + nanos < slowedAt ? limitNanos : slowedLimitNanos);
+        }
+    }
 
     private final OperationLog log;
     private final LatencyLimits limits;
     private final FaultWindows windows;
+    private final InjectedSlowness injected;
+    private final long windowNanos;
     private final long periodNanos;
     /** By kind: a request that took this long ran into its timeout. Null if slow requests never count as served. */
     private final long[] timeouts;
@@ -38,10 +52,18 @@ final class SlowPeriods {
 
     private long nextCheck;
 
-    SlowPeriods(OperationLog log, LatencyLimits limits, FaultWindows windows, long windowNanos, long[] timeouts) {
+    SlowPeriods(
+            OperationLog log,
+            LatencyLimits limits,
+            FaultWindows windows,
+            InjectedSlowness injected,
+            long windowNanos,
+            long[] timeouts) {
         this.log = log;
         this.limits = limits;
         this.windows = windows;
+        this.injected = injected;
+        this.windowNanos = windowNanos;
         this.periodNanos = Math.max(RULES.lastingNanos(), Math.min(windowNanos, 6 * RULES.lastingNanos()));
         this.timeouts = timeouts;
         this.next = log.first();
@@ -58,11 +80,12 @@ final class SlowPeriods {
             if (log.open(next) && now - start < timeout) {
                 return start;
             }
-            if (start >= nextCheck && isLateSuccess(next)) {
+            long allowedNanos = start >= nextCheck && isLateSuccess(next) ? injected.allowedNanos(next) : 0;
+            if (allowedNanos > 0 && log.end(next) - start <= allowedNanos) {
                 if (now - start < periodNanos + timeout) {
                     return start;
                 }
-                check(start);
+                check(start, allowedNanos);
             }
         }
         return Long.MAX_VALUE;
@@ -72,7 +95,7 @@ final class SlowPeriods {
     boolean covers(long number, long nanos) {
         long start = log.start(number);
         for (int i = periods.size() - 1; i >= 0 && periods.get(i).to > start; i--) {
-            if (periods.get(i).from <= start && nanos <= periods.get(i).limitNanos) {
+            if (periods.get(i).covers(start, nanos)) {
                 return nanos < timeouts[log.kind(number)] && !log.queued(number);
             }
         }
@@ -93,7 +116,7 @@ final class SlowPeriods {
                 && nanos < timeouts[kind];
     }
 
-    private void check(long from) {
+    private void check(long from, long allowedNanos) {
         nextCheck = from + CHECK_EVERY_NANOS;
         long to = from + periodNanos;
         if (windows.repeatsWithin(from, to)) {
@@ -110,14 +133,43 @@ final class SlowPeriods {
             lowest = levelOfAll(from, to);
             highest = lowest;
         }
-        if (highest - lowest < Math.min(LEVEL_NANOS, lowest / 2)) {
-            periods.removeIf(each -> each.to < log.start(log.first()));
-            periods.add(new SlowPeriod(from, to, RULES.latencySpread() * lowest));
-            boolean continues =
-                    !history.isEmpty() && history.get(history.size() - 1).to() >= from;
-            history.add(
-                    new Period(continues ? history.remove(history.size() - 1).from() : from, to));
+        long beforeNanos = injected.limitBefore(windows.slowing(from, to));
+        if (isLevel(lowest, highest)) {
+            add(from, to, lowest, allowedNanos);
+        } else if (highest <= beforeNanos && isLevel(lowest, beforeNanos / RULES.latencySpread())) {
+            // Service is still slow, and a fault has raised the latency by no more than the level before it allows.
+            add(from, to, beforeNanos / RULES.latencySpread(), allowedNanos);
         }
+    }
+
+    private static boolean isLevel(long lowest, long highest) {
+        return highest - lowest < Math.min(LEVEL_NANOS, lowest / 2);
+    }
+
+    private void add(long from, long to, long levelNanos, long allowedNanos) {
+        long limitNanos = Math.min(allowedNanos, RULES.latencySpread() * levelNanos);
+        List<Injection> later = windows.slowing(from, to + limitNanos).stream()
+                .filter(each -> each.at() > log.end(next))
+                .toList();
+        long slowedAt = later.isEmpty() ? FaultWindows.NEVER : later.get(0).at();
+        long beforeNanos = later.isEmpty() ? 0 : RULES.latencySpread() * levelBefore(slowedAt, levelNanos);
+        if (beforeNanos > 0) {
+            later.forEach(each -> injected.steadyBefore(each, Math.min(limitNanos, beforeNanos)));
+        }
+        periods.removeIf(each -> each.to < log.start(log.first()));
+        periods.add(new SlowPeriod(from, to, limitNanos, slowedAt, injected.limitBefore(later)));
+        boolean continues =
+                !history.isEmpty() && history.get(history.size() - 1).to() >= from;
+        history.add(new Period(continues ? history.remove(history.size() - 1).from() : from, to));
+    }
+
+    /**
+     * Returns the median latency of the late successes just before an injection; 0 without any. Only those count that started after the
+     * period's first request had ended, because the requests that wait for one stall have no such order.
+     */
+    private long levelBefore(long injectedAt, long levelNanos) {
+        long to = injectedAt - levelNanos;
+        return medianOfLate(Math.max(log.end(next), to - Math.max(windowNanos, levelNanos)), to);
     }
 
     /**
