@@ -137,16 +137,13 @@ class FoundSystemsTest {
     }
 
     @Test
-    void aSlowWriterCausesManyShortOutages() throws Exception {
+    void aSlowWriterFillsThePool() throws Exception {
         new ObjectiveOnlyJudgesRowTest().checkStored("slow-writer");
 
-        // The first run is longer than this limit, but its outages add up to less.
         CellMeasurement row =
                 ObjectiveOnlyJudgesRowTest.row(StoredSystem.read("slow-writer").system(), "rto: 1m");
         assertThat(row.rtoVerdict()).isEqualTo(Verdict.MISSED);
-        assertThat(row.evidence().cause()).isEqualTo("slow");
-        assertThat(row.evidence().outage()).startsWith("Outages recur until the repair.");
-        assertThat(row.effect().degradation()).endsWith("stall at times");
+        assertThat(row.evidence().cause()).isEqualTo("saturation");
     }
 
     @Test
@@ -275,13 +272,6 @@ class FoundSystemsTest {
     @Tag("long")
     void anOutageBeginsWhenConnectionsExpire() throws Exception {
         new UntilRepairTest().checkStored("expiring-connections");
-    }
-
-    @Test
-    void steadySlownessIsNoOutageOfARareTransactionType() throws Exception {
-        LoggedRun run = new LoggedRun(
-                StoredSystem.read("limitations/rare-recurrence").system().withFault());
-        assertThat(run.result.faults().get(0).downtime().seconds()).isZero();
     }
 
     @Test

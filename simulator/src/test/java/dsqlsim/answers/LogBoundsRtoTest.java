@@ -7,12 +7,8 @@ import dsqlsim.answers.LoggedRun.LoggedRequest;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.PassStatus;
 import dsqlsim.testing.Campaign;
-import dsqlsim.txn.Attempt;
-import dsqlsim.txn.Outcome;
-import dsqlsim.workload.ArrivalsSpec;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -23,11 +19,6 @@ import org.junit.jupiter.api.Test;
 class LogBoundsRtoTest implements AnswerProperty {
     /** The latency margin of 1 s, and the usual latency of the slowest generated transaction. */
     private static final double MARGIN = 1.5;
-
-    /** Latency that is stable for this long is slow service, and no outage. */
-    private static final double STEADY_SECONDS = 10;
-
-    private static final List<String> SLOWING_FAULTS = List.of("slow", "impair", "disk");
 
     @Test
     void twoEqualPausesAreNoSteadySlowness() throws Exception {
@@ -60,12 +51,8 @@ class LogBoundsRtoTest implements AnswerProperty {
 
         for (int series = 0; series < 2 * run.result.workloads().size(); series++) {
             List<Double> stops = stops(run, series);
-            // Clients that run in step through slow but steady service wait together, again and again. Only the longest
-            // wait must count.
-            boolean steady = SLOWING_FAULTS.contains(system.choices.get("fault"));
-            double least = stops.stream()
-                    .mapToDouble(each -> each - MARGIN)
-                    .reduce(0, repeats || steady ? Math::max : Double::sum);
+            double least =
+                    stops.stream().mapToDouble(each -> each - MARGIN).reduce(0, repeats ? Math::max : Double::sum);
             if (known) {
                 assertThat(reported).as("RTO beside stops of %s", stops).isGreaterThanOrEqualTo(least);
             }
@@ -118,9 +105,7 @@ class LogBoundsRtoTest implements AnswerProperty {
                     to = Math.max(to, Math.min(next, each.end()));
                 }
             }
-            if (to - from > 2 * MARGIN
-                    && !isUsualQueue(requests, others, from, to)
-                    && !isSteadySlowness(run, requests, from, to)) {
+            if (to - from > 2 * MARGIN && !isUsualQueue(requests, others, from, to)) {
                 stops.add(Math.round(10 * (to - from)) / 10.0);
             }
             previous = next;
@@ -147,45 +132,6 @@ class LogBoundsRtoTest implements AnswerProperty {
                 && requests.stream()
                         .filter(each -> each.start() < to && each.end() > from)
                         .allMatch(each -> each.succeeded() && each.end() - each.start() <= usual + 1);
-    }
-
-    /**
-     * Returns true if a fault slows service, and a wait is part of that steady slowness. All requests of some 10 s around it succeeded at
-     * their first attempt, without a backlog. Their latencies were below 30 s, and within a quarter of the longest one.
-     */
-    private static boolean isSteadySlowness(LoggedRun run, List<LoggedRequest> requests, double from, double to) {
-        if (run.scenario.faults().stream().noneMatch(each -> SLOWING_FAULTS.contains(each.kind()))) {
-            return false;
-        }
-        for (double start = Math.min(from, to - STEADY_SECONDS); start <= from; start += 0.5) {
-            double begin = start;
-            double end = Math.max(to, start + STEADY_SECONDS);
-            List<LoggedRequest> near = requests.stream()
-                    .filter(each -> each.start() < end && each.end() > begin)
-                    .toList();
-            DoubleSummaryStatistics latency =
-                    near.stream().mapToDouble(each -> each.end() - each.start()).summaryStatistics();
-            boolean stable = latency.getMax() < 30 && latency.getMin() > 0.75 * latency.getMax();
-            // Requests that wait for one stop also have equal latencies, but none starts after another has ended.
-            boolean repeated =
-                    near.stream().anyMatch(each -> each.start() > near.get(0).end());
-            if (stable
-                    && repeated
-                    && near.stream().allMatch(LoggedRequest::succeeded)
-                    && run.attempts.stream()
-                            .filter(each -> each.endedAt / 1e9 > begin && each.startedAt / 1e9 < end)
-                            .filter(each -> each.plan.workload == near.get(0).workload())
-                            .allMatch(each -> each.outcome == Outcome.COMMITTED && !isBacklog(run, each))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Returns true if a request of an open loop spent over two thirds of its time waiting for a connection. */
-    private static boolean isBacklog(LoggedRun run, Attempt attempt) {
-        return !(run.scenario.workloads().get(attempt.plan.workload).arrivals() instanceof ArrivalsSpec.Closed)
-                && 3 * (attempt.beganAt - attempt.offeredAt) > 2 * (attempt.endedAt - attempt.offeredAt);
     }
 
     /** Returns the time by which each workload has shown that it serves every read and write again. */

@@ -39,6 +39,31 @@ final class OrdinarySystems {
         return new OrdinarySystems(seed).system();
     }
 
+    /** Returns the system of a seed with a single fault that slows or fails only some requests, or slows all of them. */
+    static OrdinarySystem withGrayFailure(long seed) {
+        OrdinarySystems generator = new OrdinarySystems(seed);
+        OrdinarySystem system = generator.system();
+        return system.withFaults(
+                List.of(generator.grayFailure(system.faults().get(0).atSeconds())));
+    }
+
+    private Fault grayFailure(int atSeconds) {
+        String server = database.isDsql()
+                ? "query-processor"
+                : switch (database.architecture()) {
+                    case "self-managed" -> "database";
+                    case "active-active-lww" -> "replica";
+                    default -> "writer";
+                };
+        String action = choices.any(
+                "impair: {between: [us-east-1a, us-east-1b], delay: " + choices.any("600ms", "900ms") + "}",
+                "impair: {between: [us-east-1, us-east-1], loss: " + choices.any("9%", "12%") + "}",
+                "slow: {role: " + server + ", factor: " + choices.any("x1500", "x3000") + "}",
+                "conflict: {share: " + choices.any("40%", "60%") + (database.isDsql() ? ", code: OC000}" : "}"),
+                "partition: {isolate: [us-east-1" + choices.any("a", "b", "c") + "]}");
+        return new Fault(Scope.REGION, atSeconds, choices.between(6, 18), action);
+    }
+
     private OrdinarySystem system() {
         List<Load> workloads = new ArrayList<>(List.of(workload("app", HOME, OTHER)));
         if (database.hasTwoRegions() && oneIn(3)) {

@@ -184,7 +184,7 @@ class StatisticalRewritesTest {
     }
 
     /** An open outage counts until the end of the run. */
-    private static double seconds(RecoveryTime time, LoggedRun run) {
+    static double seconds(RecoveryTime time, LoggedRun run) {
         if (time.seconds() != null) {
             return time.seconds();
         }

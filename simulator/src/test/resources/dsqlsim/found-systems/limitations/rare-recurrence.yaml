@@ -1,11 +1,11 @@
-# One request in 2,000 times out, and counts as a brief outage. An RTO of 11 s passes with this duration, and fails with 50 minutes.
+# A few requests are late, and each counts as a brief outage. An RTO of 11 s passes with this duration, and fails with 50 minutes.
 # kind: A PASS covers only the simulated time.
-# check: run --set objectives.rto=11s
+# check: run --set objectives.rto=11s --set objectives.within=1.8s
 # symptom: PASS
-# symptom: There was no outage.
-# check: run --set objectives.rto=11s --set duration=50m
+# symptom: Service continued
+# check: run --set objectives.rto=11s --set objectives.within=1.8s --set duration=50m
 # symptom: FAIL
-# symptom: unavailable 10 times
+# symptom: slow 13 times
 # seed: 211000677
 # features: {"application":"hosted","architecture":"aurora-global","driver":"proxy","fault":"disk","forwarding":"off","length":"permanent","loop":"closed","mix":"mixed","pool":"small","reads":"writer","retry":"default","routing":"own","timeout":"attempt","users":"home","workloads":"two"}
 # draws: ["11"]
