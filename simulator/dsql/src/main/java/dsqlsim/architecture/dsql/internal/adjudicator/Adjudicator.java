@@ -253,7 +253,8 @@ public final class Adjudicator extends DsqlNode implements Subscriber {
             leader = null;
             closeTables();
             world.observer().happened(EventTypes.STEPPED_DOWN, id, shard, election.knownEpoch(), world.now());
-            election.restartTimer();
+            election.onStepDown();
+            election.checkSteppedDown();
             become(why);
         }
     }

@@ -43,7 +43,7 @@ public final class Election {
     /** Null while the state is {@code IDLE}. */
     private CandidateState candidate;
 
-    /** True while a leader that a replica has refused seeks a higher epoch. Stepping down does not clear it. */
+    /** True while a leader that a replica has refused seeks a higher epoch. */
     private boolean renewing;
 
     /** The epoch of the latest candidacy, also after its end. */
@@ -303,7 +303,14 @@ public final class Election {
         restartTimer();
     }
 
-    /** Treats the leader as just heard. A node calls this when it restarts or steps down. */
+    /** Ends the renewal and its pre-vote. A candidacy that has begun continues, because replicas may have granted its epoch. */
+    void onStepDown() {
+        renewing = false;
+        preVote.close();
+        restartTimer();
+    }
+
+    /** Starts a whole election timeout, as if the leader had just been heard. */
     void restartTimer() {
         knownLeader.restartSilence();
         timer.start();
@@ -412,6 +419,11 @@ public final class Election {
     /** Returns true while a leader that a replica has refused tries to win a higher epoch. */
     boolean renews() {
         return renewing;
+    }
+
+    /** Checks that a node which has just stepped down can start no candidacy for its former term. */
+    void checkSteppedDown() {
+        self.rule(!renewing && !preVote.isOpen(), "stepping-down-ends-the-renewal");
     }
 
     void audit() {

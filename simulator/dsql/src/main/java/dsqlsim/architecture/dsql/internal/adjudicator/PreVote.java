@@ -40,6 +40,10 @@ final class PreVote {
         agreed = null;
     }
 
+    boolean isOpen() {
+        return agreed != null;
+    }
+
     /** Returns the epoch of the drained leader that the candidate wants to replace, or 0 after an election timeout. */
     long replacedEpoch() {
         return replacedEpoch;
