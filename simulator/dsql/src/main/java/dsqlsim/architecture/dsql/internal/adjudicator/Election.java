@@ -52,6 +52,9 @@ public final class Election {
     /** The next candidacy must exceed this epoch, because a replica has granted it. */
     private long takenEpoch;
 
+    /** The epoch of the latest leader whose transfer this node accepted, or 0. A leader transfers its shard at most once. */
+    private long transferredEpoch;
+
     /** The disk losses that grants and learners have reported. */
     private LossCounts losses = LossCounts.NONE;
 
@@ -169,9 +172,16 @@ public final class Election {
                 || succession.mayTakeOver(knownLeader.region(), knownLeader.heardAt());
     }
 
-    /** Accepts a leadership transfer. The request can arrive twice, or after this region's eviction. */
+    /** Accepts the shard from the leader of an epoch. The request can arrive twice, after a win, or after this region's eviction. */
     void onHandOver(long from) {
+        boolean hasWon = state == ElectionState.WINNER && candidate.epoch > from;
+        if (from <= transferredEpoch || hasWon) {
+            return;
+        }
         if (self.leader() == null && from >= knownLeader.epoch() && self.counts(self.journal.member)) {
+            self.rule(self.layout().evidence.acceptsTransfer(self, from), "accepts-a-transfer-once");
+            self.rule(!leaderStart.underWay() || lastSoughtEpoch <= from, "transfer-discards-no-win");
+            transferredEpoch = from;
             timer.countCampaign();
             becomeCandidate(from);
         }

@@ -30,6 +30,9 @@ public final class Evidence {
 
     private final long[] newestEpoch = new long[Long.SIZE];
     private final long[] decidedUnder = new long[Long.SIZE];
+    /** By node and incarnation of an adjudicator: the epoch from which it last accepted a leadership transfer. */
+    private final LongMap transferred = new LongMap();
+
     /** By the node number of a journal's replica: the last epoch that it granted, and to whom. */
     private final LongMap grantedEpoch = new LongMap();
 
@@ -107,6 +110,14 @@ public final class Evidence {
     /** The highest epoch that anybody began to lead. */
     public long newestEpoch(int shard) {
         return newestEpoch[shard];
+    }
+
+    /** Records that a standby accepts a leadership transfer. Returns false if it has accepted the same one since its last crash. */
+    public boolean acceptsTransfer(Adjudicator standby, long fromEpoch) {
+        long key = standby.id + ((long) standby.incarnation() << 32);
+        boolean first = transferred.get(key) != fromEpoch;
+        transferred.put(key, fromEpoch);
+        return first;
     }
 
     /** A leader counts an entry as held by a quorum. */
