@@ -34,8 +34,8 @@ import java.util.List;
  * Decides, for the rows of its shard, which transactions may commit and when: first committer wins. At most one adjudicator of a
  * shard leads under an epoch; the others stand by beside a journal replica and follow the merged stream.
  *
- * <p>All its state is soft: whatever it promised or committed is in the journals and in the replicas' grants, and a successor learns
- * it there before it answers anyone.
+ * <p>A crash loses all its state except the membership and the incarnation number. Its commits, epochs and leases are in the journal
+ * replicas, where a successor reads them before it serves.
  */
 public final class Adjudicator extends DsqlNode implements Subscriber {
     /** Why a leader steps down whose clock gives no bound any more. */
@@ -48,7 +48,9 @@ public final class Adjudicator extends DsqlNode implements Subscriber {
     /** The journal replica it stands beside. */
     public final Journal journal;
 
-    public final Election election;
+    /** A crash replaces the election, with the known leader and all epochs. */
+    public Election election;
+
     public final ShardOrigin origin;
     public final ChildSplit childSplit;
     private final LeaderReplacement takeover = new LeaderReplacement(this);
@@ -202,6 +204,9 @@ public final class Adjudicator extends DsqlNode implements Subscriber {
 
     /** Starts as a standby of a shard that is created during the run. The preferred adjudicator starts an election at once. */
     public void joinNewShard(Adjudicator preferred) {
+        if (!up()) {
+            return; // The node joins when it restarts.
+        }
         election.begin(preferred, world.now() + config.electionMax);
         readConflictWindow();
         if (this == preferred) {
@@ -501,16 +506,24 @@ public final class Adjudicator extends DsqlNode implements Subscriber {
         closeTables();
         followed = new EntryQueue();
         Arrays.fill(lastSequence, 0);
+        Arrays.fill(lastTimestamp, 0);
+        forgotten = -1;
+        unknownThrough = -1;
+        feed = null;
+        heardStreamAt = 0;
+        askedElsewhere = 0;
         station.clear(world.now());
         underCheck = new LongObjectMap<>();
         due = 0;
         complete = 0;
-        election.abandon();
+        forgetHealth();
+        election = new Election(this);
         become("crashed");
     }
 
     @Override
     protected void onRestart() {
+        rule(election.isBlank(), "restarts-without-volatile-state");
         election.restartTimer();
         readConflictWindow();
         become("restarted");

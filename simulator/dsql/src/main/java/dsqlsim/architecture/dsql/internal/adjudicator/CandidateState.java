@@ -41,13 +41,15 @@ final class CandidateState {
         this.lossesAtGrant = new int[granted.length];
     }
 
+    /** Returns false for a grant to an earlier incarnation, which may have led this epoch before its crash. */
     boolean accepts(Grant m) {
-        return m.epoch == epoch && !granted[m.member];
+        return m.epoch == epoch && m.incarnation == self.incarnation() && !granted[m.member];
     }
 
     /** Counts a grant, and keeps the log with the highest log epoch. Among logs of that epoch, it keeps the longest. */
     void add(Grant m) {
         self.rule(m.epoch == epoch, "counts-grants-of-its-candidacy");
+        self.rule(m.incarnation == self.incarnation(), "counts-grants-of-its-incarnation");
         granted[m.member] = true;
         lossesAtGrant[m.member] = m.losses.of(m.member);
         highestLease = Math.max(highestLease, m.lease);

@@ -17,6 +17,8 @@ import dsqlsim.event.EventTypes;
  *
  * <p>A candidate asks its local replica for the next epoch, and then the others. It adopts the newest log among the grants. A
  * {@link PreVote} is not a state, because a candidate still accepts grants during its next pre-vote.
+ *
+ * <p>All state is volatile. A restarted node can therefore seek an epoch again, and only its incarnation tells the two candidacies apart.
  */
 public final class Election {
     private enum ElectionState {
@@ -109,7 +111,7 @@ public final class Election {
     }
 
     /** Ends the pre-vote, the candidacy and the renewal. */
-    void abandon() {
+    private void abandon() {
         preVote.close();
         renewing = false;
         becomeIdle();
@@ -404,6 +406,7 @@ public final class Election {
         return knownLeader.epoch();
     }
 
+    /** Returns null if this node has heard no leader since its last crash. */
     public Adjudicator knownLeader() {
         return knownLeader.node();
     }
@@ -429,6 +432,11 @@ public final class Election {
     /** Returns true while a leader that a replica has refused tries to win a higher epoch. */
     boolean renews() {
         return renewing;
+    }
+
+    /** Returns true if this election remembers no leader, epoch or disk loss. */
+    boolean isBlank() {
+        return knownLeader.node() == null && lastSoughtEpoch == 0 && takenEpoch == 0 && losses == LossCounts.NONE;
     }
 
     /** Checks that a node which has just stepped down can start no candidacy for its former term. */

@@ -131,23 +131,25 @@ public final class ElectionMessages {
         }
     }
 
-    /** A replica grants an epoch, with its log and the highest lease it ever granted. */
+    /** A replica grants an epoch to one incarnation of a candidate, with its log and its highest lease. */
     public static final class Grant extends Message<Adjudicator> {
         final int member;
         final long epoch;
+        final int incarnation;
         final long logEpoch;
         final Log log;
         final long lease;
 
         final LossCounts losses;
 
-        public Grant(Journal by, long epoch, long logEpoch, Log log, long lease) {
+        public Grant(Journal by, long epoch, int incarnation, long logEpoch, Log log, long lease) {
             by.rule(
                     logEpoch == by.logEpoch() && log.last() == by.log().last() && lease == by.grantedLease(),
                     "grants-with-all-that-it-has");
             this.member = by.member;
             this.losses = by.losses();
             this.epoch = epoch;
+            this.incarnation = incarnation;
             this.logEpoch = logEpoch;
             this.log = log;
             this.lease = lease;
@@ -251,6 +253,7 @@ public final class ElectionMessages {
     /** Take this log over; {@code confirms} tells a learner of its loss with this number that a quorum without it has confirmed the epoch since; else 0. */
     public static final class Adopt extends Message<Journal> {
         public final Adjudicator leader;
+        public final int incarnation;
         public final long epoch;
         public final Log log;
         public final long settled;
@@ -264,6 +267,7 @@ public final class ElectionMessages {
 
         Adopt(Adjudicator leader, long epoch, Log log, long settled, long lease, int confirms, long attempt) {
             this.leader = leader;
+            this.incarnation = leader.incarnation();
             this.epoch = epoch;
             this.log = log;
             this.settled = settled;

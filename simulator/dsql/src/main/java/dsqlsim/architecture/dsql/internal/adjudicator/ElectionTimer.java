@@ -24,7 +24,7 @@ final class ElectionTimer {
     /** The deadline for which the timer was last scheduled. */
     private long scheduledAt;
 
-    /** The number of timeouts sampled so far. It identifies the next sample. */
+    /** Identifies the next random timeout. Each incarnation has its own range. */
     private long samples;
 
     /** Campaigns since this node last served, or heard a leader that holds a lease. */
@@ -33,6 +33,7 @@ final class ElectionTimer {
     ElectionTimer(Adjudicator self, Runnable onTimer) {
         this.self = self;
         this.config = self.config();
+        this.samples = (long) self.incarnation() << 32;
         this.timer = Timer.routine(self, Kinds.TIMER, onTimer);
     }
 

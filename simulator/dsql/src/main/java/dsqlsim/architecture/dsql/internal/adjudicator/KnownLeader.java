@@ -4,7 +4,10 @@ package dsqlsim.architecture.dsql.internal.adjudicator;
 final class KnownLeader {
     private final Adjudicator self;
 
+    /** Null after a crash, until a leader is heard. */
     private Adjudicator node;
+
+    /** Every shard begins with epoch 1. */
     private long epoch = 1;
 
     /** The end of the lease that the leader last announced. */
@@ -42,8 +45,12 @@ final class KnownLeader {
         return epoch;
     }
 
+    /**
+     * Returns the leader's region, or this adjudicator's own if it knows no leader. A restarted leader then does not wait for the eviction of
+     * another region. The replicas still refuse it while they hear a leader.
+     */
     int region() {
-        return node.region;
+        return node == null ? self.region : node.region;
     }
 
     long leaseEnd() {
@@ -59,9 +66,10 @@ final class KnownLeader {
         return self.world().now() - heardAt > self.config().electionMax;
     }
 
-    /** Returns the number of standbys of this adjudicator's region that come between the leader and this adjudicator. */
+    /** Returns the number of standbys of this adjudicator's region that come between the leader and this adjudicator. The preferred leader stands in for an unknown one. */
     int standbysBefore() {
         Adjudicator[] all = self.layout().adjudicators[self.shard];
+        Adjudicator first = node == null ? self.layout().preferred(self.shard) : node;
         int at = 0;
         while (all[at] != self) {
             at++;
@@ -69,7 +77,7 @@ final class KnownLeader {
         int count = 0;
         for (int i = 1; i < all.length; i++) {
             Adjudicator before = all[(at - i + all.length) % all.length];
-            if (before == node) {
+            if (before == first) {
                 break;
             }
             if (before.region == self.region) {

@@ -21,7 +21,11 @@ final class LeaderReplacement {
     void consider(Drains drains) {
         self.rule(!drains.covers(self), "drained-standby-takes-no-shard");
         Adjudicator leader = self.election.knownLeader();
-        if (self.leader() != null || timer.isSet() || !self.clock.usable() || !drains.covers(leader)) {
+        if (leader == null
+                || self.leader() != null
+                || timer.isSet()
+                || !self.clock.usable()
+                || !drains.covers(leader)) {
             return;
         }
         epoch = self.election.knownEpoch();

@@ -1,7 +1,8 @@
 /**
  * Adjudicators decide commits by optimistic concurrency control, and assign commit timestamps. Each shard has one leader and several
  * standbys. Start at {@code Adjudicator} for the node, {@code Certifier} for a commit, or {@code Election} for a failover.
- * No class here holds durable state: epochs, leases and the log are in the journal replicas.
+ * No class here holds durable state: epochs, leases and the log are in the journal replicas. A restarted adjudicator knows only the
+ * membership and its new incarnation number.
  *
  * <ul>
  *   <li><b>Election.</b> {@code Leadership} is the state machine. A standby's {@code Election} begins when the {@code KnownLeader}

@@ -70,6 +70,12 @@ public abstract class DsqlNode extends Node {
         }
     }
 
+    /** Forgets the announced drains and this node's latest complaint, as a crash does. */
+    protected final void forgetHealth() {
+        drains = Drains.NONE;
+        complainedAt = Long.MIN_VALUE / 2;
+    }
+
     /** Tells the control plane that another node's answer was late or missing. A node complains about itself if its work is slow. */
     public final void complain(DsqlNode other) {
         if (mayComplain(other)) {

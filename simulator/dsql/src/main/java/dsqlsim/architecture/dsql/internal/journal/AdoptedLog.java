@@ -129,7 +129,7 @@ public final class AdoptedLog {
         checkpoints.add(new Checkpoint(log, logEpoch, adoptedAt, learner));
         // A learner that awaited its confirmation has received the entries meanwhile.
         long transfer = learner && logEpoch == m.epoch ? 0 : (long) (m.log.spanAfter(log.last()) / config.catchUpRate);
-        self.voter.onAdoption(m.leader, m.epoch);
+        self.voter.onAdoption(m);
         self.lease.raiseTo(m.lease);
         logEpoch = m.epoch;
         self.occupyDisk(transfer);

@@ -48,12 +48,6 @@ public final class Journal extends DsqlNode implements QuorumReplica {
     /** The time at which all queued writes are on disk. */
     private long diskFreeAt;
 
-    // ---- telemetry for the control plane, which a crash does not clear
-    /** The time of the latest keepalive from a leader that also hears this replica. */
-    private long mutualContactAt = Long.MIN_VALUE / 2;
-
-    private int mutualContactRegion = -1;
-
     private final JournalReports reports = new JournalReports(this);
 
     public Journal(World world, Layout layout, String name, int region, int zone, int shard, int member) {
@@ -217,8 +211,7 @@ public final class Journal extends DsqlNode implements QuorumReplica {
                 contact.onLeader(m.leader, world.now());
             }
             if (m.mutual) {
-                mutualContactAt = world.now();
-                mutualContactRegion = m.leader.region;
+                contact.onMutualContact(m.leader);
             }
             adopted.recordLosses(m.losses);
             settleThrough(m.settled);
@@ -277,6 +270,7 @@ public final class Journal extends DsqlNode implements QuorumReplica {
         became(roleName(), "down", "crashed");
         adopted.onCrash();
         contact = new LeaderContact(this);
+        forgetHealth();
         early.clear();
         settled = 0;
         diskFreeAt = 0;
@@ -289,6 +283,7 @@ public final class Journal extends DsqlNode implements QuorumReplica {
     @Override
     protected void onRestart() {
         diskFreeAt = world.now();
+        rule(contact.isBlank() && settled == 0 && early.isEmpty(), "restarts-without-volatile-state");
         rule(layout.evidence.hasInherited(this), "holds-what-its-epoch-began-with");
         rule(layout.evidence.keepsItsConfirmation(this), "counts-with-the-log-of-its-confirmation");
         became("down", roleName(), "restarted");
@@ -364,7 +359,7 @@ public final class Journal extends DsqlNode implements QuorumReplica {
 
     /** Returns true if this replica and a leader in a region have heard each other since a time. */
     public boolean hears(int from, long since) {
-        return up() && mutualContactAt >= since && mutualContactRegion == from;
+        return up() && contact.isMutualSince(from, since);
     }
 
     @Override

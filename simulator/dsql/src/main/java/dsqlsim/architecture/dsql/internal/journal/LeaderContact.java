@@ -4,10 +4,17 @@ import dsqlsim.architecture.dsql.internal.adjudicator.Adjudicator;
 
 /** The latest keepalives that a replica received from a leader and from an election's winner. A crash replaces the object. */
 final class LeaderContact {
+    private static final long LONG_AGO = Long.MIN_VALUE / 2;
+
     private final Journal self;
 
     private int leaderId = -1;
-    private long leaderHeardAt = Long.MIN_VALUE / 2;
+    private long leaderHeardAt = LONG_AGO;
+
+    /** The time of the latest keepalive from a leader that also hears this replica, and that leader's region. */
+    private long mutualAt = LONG_AGO;
+
+    private int mutualRegion = -1;
 
     /** The epoch of the latest winner that sent a keepalive before it led; 0 if there was none. */
     private long winnerEpoch;
@@ -25,10 +32,23 @@ final class LeaderContact {
         leaderHeardAt = at;
     }
 
+    void onMutualContact(Adjudicator leader) {
+        mutualAt = self.world().now();
+        mutualRegion = leader.region;
+    }
+
     void onWinner(Adjudicator winner, long epoch) {
         winnerEpoch = epoch;
         winnerId = winner.id;
         winnerHeardAt = self.world().now();
+    }
+
+    boolean isBlank() {
+        return leaderId < 0 && mutualRegion < 0 && winnerEpoch == 0;
+    }
+
+    boolean isMutualSince(int region, long since) {
+        return mutualAt >= since && mutualRegion == region;
     }
 
     long silentNanos() {

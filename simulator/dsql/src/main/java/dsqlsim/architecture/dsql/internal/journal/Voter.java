@@ -1,6 +1,7 @@
 package dsqlsim.architecture.dsql.internal.journal;
 
 import dsqlsim.architecture.dsql.internal.adjudicator.Adjudicator;
+import dsqlsim.architecture.dsql.internal.adjudicator.ElectionMessages.Adopt;
 import dsqlsim.architecture.dsql.internal.adjudicator.ElectionMessages.Candidacy;
 import dsqlsim.architecture.dsql.internal.adjudicator.ElectionMessages.Grant;
 import dsqlsim.architecture.dsql.internal.adjudicator.ElectionMessages.PreVoteReply;
@@ -101,7 +102,7 @@ public final class Voter {
         }
         long at = self.persist(Randomness.key(m.epoch, m.candidate.id));
         Log log = self.log().copy();
-        self.send(m.candidate, new Grant(self, m.epoch, self.logEpoch(), log, self.grantedLease()), at);
+        self.send(m.candidate, new Grant(self, m.epoch, m.incarnation, self.logEpoch(), log, self.grantedLease()), at);
     }
 
     /** Restarts the election timeouts of the local standbys, unless the winner has been superseded or evicted. */
@@ -136,11 +137,11 @@ public final class Voter {
     }
 
     /** Treats the adoption of a leader's log as a binding grant of its epoch. */
-    void onAdoption(Adjudicator leader, long epoch) {
-        if (epoch > grantedEpoch) {
-            grant(epoch, leader.id, leader.incarnation());
+    void onAdoption(Adopt m) {
+        if (m.epoch > grantedEpoch) {
+            grant(m.epoch, m.leader.id, m.incarnation);
         }
-        bind(epoch);
+        bind(m.epoch);
     }
 
     /** Raises only the epoch. The planted bug {@code entrywise-adoption} uses this. */
