@@ -3,6 +3,7 @@ package dsqlsim.report;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.RunResult.RunVerdict;
+import dsqlsim.report.internal.SilentOverwrites;
 import dsqlsim.report.internal.summary.VerdictReasons;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -340,12 +341,13 @@ public final class Judge {
         return best;
     }
 
-    /** Returns the architectures that may be recommended, the cheapest first. Only a verdict of met qualifies. */
+    /** Returns the architectures that may be recommended, the cheapest first. Only a verdict of met qualifies. One that can
+     * silently overwrite the load's updates comes last, whatever it costs. */
     public static List<WorstCase> passing(Comparison comparison) {
         return comparison.worst().stream()
                 .filter(each -> verdict(comparison, each) == Verdict.MET)
-                .sorted(Comparator.comparingDouble(
-                        each -> each.costMonth() == null ? Double.MAX_VALUE : each.costMonth()))
+                .sorted(Comparator.comparing((WorstCase each) -> SilentOverwrites.arePossible(comparison, each))
+                        .thenComparingDouble(each -> each.costMonth() == null ? Double.MAX_VALUE : each.costMonth()))
                 .toList();
     }
 

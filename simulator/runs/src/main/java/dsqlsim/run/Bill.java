@@ -82,11 +82,6 @@ public final class Bill {
         return of(footprint, usage, rows, settings, RegionalPrices.BASE_REGION, false, RdsDeployment.ARCHITECTURE);
     }
 
-    static CostEstimate of(
-            Footprint footprint, Usage usage, long rows, Settings settings, String home, boolean readsOnReaders) {
-        return of(footprint, usage, rows, settings, home, readsOnReaders, RdsDeployment.ARCHITECTURE);
-    }
-
     /** The estimate at the prices of the database's first region. */
     static CostEstimate of(
             Footprint footprint,

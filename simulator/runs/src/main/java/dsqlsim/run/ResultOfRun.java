@@ -100,7 +100,8 @@ final class ResultOfRun implements Names {
                 of.keyspace.rows(),
                 scenario.settings(),
                 of.world.geography().regionName(0),
-                scenario.workloads().stream().anyMatch(each -> each.routing().reads() == Reads.READER));
+                scenario.workloads().stream().anyMatch(each -> each.routing().reads() == Reads.READER),
+                of.architecture.name());
         measures = new Measures(of.listeners.recorder, safety, cost == null ? null : (Double) cost.total());
         QualifiedVerdicts qualified = new QualifiedVerdicts(of, builder::events);
         List<FaultResult> measured = new ArrayList<>(builder.faults(objectives()).stream()

@@ -12,6 +12,7 @@ import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.internal.AssumedValue;
+import dsqlsim.report.internal.RdsDeployment;
 import dsqlsim.scenario.OrderParser.OperationsParser;
 import dsqlsim.scenario.Scenario.ClockSpec;
 import dsqlsim.scenario.Scenario.Expectation;
@@ -421,6 +422,18 @@ final class ScenarioParser {
                 yaml.refuseReference("expected none or a region of the topology other than " + regions.get(0)
                         + ", not '" + text + "'; list it in topology.regions");
                 return Optional.empty();
+            }
+            if (topology.design().name().equals(RdsDeployment.SHORT_FORM)) {
+                String setting = assumption.id() + "=" + text;
+                if (setting.equals(RdsDeployment.MULTI_AZ_SETTING + "=off")) {
+                    yaml.refuse("rds-multi-az is an RDS instance; for Aurora, write 'architecture: aurora-multi-az'");
+                }
+                // The architecture implies these values. As settings they would turn the Aurora of a comparison into
+                // RDS.
+                if (assumption.id().equals(RdsDeployment.MULTI_AZ_SETTING)
+                        || setting.equals(RdsDeployment.SETTING + "=instance")) {
+                    return Optional.empty();
+                }
             }
             if (placement && !topology.places().isFullRegion(text)) {
                 yaml.refuseReference("expected spread or one of "
