@@ -152,7 +152,7 @@ final class AssessCommand implements Callable<Integer>, DistributedWork {
         if (full) {
             options.override(ScaleModel.SETTING + "=off");
         }
-        Scenario scenario = options.load(argument);
+        Scenario scenario = new NamedDesigns(options).load(argument, architectures);
         List<Architecture> alternatives = architectures.isEmpty()
                 ? List.of()
                 : new NamedDesigns(options)

@@ -87,7 +87,7 @@ public final class CompareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InvalidScenario, UnwritableOutputException, InterruptedException {
-        Scenario scenario = options.load(argument);
+        Scenario scenario = new NamedDesigns(options).load(argument, architectures);
         options.require(
                 repeat == null || repeat >= 1 && repeat <= REPEAT_MAX,
                 "--repeat: expected a whole number from 1 to " + REPEAT_MAX + ", not '" + repeat + "'");

@@ -216,7 +216,9 @@ public final class DecideCommand implements Callable<Integer> {
                     ? source.topology().places().fullRegionNames()
                     : List.of("us-east-1", "us-east-2");
         }
-        options.require(regions.size() >= 2, "--regions: expected two or more, such as us-east-1,us-east-2");
+        options.require(
+                regions.size() >= 2,
+                "--regions: expected two or more, such as us-east-1,us-east-2; to compare architectures in one region, use 'dsqlsim compare' with a scenario");
         for (String each : regions) {
             Optional<String> meant = AwsRegion.meant(each);
             options.require(

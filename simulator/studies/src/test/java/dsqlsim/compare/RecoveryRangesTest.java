@@ -1,6 +1,7 @@
 package dsqlsim.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dsqlsim.failure.internal.RunRequest;
 import dsqlsim.ledger.Assumption;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,6 +134,22 @@ class RecoveryRangesTest {
                     return new MeasuredOutage(slow ? 60 : seeds.get(replication % 6), Map.of(), List.of());
                 });
         assertThat(range.high()).isGreaterThan(60);
+    }
+
+    @Test
+    void aRareSlowRunDoesNotLowerTheFastEnd() throws InvalidScenario {
+        List<Double> seeds = List.of(16.0, 18.0, 20.0, 22.0, 24.0, 26.0);
+        Scenario scenario = scenario(FAILURES.get(0));
+        List<Double> lows = Stream.of(26.0, 260.0)
+                .map(worst -> RangeStudy.of(
+                                scenario,
+                                new MeasuredOutage(worst, Map.of(), List.of()),
+                                seeds,
+                                (variation, replication) ->
+                                        new MeasuredOutage(seeds.get(replication % 6), Map.of(), List.of()))
+                        .low())
+                .toList();
+        assertThat(lows.get(1)).isGreaterThan(10).isCloseTo(lows.get(0), withinPercentage(25));
     }
 
     @Test

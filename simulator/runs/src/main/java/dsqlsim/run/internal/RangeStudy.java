@@ -248,18 +248,20 @@ public final class RangeStudy {
     private void coverSeeds(double stated) {
         seeds.forEach(this::cover);
         double least = Math.min(typical.seconds(), Collections.min(seeds));
-        double most = seeds.stream().filter(Double::isFinite).reduce(typical.seconds(), Math::max);
+        // The typical outage can be the worst of hundreds of runs. It then says nothing about the gap below the fastest
+        // of a few seeds.
+        double slowestSeed = seeds.stream().filter(Double::isFinite).reduce(least, Math::max);
+        double most = Math.max(typical.seconds(), slowestSeed);
         double widening = SEED_GAPS / seeds.size();
         double rest = Math.min(variable(least), least - stated);
-        cover(
-                rest == 0
-                        ? least
-                        : least
-                                - rest
-                                + rest
-                                        * Math.min(
-                                                1 - LEAST_ALLOWANCE,
-                                                FastMath.pow(rest / (most - least + rest), widening)));
+        double spread = slowestSeed - least;
+        if (WIDE_SPREAD * low < least) {
+            // The fast parameters already reach far below the seeds. A long tail of slow seeds must not lower that end further.
+            double median = seeds.stream().sorted().toList().get(seeds.size() / 2);
+            spread = Math.min(spread, 2 * (median - least));
+        }
+        double factor = rest == 0 ? 1 : Math.min(1 - LEAST_ALLOWANCE, FastMath.pow(rest / (spread + rest), widening));
+        cover(least - rest + rest * factor);
         cover(most + Math.max(LEAST_ALLOWANCE * variable(most), widening * (most - least)));
     }
 
