@@ -56,7 +56,7 @@ class RiskCommandTest {
             assertThat(longer(design, 7200).path("mean").asDouble()).isZero();
             assertThat(design.path("p-lost").path("mean").asDouble()).isZero();
             assertThat(design.path("p-lost").path("high").asDouble()).isBetween(0.1, 0.8);
-            assertThat(Files.readString(FOLDER.resolve("risk.html"))).contains("1 h 30 min", "zone-outage us-east-1a");
+            assertThat(Files.readString(FOLDER.resolve("risk.html"))).contains("1.5 h", "zone-outage us-east-1a");
             assertThat(Files.readString(FOLDER.resolve("risk.md"))).contains("self-managed");
             RecordChecks.checkInputs(
                     Assessments.read(MACHINE, "topology.architecture=self-managed"),

@@ -256,7 +256,8 @@ public final class RangeStudy {
         double rest = Math.min(variable(least), least - stated);
         double spread = slowestSeed - least;
         if (WIDE_SPREAD * low < least) {
-            // The fast parameters already reach far below the seeds. A long tail of slow seeds must not lower that end further.
+            // The fast parameters already reach far below the seeds. A long tail of slow seeds must not lower that end
+            // further.
             double median = seeds.stream().sorted().toList().get(seeds.size() / 2);
             spread = Math.min(spread, 2 * (median - least));
         }
