@@ -255,11 +255,11 @@ public final class RangeStudy {
         double widening = SEED_GAPS / seeds.size();
         double rest = Math.min(variable(least), least - stated);
         double spread = slowestSeed - least;
-        if (WIDE_SPREAD * low < least) {
-            // The fast parameters already reach far below the seeds. A long tail of slow seeds must not lower that end
+        if (differ(low, least)) {
+            // The fast parameters already reach below the seeds. A long tail of slow seeds must not lower that end
             // further.
             double median = seeds.stream().sorted().toList().get(seeds.size() / 2);
-            spread = Math.min(spread, 2 * (median - least));
+            spread = Math.min(spread, median - least);
         }
         double factor = rest == 0 ? 1 : Math.min(1 - LEAST_ALLOWANCE, FastMath.pow(rest / (spread + rest), widening));
         cover(least - rest + rest * factor);
