@@ -12,7 +12,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -221,12 +220,11 @@ public final class RangeStudy {
     }
 
     /** Makes the runs of some steps in advance. Each step works on a copy of this study, so a run counts only once this study reads it. */
-    private <T> void prepare(List<T> steps, BiConsumer<RangeStudy, T> step) {
+    private <T> void prepare(List<T> steps, BiFunction<RangeStudy, T, ?> step) {
         RunScheduler.each(tasks, steps.size(), i -> {
             RangeStudy copy = new RangeStudy(scenario, typical, seeds, rerun, tasks);
             copy.varied.addAll(varied);
-            step.accept(copy, steps.get(i));
-            return copy;
+            return step.apply(copy, steps.get(i));
         });
     }
 
@@ -282,7 +280,7 @@ public final class RangeStudy {
         BiFunction<RangeStudy, Boolean, Double> end = (study, toSlow) -> study.end(
                 toSlow,
                 wide ? study.extremeSeed(List.copyOf(varied), toSlow, endSeeds) : toSlow ? middleSeed() : fastest);
-        prepare(least == 0 ? List.of(true) : List.of(true, false), end::apply);
+        prepare(least == 0 ? List.of(true) : List.of(true, false), end);
         double slow = end.apply(this, true);
         double fast = least == 0 ? 0 : end.apply(this, false);
         List.of(least, most, slow, fast).forEach(this::cover);
