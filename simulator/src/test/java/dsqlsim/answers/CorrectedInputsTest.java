@@ -82,7 +82,13 @@ class CorrectedInputsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"repair-of-an-isolated-zone", "repair-of-a-cut-link", "repair-of-a-lost-zone"})
+    @ValueSource(
+            strings = {
+                "repair-of-an-isolated-zone",
+                "repair-of-a-cut-link",
+                "repair-of-a-lost-zone",
+                "repair-of-a-dead-connection"
+            })
     void aRepairIsTheCauseOnlyIfItEndsTheOutage(String name) throws Exception {
         CauseOracle oracle = CauseOracle.of(text(name)).orElseThrow();
         assertThat(oracle.inferred().phase().equals("fault")).isEqualTo(!name.contains("isolated"));

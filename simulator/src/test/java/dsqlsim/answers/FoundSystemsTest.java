@@ -200,10 +200,15 @@ class FoundSystemsTest {
         new ObjectiveOnlyJudgesRowTest().checkStored("late-queue-3");
     }
 
-    /** A known limitation: a shorter run does not have this outage, so this system violates the property of rows. */
     @Test
-    void aQueueLongAfterTheFaultHasAWarning() {
-        assertThat(row("late-queue-1").evidence().outage()).contains("A busy pool also queues without a fault.");
+    void aQueueLongAfterTheFaultHasAWarning() throws Exception {
+        LoggedRun run = new LoggedRun(
+                StoredSystem.read("late-queue-1").system().withFault(),
+                "seed=2",
+                "duration=600s",
+                "objectives.rto=10m",
+                "faults=[{at: 40s, for: 3s, crash: {role: adjudicator-leader}}]");
+        assertThat(run.result.warnings()).anyMatch(each -> each.contains("A busy pool also queues without a fault."));
     }
 
     /** Without faults, the median latency is 0.43 s and the 99th percentile is 1.9 s. Over 1 % of the reads are thus late. */
@@ -298,7 +303,14 @@ class FoundSystemsTest {
     @Test
     void aClosedLoopHasOneFigureForTheConnectionsNeeded() throws Exception {
         String scenario = Files.readString(StoredSystem.FOLDER.resolve("corrected/baseline-of-one-second.yaml"));
-        assertThat(CommandAnswer.of(scenario, "run", "--no-checks").text().replaceAll("\\s+", " "))
+        assertThat(CommandAnswer.of(
+                                scenario,
+                                "run",
+                                "--no-checks",
+                                "--set",
+                                "faults=[{at: 40s, slow: {role: query-processor, factor: x200}}]")
+                        .text()
+                        .replaceAll("\\s+", " "))
                 .contains("Connections needed: about 2 of 1", "The pool serves 30 clients")
                 .doesNotContain("needs 30");
     }

@@ -291,7 +291,14 @@ final class OutageWait {
             return settings.of(condition == null ? phase : RecoveryPhase.FAULT, condition, null);
         }
         boolean away = phase == RecoveryPhase.READMIT || phase == RecoveryPhase.TRAFFIC_SWITCH;
-        return settings.of(phase, away ? eviction().orElse(null) : null, timers.get(phase.id()));
+        DecidingWait wait = settings.of(phase, away ? eviction().orElse(null) : null, timers.get(phase.id()));
+        // If no limit of the clients fired, only the repaired host can have ended their wait.
+        return phase == RecoveryPhase.DEAD_CONNECTION && wait.setting() == null && !open && saw(EventTypes.FAULT_HEALED)
+                ? settings.of(
+                        RecoveryPhase.FAULT,
+                        "clients wait on dead connections until their first retransmission after the repair",
+                        null)
+                : wait;
     }
 
     /** Returns the wait of clients or users that a phase hides, or else that phase. */

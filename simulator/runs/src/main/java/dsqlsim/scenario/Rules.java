@@ -28,6 +28,8 @@ final class Rules {
     /** A shorter window has too few probes to name a suspect, and a longer one makes each round expensive. */
     private static final int PROBE_ROUNDS_MIN = 8;
 
+    private static final String LEASE = "adjudicator.lease";
+
     private static final int PROBE_ROUNDS_MAX = 600;
 
     private final Scenario scenario;
@@ -109,7 +111,7 @@ final class Rules {
         List<ClockSpec> all =
                 withHeldBounds(withFaults, scenario.risk().stream().map(FailureRate::action));
         long lease = settings.nanos("adjudicator.lease");
-        if (lease >= shortestLeaseNanos(all)) {
+        if (lease >= shortestLeaseNanos(all) || canOutgrowLease(withFaults, all)) {
             return;
         }
         RuleSection section = RuleSection.RISK;
@@ -132,6 +134,37 @@ final class Rules {
                                 + "ms to cover the timestamp lead, the round trip to the farthest replica, the lease renewal, the promise timeout and the clock error bounds; raise adjudicator.lease"));
     }
 
+    /**
+     * Returns true if only the bounds of faults exceed a default lease, and the same bounds under {@code clocks} would have lengthened it.
+     * A fault changes no timer, so such a run keeps its lease, and gets a {@linkplain #shortLeaseWarning warning}.
+     */
+    private boolean canOutgrowLease(List<ClockSpec> withFaults, List<ClockSpec> all) {
+        Settings settings = scenario.settings();
+        Settings fitted = DistantTimers.fit(
+                settings.under(scenario.preset(), topology.multiRegion()), topology, scenario.network(), withFaults);
+        return settings.nanos(LEASE) >= shortestLeaseNanos(scenario.clocks())
+                && fitted.nanos(LEASE) >= shortestLeaseNanos(all);
+    }
+
+    /** Returns a warning if a fault gives clocks a wider error bound than the lease covers. */
+    static Optional<String> shortLeaseWarning(Scenario scenario) {
+        List<ClockSpec> held =
+                withHeldBounds(List.of(), scenario.faults().stream().map(Fault::action));
+        if (held.isEmpty()
+                || scenario.topology().design().family() != Family.DSQL
+                || !scenario.topology().design().span().several()) {
+            return Optional.empty();
+        }
+        LeaseRule rule = new LeaseRule(scenario.topology(), scenario.settings(), scenario.network(), held);
+        return Optional.of(
+                        "the lease of " + scenario.settings().text(LEASE) + " does not cover the clock error bound of "
+                                + Durations.format((double) rule.bound())
+                                + " that a fault sets, so shards can stall while it lasts."
+                                + " To cover it, raise adjudicator.lease to at least "
+                                + (rule.shortestNanos() + 999_999) / 1_000_000 + "ms.")
+                .filter(any -> scenario.settings().nanos(LEASE) < rule.shortestNanos());
+    }
+
     private long shortestLeaseNanos(List<ClockSpec> clocks) {
         return leaseRule(clocks).shortestNanos();
     }
@@ -141,7 +174,7 @@ final class Rules {
     }
 
     /** Adds the bounds that faults hold to some clocks, because a lease must cover both. */
-    static List<ClockSpec> withHeldBounds(List<ClockSpec> clocks, Stream<Action> actions) {
+    private static List<ClockSpec> withHeldBounds(List<ClockSpec> clocks, Stream<Action> actions) {
         List<ClockSpec> all = new ArrayList<>(clocks);
         for (Action action : actions.toList()) {
             if (action instanceof HeldClockBound held) {

@@ -289,11 +289,7 @@ public record Scenario(
         Settings its = ServerlessLimit.fit(settings.under(preset, multiRegion), other, preset);
         InitialSize size = new InitialSize(other, theirs, its, network, clocks);
         Topology sized = size.topology();
-        Settings fitted = DistantTimers.fit(
-                its,
-                size.forTimers(sized, faults, around.operations()),
-                network,
-                Rules.withHeldBounds(clocks, faults.stream().map(Fault::action)));
+        Settings fitted = DistantTimers.fit(its, size.forTimers(sized, faults, around.operations()), network, clocks);
         return PoolSizes.fit(toBuilder()
                 .topology(sized)
                 .workloads(theirs)
@@ -423,6 +419,7 @@ public record Scenario(
     public List<String> assumed() {
         List<String> warnings = new ArrayList<>(new RegionRule(this).assumptions());
         DistantTimers.warning(settings, preset).ifPresent(warnings::add);
+        Rules.shortLeaseWarning(this).ifPresent(warnings::add);
         ValueOrigin.formerGuessWarning(this).ifPresent(warnings::add);
         warnings.addAll(new UnusedSettings(this).withoutForeign().warnings());
         warnings.addAll(ObjectivesParser.droppedLimits(objectives));

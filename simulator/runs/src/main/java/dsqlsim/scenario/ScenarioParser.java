@@ -152,7 +152,7 @@ final class ScenarioParser {
                         ClientPreset.withDnsCache(settings, load, topology, preset),
                         size.forTimers(topology, faults, around.operations()),
                         network,
-                        Rules.withHeldBounds(clocks, faults.stream().map(Fault::action))))
+                        clocks))
                 .isolation(isolation(yaml.optional("isolation", "Isolation level. Default: snapshot.")))
                 .network(network)
                 .clocks(clocks)

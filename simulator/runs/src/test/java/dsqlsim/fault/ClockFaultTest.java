@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
+import dsqlsim.run.Experiment;
+import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +51,30 @@ class ClockFaultTest {
                 .isGreaterThan(2 * usual);
         assertThat(latency("faults=[{at: 500ms, for: 500ms, clock: " + clock + "}]"))
                 .isCloseTo(usual, withinPercentage(3));
+    }
+
+    @Test
+    void aWideBoundChangesNoTimerAndGetsAWarning() throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: 16s
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2, shards: 1}
+                workload: [{name: app, arrivals: 10/s, transactions: {writes: 1}}]
+                faults: [{at: 2s, for: 5s, clock: {role: %s, bound: %dms}}]
+                """;
+        Scenario narrow = ScenarioReader.read("narrow.yaml", text.formatted("adjudicator", 20), List.of());
+        assertThat(narrow.assumed()).noneMatch(each -> each.contains("lease"));
+        for (String role : List.of("query-processor", "adjudicator")) {
+            Scenario wide = ScenarioReader.read("wide.yaml", text.formatted(role, 200), List.of());
+            RunResult result = Experiment.run(wide, wide.topology().design(), 1, Options.STANDARD);
+
+            assertThat(wide.settings().all()).isEqualTo(narrow.settings().all());
+            assertThat(result.warnings()).anyMatch(each -> each.startsWith("the lease of 500ms does not cover"));
+            assertThat(result.safety()).noneMatch(each -> each.verdict() == SafetyVerdict.VIOLATED);
+            assertThat(result.faults().get(0).rto()).isNotEmpty().allMatch(each -> each.recovered());
+        }
+        assertThatThrownBy(() -> ScenarioReader.read("wider.yaml", text.formatted("adjudicator", 400), List.of()))
+                .hasMessageContainingAll("wider.yaml:5:", "raise adjudicator.lease");
     }
 
     private static double latency(String override) throws InvalidScenario {

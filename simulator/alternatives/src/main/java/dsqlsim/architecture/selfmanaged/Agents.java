@@ -1,5 +1,6 @@
 package dsqlsim.architecture.selfmanaged;
 
+import dsqlsim.architecture.Deployment;
 import dsqlsim.architecture.selfmanaged.Machine.MachineUse;
 import dsqlsim.architecture.selfmanaged.SelfManagedMessages.SelfManagedKinds;
 import dsqlsim.architecture.selfmanaged.Site.Desk;
@@ -29,7 +30,7 @@ final class Agents {
     private static final String LAGS = "the standby lags by more than self-managed.max-lag";
 
     private static final String FORMER_PRIMARY =
-            "the data loss can be too low: a former primary ran while no primary worked, and the model"
+            Deployment.LOSS_CAVEAT + "a former primary ran while no primary worked, and the model"
                     + " did not promote it. Unless check_timeline is on, Patroni can promote it, and loses all commits since the earlier failover.";
 
     private final Site site;
