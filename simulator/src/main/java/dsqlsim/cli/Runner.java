@@ -8,6 +8,7 @@ import dsqlsim.run.Repetition;
 import dsqlsim.run.Trial;
 import dsqlsim.run.Verification;
 import dsqlsim.run.Verification.Difference;
+import dsqlsim.run.internal.SeedSeries;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ final class Runner {
         this.again = again;
         this.architecture = architecture;
         this.seed = seed;
-        this.options = options;
+        this.options = options.among(new SeedSeries(seed, scenario.repeat(), true));
     }
 
     /** Runs all replications on the given number of threads. With {@code verify}, each replication runs twice. */

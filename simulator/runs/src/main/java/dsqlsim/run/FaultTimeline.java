@@ -7,8 +7,10 @@ import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultSchedule;
 import dsqlsim.fault.FaultSchedule.Occurrence;
 import dsqlsim.fault.Faults;
+import dsqlsim.fault.Impair;
 import dsqlsim.fault.MaintenanceAction;
 import dsqlsim.fault.Operate;
+import dsqlsim.fault.Partition;
 import dsqlsim.fault.Roles;
 import dsqlsim.fault.RollingRestart;
 import dsqlsim.fault.RunningSystem;
@@ -296,8 +298,12 @@ final class FaultTimeline {
         if (fault.notes().noEffect() != null) {
             return Optional.of(noEffect + fault.notes().noEffect());
         }
-        // A stated share of zero is the control point of a sweep.
-        if (fault.action().targets().stream().anyMatch(each -> each.share() == 0)) {
+        // A stated share of zero is the control point of a sweep. It does not test the other targets, unless they are
+        // the ends of its links.
+        List<Target> targets = fault.action().targets();
+        long empty = targets.stream().filter(each -> each.share() == 0).count();
+        boolean links = fault.action() instanceof Partition || fault.action() instanceof Impair;
+        if (empty > 0 && (links || empty == targets.size())) {
             return Optional.empty();
         }
         if (hits[index] > 0 && usesLinks[index] != null && !usesLinks[index].getAsBoolean()) {

@@ -1,6 +1,7 @@
 package dsqlsim.run;
 
 import dsqlsim.kernel.Simulation.EventListener;
+import dsqlsim.run.internal.SeedSeries;
 import dsqlsim.trace.Tracer;
 import dsqlsim.txn.Observer;
 import java.util.List;
@@ -17,7 +18,9 @@ import java.util.function.DoubleConsumer;
  * @param progress is told the share that is done, 0..1, now and then; null for none
  * @param controlRuns whether the run may be repeated without some faults, to find the one that caused an outage
  * @param settledPhases whether the phases {@code settled ID} are measured even if no expectation names one
+ * @param series the runs that are judged with this one; null for the scenario's replications. The type is internal.
  */
+@SuppressWarnings("InvalidBlockTag")
 public record Options(
         boolean checks,
         boolean measured,
@@ -26,7 +29,8 @@ public record Options(
         List<Tracer> tracers,
         DoubleConsumer progress,
         boolean controlRuns,
-        boolean settledPhases) {
+        boolean settledPhases,
+        SeedSeries series) {
     /** With checks, and nobody else listening. */
     public static final Options STANDARD = new Options(true, true, null, null, List.of(), null, true);
 
@@ -53,46 +57,68 @@ public record Options(
         this(checks, measured, listener, observer, tracers, progress, controlRuns, false);
     }
 
+    /** Options of a run that is judged with the replications of its scenario. */
+    public Options(
+            boolean checks,
+            boolean measured,
+            EventListener listener,
+            Observer observer,
+            List<Tracer> tracers,
+            DoubleConsumer progress,
+            boolean controlRuns,
+            boolean settledPhases) {
+        this(checks, measured, listener, observer, tracers, progress, controlRuns, settledPhases, null);
+    }
+
+    /**
+     * Returns the options of one run of a series.
+     *
+     * @hidden
+     */
+    public Options among(SeedSeries runs) {
+        return new Options(checks, measured, listener, observer, tracers, progress, controlRuns, settledPhases, runs);
+    }
+
     /** Returns options that also measure the phases of these metrics. */
     public Options measuring(List<String> metrics) {
         boolean settled = settledPhases || metrics.stream().anyMatch(each -> each.contains(" during settled "));
-        return new Options(checks, measured, listener, observer, tracers, progress, controlRuns, settled);
+        return new Options(checks, measured, listener, observer, tracers, progress, controlRuns, settled, series);
     }
 
     /** Without control runs. Downtime is the same, but the RTO of a fault that shares an outage may be unknown. */
     public Options withoutControlRuns() {
-        return new Options(checks, measured, listener, observer, tracers, progress, false, settledPhases);
+        return new Options(checks, measured, listener, observer, tracers, progress, false, settledPhases, series);
     }
 
     public Options listening(EventListener to) {
-        return new Options(checks, measured, to, observer, tracers, progress, controlRuns, settledPhases);
+        return new Options(checks, measured, to, observer, tracers, progress, controlRuns, settledPhases, series);
     }
 
     public Options reporting(DoubleConsumer to) {
-        return new Options(checks, measured, listener, observer, tracers, to, controlRuns, settledPhases);
+        return new Options(checks, measured, listener, observer, tracers, to, controlRuns, settledPhases, series);
     }
 
     public Options withoutChecks() {
-        return new Options(false, measured, listener, observer, tracers, progress, controlRuns, settledPhases);
+        return new Options(false, measured, listener, observer, tracers, progress, controlRuns, settledPhases, series);
     }
 
     /** With one more who is told what happens. */
     public Options observing(Observer by) {
         Observer all = observer == null ? by : new Observers(observer, by);
-        return new Options(checks, measured, listener, all, tracers, progress, controlRuns, settledPhases);
+        return new Options(checks, measured, listener, all, tracers, progress, controlRuns, settledPhases, series);
     }
 
     /** Returns the options of a second try. An observer must see exactly one run. */
     Options unobserved() {
-        return new Options(checks, measured, null, null, List.of(), progress, controlRuns, settledPhases);
+        return new Options(checks, measured, null, null, List.of(), progress, controlRuns, settledPhases, series);
     }
 
     public Options tracing(List<Tracer> by) {
-        return new Options(checks, measured, listener, observer, by, progress, controlRuns, settledPhases);
+        return new Options(checks, measured, listener, observer, by, progress, controlRuns, settledPhases, series);
     }
 
     /** Checks and nothing else: two thirds of the time. */
     public Options unmeasured() {
-        return new Options(checks, false, listener, observer, tracers, progress, controlRuns, settledPhases);
+        return new Options(checks, false, listener, observer, tracers, progress, controlRuns, settledPhases, series);
     }
 }

@@ -148,7 +148,7 @@ final class QualifiedVerdicts {
                     && count > 0
                     && stated.get(i).arguments().stream().anyMatch(FAILURE_EVENTS::contains);
         }
-        UntestedFaults untested = new UntestedFaults(scenario, faults, run.faults.idle(), intended);
+        UntestedFaults untested = new UntestedFaults(run, faults, intended);
         List<ExpectationResult> judged = new ArrayList<>();
         for (int i = 0; i < stated.size(); i++) {
             String reason = whyUnverified(stated.get(i), faults, intended);

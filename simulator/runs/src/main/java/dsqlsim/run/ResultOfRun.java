@@ -345,7 +345,7 @@ final class ResultOfRun implements Names {
         warnings.addAll(of.faults.maintenance.warnings());
         warnings.addAll(of.faults.partlyTested());
         if (!of.driven) {
-            warnings.addAll(UntestedFaults.warnings(scenario, faults));
+            warnings.addAll(UntestedFaults.warnings(of, faults));
         }
         of.faults.idle().forEach(each -> warnings.add("fault '" + each.fault() + "': " + each.reason()));
         return warnings;

@@ -1,8 +1,12 @@
 package dsqlsim.run;
 
+import dsqlsim.fault.ClockFault;
+import dsqlsim.fault.DiskFault;
 import dsqlsim.fault.Fault;
+import dsqlsim.fault.FaultSchedule;
 import dsqlsim.fault.RandomFaults;
 import dsqlsim.report.FaultResult;
+import dsqlsim.run.internal.SeedSeries;
 import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,14 +14,16 @@ import java.util.Optional;
 
 /** The faults of a finished run that tested nothing: they had no effect, were rejected, or were never injected. */
 final class UntestedFaults {
-    /** The expected number of random injections from which a repeated run has one, except with a probability below 1 in 20,000. */
-    private static final double CERTAIN_INJECTIONS = 10;
+    /** The number of random injections from which some are assumed to affect a node. */
+    private static final int CERTAIN_INJECTIONS = 10;
 
     private final List<String> ids = new ArrayList<>();
     private final boolean noneTested;
 
     /** {@code failureIntended} is true if the scenario expects an operation to fail, so that a rejection is what it tests. */
-    UntestedFaults(Scenario scenario, List<FaultResult> results, List<Trial.Idle> idle, boolean failureIntended) {
+    UntestedFaults(Experiment run, List<FaultResult> results, boolean failureIntended) {
+        Scenario scenario = run.scenario;
+        List<Trial.Idle> idle = run.faults.idle();
         for (FaultResult each : results) {
             String problem = each.findings().notCompleted();
             boolean isIdle = idle.stream().anyMatch(one -> one.fault().equals(each.id()));
@@ -27,9 +33,10 @@ final class UntestedFaults {
                 ids.add(each.id());
             }
         }
-        neverInjected(scenario, results).stream()
-                .filter(each -> !occursInOtherRuns(each, scenario))
-                .forEach(each -> ids.add(each.id()));
+        scenario.faults().stream()
+                .filter(each -> ids.contains(each.id()) && isTestedByOtherRuns(run, each, true))
+                .forEach(each -> ids.remove(each.id()));
+        neverInjected(run, results).forEach(each -> ids.add(each.id()));
         noneTested = !scenario.faults().isEmpty()
                 && scenario.faults().stream().allMatch(each -> ids.contains(each.id()))
                 && results.stream().allMatch(each -> ids.contains(each.id()));
@@ -44,9 +51,8 @@ final class UntestedFaults {
     }
 
     /** Returns a warning for each fault that a run which has reached its end never injected. */
-    static List<String> warnings(Scenario scenario, List<FaultResult> results) {
-        return neverInjected(scenario, results).stream()
-                .filter(each -> !occursInOtherRuns(each, scenario))
+    static List<String> warnings(Experiment run, List<FaultResult> results) {
+        return neverInjected(run, results).stream()
                 .map(each -> "fault '" + each.id() + "': "
                         + (each.action() instanceof RandomFaults
                                 ? "the run ended before the first random injection. Lower 'mtbf', or raise 'duration'."
@@ -54,19 +60,46 @@ final class UntestedFaults {
                 .toList();
     }
 
-    private static List<Fault> neverInjected(Scenario scenario, List<FaultResult> results) {
-        return scenario.faults().stream()
+    private static List<Fault> neverInjected(Experiment run, List<FaultResult> results) {
+        return run.scenario.faults().stream()
                 .filter(fault -> results.stream().noneMatch(each -> each.id().equals(fault.id())))
+                .filter(fault -> !isTestedByOtherRuns(run, fault, false))
                 .toList();
     }
 
-    /** A replication without an injection is a valid sample of random faults, as long as other replications have some. */
-    private static boolean occursInOtherRuns(Fault fault, Scenario scenario) {
-        double rest = (double) (scenario.durationNanos() - fault.atNanos());
-        double active = fault.lasts() ? rest : Math.min(rest, (double) fault.forNanos() * fault.count());
-        return fault.action() instanceof RandomFaults random
-                && (scenario.precision() != null
-                        || (scenario.repeat() > 1
-                                && scenario.repeat() * active / (double) random.mtbfNanos() >= CERTAIN_INJECTIONS));
+    /**
+     * Returns true if a random fault that tested nothing in this run is tested by other runs of its series. Such a run is a valid sample.
+     * The injections follow from the seeds, so one is enough, unless it can miss every node or the seeds are not known.
+     */
+    private static boolean isTestedByOtherRuns(Experiment run, Fault fault, boolean missedNodes) {
+        Scenario scenario = run.scenario;
+        SeedSeries series = run.options.series() != null
+                ? run.options.series()
+                : new SeedSeries(scenario.seed(), scenario.repeat(), true);
+        if (!(fault.action() instanceof RandomFaults) || series.count() <= 1) {
+            return false;
+        }
+        if (missedNodes
+                && fault.action().targets().size()
+                        < scenario.topology().places().failureDomains().size()) {
+            return false; // The stated places may have no node.
+        }
+        long needed = missedNodes || !series.known() ? CERTAIN_INJECTIONS : 1;
+        for (int i = 0; i < series.count() && needed > 0; i++) {
+            long seed = Experiment.seedOf(series.first(), i);
+            // An architecture can lack clocks or disks altogether, so those faults do not make up for a miss.
+            needed -=
+                    FaultSchedule.of(
+                                    List.of(fault),
+                                    scenario.topology(),
+                                    scenario.settings(),
+                                    seed,
+                                    scenario.durationNanos())
+                            .stream()
+                            .filter(each -> !missedNodes
+                                    || !(each.action instanceof ClockFault || each.action instanceof DiskFault))
+                            .count();
+        }
+        return needed <= 0;
     }
 }

@@ -116,6 +116,8 @@ class UntestedFaultsTest {
                 "aurora-multi-az | impair: {isolate: us-east-1a, duplicate: 0%} | MET",
                 "aurora-multi-az | impair: {isolate: us-east-1a, share: 0%} | MET",
                 "aurora-multi-az | crash: {role: writer, share: 0%} | MET",
+                "aurora-multi-az | disk: {target: [{role: writer}, {role: storage, share: 0%}], stall: true} | UNKNOWN",
+                "aurora-multi-az | partition: {between: [{role: writer}, {role: storage, share: 0%}]} | MET",
                 "aurora-multi-az | slow: {role: writer, factor: x1} | MET",
                 "aurora-multi-az | load: {factor: x1} | MET"
             })

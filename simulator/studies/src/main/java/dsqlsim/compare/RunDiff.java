@@ -27,6 +27,7 @@ import dsqlsim.run.Reproduction;
 import dsqlsim.run.Trial;
 import dsqlsim.run.Verification;
 import dsqlsim.run.Verification.Difference;
+import dsqlsim.run.internal.SeedSeries;
 import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -152,17 +153,19 @@ public final class RunDiff {
         Trial[] zero = new Trial[2];
         TransactionOutcomes[] fates = {a.fates(), b.fates()};
         Verification both = Verification.of(
-                listener -> zero[0] = a.trial(0, options.observing(fates[0]).listening(listener)),
-                listener -> zero[1] = b.trial(0, options.observing(fates[1]).listening(listener)));
+                listener ->
+                        zero[0] = a.trial(0, repeat, options.observing(fates[0]).listening(listener)),
+                listener ->
+                        zero[1] = b.trial(0, repeat, options.observing(fates[1]).listening(listener)));
         List<Repetition.Kept> others = Parallel.map(
                 2 * (repeat - 1),
                 threads,
                 i -> Repetition.Kept.of(
-                        1 + i / 2, (i % 2 == 0 ? a : second.apply(1 + i / 2)).trial(1 + i / 2, options)),
+                        1 + i / 2, (i % 2 == 0 ? a : second.apply(1 + i / 2)).trial(1 + i / 2, repeat, options)),
                 progress);
         return new RunDiff(
-                a.side(zero[0], others, 0, fates[0], r -> a.trial(r, options), ""),
-                b.side(zero[1], others, 1, fates[1], r -> second.apply(r).trial(r, options), flags),
+                a.side(zero[0], others, 0, fates[0], r -> a.trial(r, repeat, options), ""),
+                b.side(zero[1], others, 1, fates[1], r -> second.apply(r).trial(r, repeat, options), flags),
                 both.difference().orElse(null));
     }
 
@@ -198,9 +201,13 @@ public final class RunDiff {
             return new SeededScenario(label + " without " + String.join(", ", without), control.lasting(end), seed);
         }
 
-        private Trial trial(int replication, Options options) {
+        private Trial trial(int replication, int repeat, Options options) {
             Architecture architecture = scenario.topology().design();
-            return Experiment.trial(scenario, architecture, Experiment.seedOf(seed, replication), options);
+            return Experiment.trial(
+                    scenario,
+                    architecture,
+                    Experiment.seedOf(seed, replication),
+                    options.among(new SeedSeries(seed, repeat, true)));
         }
 
         private TransactionOutcomes fates() {

@@ -10,6 +10,7 @@ import dsqlsim.explore.Exploration;
 import dsqlsim.explore.Request;
 import dsqlsim.explore.Totals;
 import dsqlsim.failure.internal.OverrideEdit;
+import dsqlsim.fault.RandomFaults;
 import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.Experiment;
@@ -17,6 +18,7 @@ import dsqlsim.run.Options;
 import dsqlsim.run.Repetition;
 import dsqlsim.run.Reproduction;
 import dsqlsim.run.Trial;
+import dsqlsim.run.internal.SeedSeries;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Library;
 import dsqlsim.scenario.Scenario;
@@ -271,11 +273,26 @@ public final class Dsqlsim implements Outcome.OutcomeSource {
         return file.toString();
     }
 
+    /** Runs one of the seeds that a test chooses. Random faults that spare it are named, but do not falsify a property. */
+    private static RunResult runAsSample(Scenario scenario) {
+        RunResult result = Experiment.run(
+                scenario, scenario.topology().design(), scenario.seed(), Options.STANDARD.among(SeedSeries.OF_CALLER));
+        scenario.faults().stream()
+                .filter(fault -> fault.action() instanceof RandomFaults
+                        && result.faults().stream()
+                                .noneMatch(each -> each.id().equals(fault.id()) && each.noEffect() == null))
+                .forEach(fault -> System.out.println("dsqlsim: warning in " + scenario.name() + ": the random fault '"
+                        + fault.id() + "' was not tested with the seed " + scenario.seed()));
+        return result;
+    }
+
     /** With all its replications, as the command line does. */
     static RunResult run(Scenario scenario) {
         Architecture architecture = scenario.topology().design();
         if (scenario.repeat() <= 1) {
-            return Experiment.run(scenario, architecture, scenario.seed(), Options.STANDARD);
+            return scenario.source().overrides().stream().anyMatch(each -> each.startsWith("seed="))
+                    ? runAsSample(scenario)
+                    : Experiment.run(scenario, architecture, scenario.seed(), Options.STANDARD);
         }
         IntFunction<Trial> trial = number ->
                 Experiment.trial(scenario, architecture, Experiment.seedOf(scenario.seed(), number), Options.STANDARD);

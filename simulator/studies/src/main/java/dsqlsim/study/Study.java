@@ -11,6 +11,7 @@ import dsqlsim.run.ProgramVersion;
 import dsqlsim.run.Reproduction;
 import dsqlsim.run.Trial;
 import dsqlsim.run.internal.BriefScenario;
+import dsqlsim.run.internal.SeedSeries;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Precision;
 import dsqlsim.scenario.Scenario;
@@ -316,11 +317,21 @@ public final class Study {
     public Trial trial(int point, int replication, Options options) {
         Scenario scenario = scenario(point);
         return Experiment.trial(
-                scenario, scenario.topology().design(), Experiment.seedOf(plan.seed(), replication), options);
+                scenario,
+                scenario.topology().design(),
+                Experiment.seedOf(plan.seed(), replication),
+                options.among(series()));
     }
 
     private Options options() {
-        return (plan.checks() ? Options.STANDARD : Options.STANDARD.withoutChecks()).measuring(plan.metrics());
+        return (plan.checks() ? Options.STANDARD : Options.STANDARD.withoutChecks())
+                .measuring(plan.metrics())
+                .among(series());
+    }
+
+    /** Returns the seeds that every point runs. */
+    private SeedSeries series() {
+        return new SeedSeries(plan.seed(), isPrecise() ? plan.least() : plan.repeat(), true);
     }
 
     /** All runs of a batch, as the Parquet file that a folder keeps of them. */
