@@ -93,6 +93,7 @@ class ImportedAlarmsTest {
         "AWS/EC2 CPUUtilization Greater breaching, Healthy, unverified",
         "AWS/ApplicationELB HTTPCode_Target_5XX_Count Greater missing, Healthy, unverified",
         "AWS/Kafka MaxOffsetLag Greater missing, Healthy, unverified",
+        "Shop MemoryDbAndDsqlReachable Less missing, Healthy, unverified",
         "Shop OutOfMemoryErrors Greater missing, Healthy, unverified",
         "AWS/RDS DatabaseConnections Less missing, Healthy, unverified",
         "AWS/RDS DatabaseConnections Less missing, Unhealthy, none",
@@ -115,6 +116,19 @@ class ImportedAlarmsTest {
                             each -> run.messages().contains("(" + each + "-health-check)") == each.equals(finding),
                             run.messages());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"!Ref Open, Healthy", "missing, !Ref Open"})
+    void anOpenParameterMakesNoCheckBlind(String missing, String withoutData) throws IOException {
+        String check = "Type: CLOUDWATCH_METRIC, AlarmIdentifier: {Name: !Ref Alarm}, InsufficientDataHealthStatus: ";
+        String text =
+                filled(TEMPLATE, "eu-west-1", "AWS/EC2 CPUUtilization Greater <open>", false, check + withoutData);
+        Path template = Files.writeString(
+                folder.resolve("stack.yaml"), "Parameters: {Open: {Type: String}}\n" + text.replace("<open>", missing));
+        InfrastructureRun run = InfrastructureRun.of("cloudformation", template + "@eu-west-1,eu-west-2");
+        assertThat(run.settings()).contains("route53.interval: 60s");
+        assertThat(run.messages()).contains("(unverified-health-check)");
     }
 
     @ParameterizedTest

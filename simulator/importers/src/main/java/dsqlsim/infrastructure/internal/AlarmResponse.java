@@ -21,7 +21,7 @@ enum AlarmResponse {
 
     /** The lag of a queue is left out, because it grows while the database is down. */
     private static final Pattern RESOURCE_METRICS = Pattern.compile(
-            "(?i)(?!.*(health|success|error|fail)).*(cpu|memory|(?<![a-z])mem_|swap_?us|replica(tion)?_?lag|free(local)?storage|disk_?(space|used)).*");
+            "(?i)(?!.*(health|success|error|fail|reachable|alive|heartbeat|connect)).*(cpu|memory|(?<![a-z])mem_|swap_?us|replica(tion)?_?lag|free(local)?storage|disk_?(space|used)).*");
 
     private static final Pattern DATABASE_RESOURCE_METRICS =
             Pattern.compile(".*(Lag|Storage|VolumeBytes|ACU|Capacity|Balance|TransactionIDs).*");
@@ -47,7 +47,7 @@ enum AlarmResponse {
         }
         boolean misses = RESOURCE_METRICS.matcher(metric).matches()
                 || (ofDatabase && DATABASE_RESOURCE_METRICS.matcher(metric).matches());
-        return misses ? MISSES_OUTAGE : UNKNOWN;
+        return misses && !alarm.get("treat_missing_data").mayBe("breaching") ? MISSES_OUTAGE : UNKNOWN;
     }
 
     static boolean watchesHealthCheck(CloudResource alarm) {

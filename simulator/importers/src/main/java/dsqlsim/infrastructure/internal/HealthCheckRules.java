@@ -102,17 +102,17 @@ final class HealthCheckRules {
                         "its alarm is not in the files; give that file too, or, to simulate no failover", "none"));
         AlarmResponse response = AlarmResponse.of(alarm);
         // A lost region publishes no metric, so the status without data decides.
-        boolean failsWithoutData = check.get("insufficient_data_health_status").is("Unhealthy");
-        if (!failsWithoutData && response == AlarmResponse.MISSES_OUTAGE) {
+        ResourceAttribute withoutData = check.get("insufficient_data_health_status");
+        if (!withoutData.mayBe("Unhealthy") && response == AlarmResponse.MISSES_OUTAGE) {
             return blind(
                     check,
                     "an outage does not raise its alarm " + alarm.address()
                             + ", and missing data does not make it unhealthy");
         }
-        if (!failsWithoutData && response == AlarmResponse.NO_DATA) {
+        if (!withoutData.mayBe("Unhealthy") && response == AlarmResponse.NO_DATA) {
             return blind(check, "its alarm " + alarm.address() + " never gets data");
         }
-        doubt(alarm, response, region, failsWithoutData)
+        doubt(alarm, response, region, withoutData.is("Unhealthy"))
                 .ifPresent(reason -> sketch.report(
                         "unverified-health-check",
                         check,
@@ -134,7 +134,7 @@ final class HealthCheckRules {
             return Optional.of(
                     switch (response) {
                         case MISSES_OUTAGE -> subject + " shows an outage only if its data stops, as in a lost region";
-                        case NO_DATA -> subject + " never gets data, so the check is always unhealthy";
+                        case NO_DATA -> subject + " never gets data, so the check never changes its status";
                         default -> "the files do not show whether an outage raises " + subject;
                     });
         }

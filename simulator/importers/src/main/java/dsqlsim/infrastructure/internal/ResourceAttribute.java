@@ -82,6 +82,11 @@ record ResourceAttribute(
         return comparable().filter(word::equalsIgnoreCase).isPresent();
     }
 
+    /** Like {@link #is}, but also returns true for an unknown value. */
+    boolean mayBe(String word) {
+        return comparable().map(word::equalsIgnoreCase).orElse(isPresent());
+    }
+
     /** Returns a switch, which is off if it is not set. */
     boolean isOn() {
         return isPresent() && word("true", "false").equals("true");
