@@ -30,8 +30,11 @@ final class MetricProbe {
         return parts[0] + " >= " + zero + (parts.length == 1 ? "" : " during " + parts[1]);
     }
 
-    /** Returns the value that the line found; infinite for an outage or a loss without an end, and empty without a sample. */
+    /** Returns the value that the line found; infinite for an outage or a loss without an end, and empty without a sample or a tested fault. */
     static Optional<Double> value(ExpectationResult probe) {
+        if (probe.found() != null && probe.found().matches("(?s).*but (its fault was not|no fault was) tested.*")) {
+            return Optional.empty();
+        }
         boolean open = probe.found() != null && probe.found().contains("without a confirmed recovery");
         return open || probe.verdict() == Verdict.MISSED
                 ? Optional.of(Double.POSITIVE_INFINITY)

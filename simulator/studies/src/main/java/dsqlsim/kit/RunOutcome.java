@@ -11,6 +11,7 @@ import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.Summary;
 import dsqlsim.report.internal.summary.Summarizer;
 import dsqlsim.run.Reproduction;
+import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,12 +156,18 @@ public final class RunOutcome extends Outcome {
      * unless its result already has the value.
      *
      * @throws IllegalArgumentException if the name is invalid
-     * @throws AssertionError if the run has no value, with the reason
+     * @throws AssertionError if the run has no value or did not test its fault, with the reason
      */
     public double metric(String name) {
         FinishedRun first = unscreened();
+        Scenario scenario = first.scenario.read();
+        long tested = first.result.faults().stream()
+                .filter(each -> each.noEffect() == null && each.findings().notCompleted() == null)
+                .count();
         // The result of a generated failure can come from a shortened run.
-        Double listed = first.generated || first.scenario.read().repeat() > 1
+        Double listed = first.generated
+                        || scenario.repeat() > 1
+                        || tested < scenario.faults().size()
                 ? null
                 : first.result.metrics().get(name);
         if (listed != null) {

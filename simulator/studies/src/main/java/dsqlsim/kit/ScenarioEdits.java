@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * Orders the changes of a scenario as {@code --set} options, so that the order of the calls loses none of them. A new list of faults
  * replaces only the earlier faults. An added fault precedes every override that may refer to it.
  *
- * @param base the changes up to the last new list of faults, and the faults that were added since
+ * @param base the changes up to the last new list of faults or the last index into it, and the faults that were added since
  * @param overrides the other changes
  */
 record ScenarioEdits(List<String> base, List<String> overrides) {
@@ -20,7 +20,13 @@ record ScenarioEdits(List<String> base, List<String> overrides) {
 
     ScenarioEdits set(String path, String value) {
         List<String> changed = joined(overrides, List.of(path + "=" + value));
-        return ScenarioReader.path(path.strip()).equals(List.of(FAULTS))
+        List<String> keys = ScenarioReader.path(path.strip());
+        // An added fault goes first, so it would take the place that an index into a new list means.
+        boolean byIndex = keys.size() > 1
+                && keys.get(0).equals(FAULTS)
+                && keys.get(1).matches("\\d+")
+                && base.stream().anyMatch(each -> each.matches("(?s)\\s*" + FAULTS + "\\s*=.*"));
+        return byIndex || keys.equals(List.of(FAULTS))
                 ? new ScenarioEdits(joined(base, changed), List.of())
                 : new ScenarioEdits(base, changed);
     }

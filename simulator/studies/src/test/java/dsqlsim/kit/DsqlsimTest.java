@@ -52,6 +52,26 @@ class DsqlsimTest {
     }
 
     @Test
+    void anIndexIntoANewListIgnoresALaterFault() {
+        Dsqlsim edited = SMALL.set("faults", "[{id: listed, at: 1s, zone-outage: us-east-1a}]")
+                .set("faults.0.at", "3s")
+                .with("{id: added, at: 2s, zone-outage: us-east-1b}");
+        assertThat(edited.read().faults())
+                .extracting(each -> each.id() + " " + each.atNanos() / 1_000_000_000)
+                .containsExactlyInAnyOrder("listed 3", "added 2");
+    }
+
+    @Test
+    void aFaultThatWasNotTestedHasNoMetric() {
+        String idle = "{id: idle, at: 2s, for: 1s, impair: {isolate: us-east-1a}}";
+        assertThatThrownBy(() -> SMALL.set("faults", "[" + idle + "]").run().metric("rto"))
+                .hasMessageContaining("no fault was tested");
+        RunOutcome both = SMALL.with(idle).run();
+        assertThatThrownBy(() -> both.metric("availability during idle")).hasMessageContaining("was not tested");
+        assertThat(both.metric("availability during first")).isPositive();
+    }
+
+    @Test
     void anAddedFaultAndItsChangeSurviveEveryOrderOfTheCalls() {
         UnaryOperator<Dsqlsim> list = each -> each.set("faults", "[{id: listed, at: 1s, zone-outage: us-east-1a}]");
         UnaryOperator<Dsqlsim> add = each -> each.with("{id: added, at: 2s, zone-outage: us-east-1b}");
