@@ -32,7 +32,8 @@ final class MarginalShare {
         if (objective.rtoVerdict() == Verdict.MET) {
             return rows(result, null, fault.at(), fault.healed() == null ? Double.MAX_VALUE : fault.healed())
                     .filter(row -> row.to() - row.from() > objective.rto() && row.late() != null)
-                    .anyMatch(row -> isNear(row.failed() + row.late(), row.requests(), objective.served()));
+                    .anyMatch(row ->
+                            isNear((double) (row.failed() + row.late()), (double) row.requests(), objective.served()));
         }
         List<RecoveryTime> misses = fault.rto().stream()
                 .filter(each -> each.downtime() != null && WorstCase.outage(each) > objective.rto())

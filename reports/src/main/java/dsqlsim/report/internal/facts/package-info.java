@@ -3,7 +3,8 @@
  * the figures of overlapping faults.
  *
  * <ul>
- *   <li>Figures: {@code DataLoss}, {@code FigureOverRuns}, {@code PhaseFigures}, {@code VerdictDoubt}, {@code SuspectedPart}.
+ *   <li>Figures: {@code DataLoss}, {@code FigureOverRuns}, {@code PhaseFigures}, {@code VerdictDoubt}, {@code MarginalShare},
+ *       {@code SuspectedPart}.
  *   <li>Descriptions: {@code FaultWords}, {@code DegradationLabel}, {@code MistakeStory}, {@code PeriodTitle}, {@code ServiceScope}.
  *   <li>States over time: {@code CoarseTimeline}, {@code Availability}, {@code TimeAway}, {@code StateLane}, {@code TopologyMoment}.
  * </ul>
