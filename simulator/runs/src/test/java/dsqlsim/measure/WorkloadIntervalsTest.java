@@ -96,7 +96,7 @@ class WorkloadIntervalsTest {
         RunResult result = run(
                 "topology={architecture: dsql-multi-region, regions: [ap-northeast-1, ap-northeast-3], witness: ap-northeast-2}",
                 "workload=[{name: api, arrivals: 50/s, transactions: {reads: 4, writes: 2}, timeout: 5s}]",
-                "faults=[{at: 5s, impair: {between: [ap-northeast-1, ap-northeast-3], delay: 80ms, loss: 5%}}]");
+                "faults=[{at: 5s, for: 5s, impair: {between: [ap-northeast-1, ap-northeast-3], delay: 80ms, loss: 1%}}]");
 
         assertThat(result.workloads().get(0).transactions().late()).isPositive();
         assertThat(screen(result))

@@ -241,8 +241,8 @@ class GlobalDatabaseTest {
     void rolesCanBeExchangedAgain() {
         Ran ran = Ran.of(TEXT + """
                 faults:
-                  - {id: there, at: 10s, for: 1s, switchover: {to: us-east-2}}
-                  - {id: back, at: 60s, for: 1s, switchover: {to: us-east-1}}
+                  - {id: there, at: 10s, switchover: {to: us-east-2}}
+                  - {id: back, at: 60s, switchover: {to: us-east-1}}
                 """);
         assertThat(ran.result().warnings())
                 .singleElement()

@@ -45,7 +45,7 @@ class SettingConditionTest {
             aurora-multi-az; faults+={at: 80s, failover: {to: us-east-1, decision-time: 0s}}
             aurora-multi-az; aurora.driver=proxy; cost.aurora-instance-price=1; isolation=serializable; workload.app.application={standby: none}
             aurora-multi-az; aurora.driver=proxy; workload.app.routing.reads=reader
-            aurora-multi-az; rds.deployment=cluster; aurora.readers=2; aurora.driver=wrapper; backup.every=never; cache={primary: us-east-1}
+            aurora-multi-az; rds.deployment=cluster; engine.capacity=4; aurora.readers=2; aurora.driver=wrapper; backup.every=never; cache={primary: us-east-1}
             aurora-multi-az; TWO; rds.deployment=instance; backup.copy-to=us-east-2; rds.backup-replication=on; rds.promotion-time=9s; rds.dns-update=1s; rds.minor-upgrade-time=9s
             aurora-global; TWO; FAILOVER; workload.app.application={standby: us-east-2, switch: accelerator}
             aurora-global; TWO; FAILOVER; aurora.driver=wrapper; aurora-global.db-rpo=20s; aurora-global.write-forwarding=session; aurora-global.endpoint=regional; monitoring=[{region: us-east-2, watches: us-east-1}]
