@@ -53,6 +53,14 @@ class MechanismTest {
                 .allMatch(each -> each.check().equals("clock-bound"));
     }
 
+    @Test
+    void restartedAdjudicatorsElectLeadersInThePreferredRegion() throws Exception {
+        assertThat(run(read("restarted-shard", List.of())).events())
+                .filteredOn(each -> each.type().equals("leader-elected"))
+                .hasSizeGreaterThanOrEqualTo(6)
+                .allMatch(each -> each.node().contains("us-east-1"));
+    }
+
     /** Nothing becomes wrong without eviction; but the healthy side waits for the lost one. */
     @Test
     void withoutEvictionTheSurvivorDoesNotServe() throws Exception {
@@ -107,6 +115,7 @@ class MechanismTest {
                 "repeated-transfer",
                 "late-transfer",
                 "restarted-candidate",
+                "restarted-shard",
                 "led-in-the-meantime",
                 "left-behind-in-catch-up",
                 "voters-evicted",

@@ -84,6 +84,9 @@ public final class Election {
         self.rule(
                 !isFailover() || succession.hasWaited(knownLeader.region(), knownLeader.heardAt()),
                 "successor-region-stands-first");
+        if (isFailover() && knownLeader.node() == null) {
+            succession.checkRestart(knownLeader.heardAt());
+        }
         report(EventTypes.CANDIDACY);
         if (known.learns(self)) {
             askRemoteReplicas(); // A learner cannot grant, and its region must still be able to elect a leader.
@@ -165,10 +168,13 @@ public final class Election {
         timer.schedulePoll(due || waits ? turn : self.clock.untilEarliestExceeds(turnAt));
     }
 
-    /** A standby needs a member region and a usable clock. Outside the leader's region, it also waits for its {@link Succession}. */
+    /** A standby needs a member region and a usable clock. Outside the leader's region, or without a known leader, it waits for its {@link Succession}. */
     private boolean mayCampaign() {
         if (!self.membership().counts(self.region) && config.eviction || !self.clock.usable()) {
             return false;
+        }
+        if (knownLeader.node() == null) {
+            return succession.mayStandAfterRestart(knownLeader.heardAt());
         }
         return knownLeader.region() == self.region
                 || succession.mayTakeOver(knownLeader.region(), knownLeader.heardAt());

@@ -45,10 +45,7 @@ final class KnownLeader {
         return epoch;
     }
 
-    /**
-     * Returns the leader's region, or this adjudicator's own if it knows no leader. A restarted leader then does not wait for the eviction of
-     * another region. The replicas still refuse it while they hear a leader.
-     */
+    /** Returns the leader's region, or this adjudicator's own if it knows no leader. */
     int region() {
         return node == null ? self.region : node.region;
     }

@@ -48,6 +48,26 @@ final class Succession {
         return leaderRegion == self.region || self.world().now() - waitingSince >= headStart(leaderRegion);
     }
 
+    /**
+     * Returns true if a restarted standby that knows no leader may campaign. The preferred region goes first, because nothing moves a leader
+     * back to it without an eviction.
+     */
+    boolean mayStandAfterRestart(long restartedAt) {
+        return awaitsNoRegion() || self.world().now() - restartedAt >= 2 * config.electionMax;
+    }
+
+    /** Checks that a candidate which knows no leader has left the preferred region a whole election timeout. */
+    void checkRestart(long restartedAt) {
+        boolean waited = self.world().now() - restartedAt > config.electionMax;
+        self.rule(waited || awaitsNoRegion(), "preferred-region-stands-first");
+    }
+
+    /** Returns true if this standby is in the shard's preferred region, or that region has been evicted. */
+    private boolean awaitsNoRegion() {
+        int preferred = self.layout().preferred(self.shard).region;
+        return preferred == self.region || !self.membership().counts(preferred);
+    }
+
     private long headStart(int leaderRegion) {
         int successor = self.layout().successor(self.shard, leaderRegion);
         return successor == self.region || !self.membership().counts(successor) ? 0 : 2 * config.electionMax;
