@@ -1,7 +1,7 @@
 package dsqlsim.yaml;
 
-import dsqlsim.yaml.internal.StatedValue;
-import dsqlsim.yaml.internal.StatedValue.ValueForm;
+import dsqlsim.yaml.internal.FileValue;
+import dsqlsim.yaml.internal.FileValue.ValueForm;
 import dsqlsim.yaml.internal.Vocabulary;
 import dsqlsim.yaml.internal.YamlMap;
 import java.util.ArrayList;
@@ -121,24 +121,24 @@ public final class Document {
      *
      * @hidden
      */
-    public StatedValue stated() {
+    public FileValue stated() {
         return stated("", root.orElseThrow());
     }
 
-    private StatedValue stated(String key, Node node) {
-        List<StatedValue> children = new ArrayList<>();
+    private FileValue stated(String key, Node node) {
+        List<FileValue> children = new ArrayList<>();
         if (node instanceof SequenceNode list) {
             list.getValue().forEach(each -> children.add(stated(String.valueOf(children.size()), each)));
-            return new StatedValue(key, ValueForm.LIST, "", children);
+            return new FileValue(key, ValueForm.LIST, "", children);
         }
         if (node instanceof MappingNode mapping) {
             mapping.getValue().stream()
                     .filter(each -> !defaults.contains(each.getValueNode()))
                     .forEach(each -> children.add(stated(YamlTree.key(each), each.getValueNode())));
         } else if (!YamlTree.isNull(node)) {
-            return new StatedValue(key, ValueForm.SCALAR, ((ScalarNode) node).getValue(), children);
+            return new FileValue(key, ValueForm.SCALAR, ((ScalarNode) node).getValue(), children);
         }
-        return new StatedValue(key, ValueForm.MAPPING, "", children);
+        return new FileValue(key, ValueForm.MAPPING, "", children);
     }
 
     private static Optional<Node> compose(String file, String given, List<Problem> problems) {

@@ -12,13 +12,13 @@ final class FaultyLinks implements LinkRule {
     private static final String CLIENT = "client";
 
     /** The nodes on one side of the links. */
-    interface Side {
+    interface LinkEnd {
         /** Returns true if a node is on this side. For a regional service, {@code zone} selects its part in one zone; -1 is the whole. */
         boolean has(Node node, int zone);
     }
 
-    private final Side side;
-    private final Side other;
+    private final LinkEnd side;
+    private final LinkEnd other;
     private final Direction direction;
     private final boolean clients;
     private final Impairment impairment;
@@ -30,7 +30,13 @@ final class FaultyLinks implements LinkRule {
 
     /** {@code other} null is everything but the first side; {@code impairment} null cuts. */
     FaultyLinks(
-            Side side, Side other, Direction direction, boolean clients, Impairment impairment, long key, long endsAt) {
+            LinkEnd side,
+            LinkEnd other,
+            Direction direction,
+            boolean clients,
+            Impairment impairment,
+            long key,
+            long endsAt) {
         this.side = side;
         this.other = other;
         this.direction = direction;

@@ -294,7 +294,7 @@ public final class RunningSystem {
     }
 
     /** Returns a side that also has the parts of regional services in the zones that it names. */
-    private FaultyLinks.Side withZones(List<Target> targets) {
+    private FaultyLinks.LinkEnd withZones(List<Target> targets) {
         Predicate<Node> nodes = side(targets);
         List<String> zones =
                 targets.stream().filter(Target::isPlace).map(Target::zone).toList();

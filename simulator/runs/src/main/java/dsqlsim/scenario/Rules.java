@@ -70,10 +70,11 @@ final class Rules {
         }
         if (whole.design().name().equals(RdsDeployment.SHORT_FORM)
                 && RdsInstance.of(scenario) == RdsDeployment.CLUSTER) {
-            broken.add(
-                    new BrokenRule(
-                            RuleSection.SETTINGS,
-                            "rds-multi-az is an RDS instance, but rds.deployment is cluster; a cluster needs the architecture aurora-multi-az"));
+            broken.add(new BrokenRule(
+                    RuleSection.SETTINGS,
+                    RdsDeployment.SHORT_FORM
+                            + " is an RDS instance, but rds.deployment is cluster; a cluster needs the architecture "
+                            + RdsDeployment.ARCHITECTURE));
         }
         if (dsql) {
             journals(scenario.settings());

@@ -21,7 +21,7 @@ import dsqlsim.workload.ApplicationSpec.SwitchKind;
 import dsqlsim.workload.Keyspace;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
-import dsqlsim.yaml.internal.StatedValue;
+import dsqlsim.yaml.internal.FileValue;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -460,7 +460,7 @@ public record Scenario(
             String sha256,
             List<String> overrides,
             long defaultDurationNanos,
-            StatedValue stated)
+            FileValue stated)
             implements Serializable {
         public Source {
             overrides = List.copyOf(overrides);
@@ -468,7 +468,7 @@ public record Scenario(
 
         /** The origin of a scenario whose values are not known. */
         public Source(String path, String text, String sha256, List<String> overrides, long defaultDurationNanos) {
-            this(path, text, sha256, overrides, defaultDurationNanos, StatedValue.NONE);
+            this(path, text, sha256, overrides, defaultDurationNanos, FileValue.NONE);
         }
 
         /** The origin of a scenario that states its end. */
@@ -480,7 +480,7 @@ public record Scenario(
             return new Source(path, text, sha256, overrides, nanos, stated);
         }
 
-        Source withStated(StatedValue values) {
+        Source withStated(FileValue values) {
             return new Source(path, text, sha256, overrides, defaultDurationNanos, values);
         }
     }

@@ -426,10 +426,10 @@ final class ScenarioParser {
             if (topology.design().name().equals(RdsDeployment.SHORT_FORM)) {
                 String setting = assumption.id() + "=" + text;
                 if (setting.equals(RdsDeployment.MULTI_AZ_SETTING + "=off")) {
-                    yaml.refuse("rds-multi-az is an RDS instance; for Aurora, write 'architecture: aurora-multi-az'");
+                    yaml.refuse(RdsDeployment.SHORT_FORM + " is an RDS instance; for Aurora, write 'architecture: "
+                            + RdsDeployment.ARCHITECTURE + "'");
                 }
-                // The architecture implies these values. As settings they would turn the Aurora of a comparison into
-                // RDS.
+                // The architecture implies these values. As settings, they would make a compared Aurora RDS.
                 if (assumption.id().equals(RdsDeployment.MULTI_AZ_SETTING)
                         || setting.equals(RdsDeployment.SETTING + "=instance")) {
                     return Optional.empty();

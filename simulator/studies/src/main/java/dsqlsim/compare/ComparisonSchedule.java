@@ -24,7 +24,7 @@ final class ComparisonSchedule {
     record ComparisonRules(long seed, int repeat, Options options, Depth depth, boolean byShare) {}
 
     /** Adds the range to the row of an architecture, and calls {@code onRun} after each run. */
-    interface RowRange {
+    interface PendingRange {
         WorstCase add(Comparison alone, WorstCase row, RunScheduler scheduler, Runnable onRun);
     }
 
@@ -70,7 +70,7 @@ final class ComparisonSchedule {
     }
 
     /** Returns the comparison with ranges. With one thread, the order of the tasks puts all verdicts first. */
-    Comparison runWithRanges(Consumer<Comparison> early, RowRange range) throws InterruptedException {
+    Comparison runWithRanges(Consumer<Comparison> early, PendingRange range) throws InterruptedException {
         begin(early);
         int count = rows.size();
         List<WorstCase> worst = scheduler.run(
@@ -201,7 +201,7 @@ final class ComparisonSchedule {
             return alone == null ? null : alone.worst().get(0);
         }
 
-        WorstCase ranged(RowRange range) {
+        WorstCase ranged(PendingRange range) {
             WorstCase row = reported();
             if (row != null) {
                 row = range.add(alone, row, scheduler, progress::runEnded);

@@ -10,8 +10,8 @@ import dsqlsim.surroundings.Order.ScheduledOrder;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
-import dsqlsim.yaml.internal.StatedValue;
-import dsqlsim.yaml.internal.StatedValue.ValueForm;
+import dsqlsim.yaml.internal.FileValue;
+import dsqlsim.yaml.internal.FileValue.ValueForm;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -46,7 +46,7 @@ final class StatedKeys {
     private static final List<String> RDS = List.of(RdsDeployment.SETTING, RdsDeployment.MULTI_AZ_SETTING);
 
     private final Scenario scenario;
-    private final StatedValue file;
+    private final FileValue file;
     private final List<InputDetail> details = new ArrayList<>();
 
     private StatedKeys(Scenario scenario) {
@@ -64,9 +64,9 @@ final class StatedKeys {
     }
 
     private void workloads() {
-        List<StatedValue> stated = file.get("workload").elements();
+        List<FileValue> stated = file.get("workload").elements();
         for (WorkloadSpec load : scenario.workloads()) {
-            StatedValue keys = StatedValue.NONE;
+            FileValue keys = FileValue.NONE;
             for (int i = 0; i < stated.size(); i++) {
                 if (stated.get(i).textOr("name", "workload-" + (i + 1)).equals(load.name())) {
                     keys = stated.get(i);
@@ -87,7 +87,7 @@ final class StatedKeys {
     }
 
     /** Accepts the keys of a workload that its sentences state, and those that a study has removed from it. */
-    private static Predicate<String> describedIn(WorkloadSpec load, StatedValue keys) {
+    private static Predicate<String> describedIn(WorkloadSpec load, FileValue keys) {
         return matching(OF_WORKLOAD).or(path -> switch (path) {
             case "clients", "retry" -> keys.get(path).form() == ValueForm.SCALAR;
             case "clients.think" ->
@@ -103,7 +103,7 @@ final class StatedKeys {
 
     /** Adds the keys of each transaction to one of two lists, depending on whether it has steps. */
     private static void transactions(
-            WorkloadSpec load, List<StatedValue> stated, List<String> plain, List<String> steps) {
+            WorkloadSpec load, List<FileValue> stated, List<String> plain, List<String> steps) {
         List<TransactionSpec> named = ScenarioInputs.named(load.transactions());
         for (int i = 0; i < Math.min(stated.size(), load.transactions().size()); i++) {
             TransactionSpec type = load.transactions().get(i);
@@ -115,7 +115,7 @@ final class StatedKeys {
                 }
             }
             List<String> clauses = stated.get(i).clauses(described::contains);
-            List<StatedValue> ownSteps = stated.get(i).get("steps").elements();
+            List<FileValue> ownSteps = stated.get(i).get("steps").elements();
             ownSteps.forEach(each -> clauses.add(each.flow()));
             if (stated.size() > 1 && !clauses.isEmpty()) {
                 clauses.set(0, type.name() + ": " + clauses.get(0));
@@ -184,18 +184,18 @@ final class StatedKeys {
     /** A study can replace the file's faults, so each fault is looked up by its id and kind. */
     private void faults() {
         Map<String, Integer> counts = new HashMap<>(); // Looked up, never iterated.
-        Map<String, StatedValue> stated = new HashMap<>(); // Looked up, never iterated.
+        Map<String, FileValue> stated = new HashMap<>(); // Looked up, never iterated.
         List<String> kinds =
                 scenario.faults().stream().map(Fault::kind).distinct().toList();
-        for (StatedValue keys : file.get("faults").elements()) {
+        for (FileValue keys : file.get("faults").elements()) {
             keys.children().stream()
-                    .map(StatedValue::key)
+                    .map(FileValue::key)
                     .filter(kinds::contains)
                     .forEach(kind -> stated.put(
                             kind + " " + keys.textOr("id", kind + "-" + counts.merge(kind, 1, Integer::sum)), keys));
         }
         for (Fault fault : scenario.faults()) {
-            StatedValue keys = stated.getOrDefault(fault.kind() + " " + fault.id(), StatedValue.NONE);
+            FileValue keys = stated.getOrDefault(fault.kind() + " " + fault.id(), FileValue.NONE);
             Predicate<String> described = matching(OF_FAULT)
                     .or(path -> path.equals("for") && fault.everyNanos() == 0)
                     .or(path -> path.equals(fault.kind()) && keys.get(path).form() != ValueForm.MAPPING);

@@ -11,9 +11,9 @@ import java.util.function.Predicate;
  * @param key its key in a mapping, or its index in a list
  * @param text the text of a scalar; empty for a list or a mapping
  */
-public record StatedValue(String key, ValueForm form, String text, List<StatedValue> children) implements Serializable {
+public record FileValue(String key, ValueForm form, String text, List<FileValue> children) implements Serializable {
     /** The value of an absent key. */
-    public static final StatedValue NONE = new StatedValue("", ValueForm.MAPPING, "", List.of());
+    public static final FileValue NONE = new FileValue("", ValueForm.MAPPING, "", List.of());
 
     /** The forms of a YAML value. */
     public enum ValueForm {
@@ -22,12 +22,12 @@ public record StatedValue(String key, ValueForm form, String text, List<StatedVa
         MAPPING
     }
 
-    public StatedValue {
+    public FileValue {
         children = List.copyOf(children);
     }
 
     /** Returns the value of a key or an index; {@link #NONE} if it is absent. */
-    public StatedValue get(String name) {
+    public FileValue get(String name) {
         return children.stream()
                 .filter(each -> each.key.equals(name))
                 .findFirst()
@@ -40,7 +40,7 @@ public record StatedValue(String key, ValueForm form, String text, List<StatedVa
     }
 
     /** Returns the elements of a list. Any other value is its only element. */
-    public List<StatedValue> elements() {
+    public List<FileValue> elements() {
         return form == ValueForm.LIST ? children : equals(NONE) ? List.of() : List.of(this);
     }
 
