@@ -24,13 +24,19 @@ done
 
 tar -xzf "$archive" -C "$place"
 release="$(echo "$place"/dsqlsim-*)"
-for file in README.md docs/quickstart.yaml docs/SCENARIOS.md scenarios/region-loss.yaml THIRD-PARTY.txt licenses Dockerfile completion.sh example-property/pom.xml; do
+for file in README.md docs/quickstart.yaml docs/SCENARIOS.md scenarios/region-loss.yaml THIRD-PARTY.txt licenses Dockerfile completion.sh \
+    example/pom.xml example-node/package.json example-property/pom.xml; do
     [ -e "$release/$file" ] || fail "$file is missing"
 done
 find "$release" -name '*.md' ! -path "$release/licenses/*" | while IFS= read -r page; do
     { grep -oE '\]\([^)#: ]+[)#]' "$page" || true; } | sed 's/^](//; s/.$//' | while IFS= read -r target; do
         [ -e "${page%/*}/$target" ] || fail "${page#"$release"/} has a dead link to $target"
     done
+done
+# The archive keeps every line of the manual that has no link.
+sources="$(cd "$(dirname "$0")/../.." && pwd)"
+find "$release/docs" -name '*.md' | while IFS= read -r page; do
+    [ "$(grep -vF '](' "$sources/${page#"$release"/}" | grep -cvxFf "$page")" = 0 ] || fail "${page#"$release"/} differs from its source"
 done
 run() { # with nothing on the path but the runtime
     (cd "$place/data" && env -i PATH="$place/jre/bin:$place/bin" "$@")
