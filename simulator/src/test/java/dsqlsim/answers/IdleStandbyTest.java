@@ -77,8 +77,8 @@ class IdleStandbyTest implements AnswerProperty {
     void aQueueThatStillFillsAtAnEarlyFaultIsNoOutage() throws InvalidScenario {
         String load = "clients: {count: 25, think: exponential(1s)}, retry: none, timeout: 2s, connections: {pool: 1}";
         RunResult result = new LoggedRun(HotterKeysTest.SYSTEM.formatted(727000714, load, 3, CRASH)).result;
-        assertThat(PassStatus.of(result)).as(Gist.of(result)).isEqualTo(PassStatus.UNKNOWN);
-        assertThat(FailingLoad.of(result).orElseThrow().queueGrows()).isTrue();
+        assertThat(PassStatus.of(result)).as(Gist.of(result)).isEqualTo(PassStatus.PASS);
+        assertThat(result.faults().get(0).downtime().seconds()).isZero();
     }
 
     @ParameterizedTest
