@@ -157,11 +157,67 @@ class InjectedSlownessTest {
             PASS | at: 30s, slow: {role: adjudicator-standby, factor: x3}
             PASS | at: 5s, slow: {role: adjudicator-standby, factor: x3}
             PASS | at: 10s, slow: {role: adjudicator-standby, factor: x1.5}
+            PASS | at: 10s, conflict: {share: 0.1%, code: OC000}
+            FAIL | at: 5s, for: 40s, slow: {role: query-processor, factor: x300}
             FAIL | at: 5s, for: 40s, slow: {role: query-processor, factor: x1500}
             FAIL | at: 25s, for: 20s, slow: {role: query-processor, factor: x300}
             """)
     void aSurgeExcusesOnlyItsOwnSlowness(PassStatus status, String fault) throws InvalidScenario {
         assertThat(PassStatus.of(run(SURGE + "  - {" + fault + "}"))).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 7, 9, 10, 11, 13, 16})
+    void theStartOfAHarmlessFaultDoesNotChangeTheVerdictOnASurge(int atSeconds) throws InvalidScenario {
+        RunResult result = run(
+                SURGE + "  - {at: " + (atSeconds + 0.5) + "s, disk: {role: storage, slow: x3}}",
+                "topology.architecture=aurora-multi-az");
+
+        assertThat(PassStatus.of(result)).isEqualTo(PassStatus.PASS);
+    }
+
+    /** The clients keep their instance, which forwards each statement after the switchover. */
+    @ParameterizedTest
+    @CsvSource({"5s, x3, PASS", "21s, x3, PASS", "45s, x3, PASS", "45s, x5000, FAIL"})
+    void forwardedWritesExcuseOnlyTheirOwnSlowness(String at, String factor, PassStatus status) throws InvalidScenario {
+        RunResult result = run("""
+                dsqlsim: 1
+                duration: 90s
+                topology: {architecture: aurora-global, regions: [us-east-1, us-west-2]}
+                settings: {aurora-global.write-forwarding: session, aurora-global.switchover-time: 2s, aurora-global.repoint: 1s}
+                workload: [{name: app, arrivals: 5/s, transactions: {writes: 25, statements: 25}, connections: {pool: 80}}]
+                objectives: {rto: 25s}
+                faults:
+                  - {at: 10s, switchover: {to: us-west-2}}
+                  - {at: %s, disk: {role: storage, slow: %s}}
+                """.formatted(at, factor));
+
+        assertThat(PassStatus.of(result)).isEqualTo(status);
+    }
+
+    /** In some seeds, no write precedes the fault. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+    void aRareTransactionTypeIsExcusedOnlyIfItIsSlowWithoutFaults(int seed) throws InvalidScenario {
+        String system = """
+                dsqlsim: 1
+                duration: 45s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload:
+                  - name: app
+                    zone: us-east-1b
+                    arrivals: 20/s
+                    connections: {pool: 100}
+                    transactions: [{name: often, weight: 12, reads: 1}, {name: rare, weight: 1, %s}]
+                objectives: {rto: 5s}
+                faults: [{at: 1s, for: 30s, disk: {role: storage, slow: %s}}]
+                """;
+
+        assertThat(PassStatus.of(run(system.formatted("reads: 1, writes: 1", "x2000"), "seed=" + seed)))
+                .isEqualTo(PassStatus.FAIL);
+        assertThat(PassStatus.of(
+                        run(system.formatted("reads: 3000, statements: 3000, work: 0ms", "x3"), "seed=" + seed)))
+                .isEqualTo(PassStatus.PASS);
     }
 
     private static RunResult run(String text, String... overrides) throws InvalidScenario {

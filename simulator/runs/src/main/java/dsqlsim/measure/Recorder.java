@@ -505,7 +505,7 @@ public final class Recorder implements Observer {
             if (ordered >= 0) {
                 phases.ordered(ordered, now);
                 windows.injected(ordered, now);
-                router.injected(now, normal);
+                router.injected(now, normal, this::withoutSlowness);
                 audit.injected(ordered, now);
                 clients.slices.faultsChanged(now);
             }
@@ -524,7 +524,7 @@ public final class Recorder implements Observer {
         phases.injected(fault, now);
         actions.injected(fault, now);
         marks.injected(fault, now);
-        router.injected(now, normal);
+        router.injected(now, normal, this::withoutSlowness);
         if (!windows.answers(fault)) {
             audit.injected(fault, now);
             audit.loss(fault).withSkipped = weights.withSkippedCommits();
@@ -591,6 +591,11 @@ public final class Recorder implements Observer {
     /** Returns the judged requests by fault, after {@link #finishWithoutFaults}. The type of the result is not API. */
     public List<RunOutages> outagesWithoutFaults() {
         return withoutFaults;
+    }
+
+    private RequestRouter withoutSlowness(long untilNanos) {
+        Recorder other = traits.withoutSlowness().apply(untilNanos);
+        return other == null ? null : other.router;
     }
 
     private MeasuredRun evidence() {

@@ -88,7 +88,7 @@ final class ExperimentSteps {
     /** Connects a constructed run to its recorder, if it is measured. */
     static void attach(Experiment run, ResolvedInputs inputs) {
         if (run.listeners.recorder != null) {
-            attachRecorder(run, inputs.facts());
+            attachRecorder(run, inputs.facts(), inputs.given());
             attachControlRuns(run, inputs.given());
         }
     }
@@ -271,7 +271,7 @@ final class ExperimentSteps {
     }
 
     /** Gives the recorder its sources in the finished run. */
-    private static void attachRecorder(Experiment run, ScenarioFacts facts) {
+    private static void attachRecorder(Experiment run, ScenarioFacts facts, Scenario given) {
         Scenario scenario = run.scenario;
         Recorder recorder = run.listeners.recorder;
         recorder.blameOn(new WorkloadSubjects(scenario.workloads(), run.keyspace, run.clients, run.deployment));
@@ -291,7 +291,8 @@ final class ExperimentSteps {
         recorder.onCommit(run.places.routes::committed);
         recorder.onAttempt(run.places.routes::ended);
         recorder.places(node -> run.world.node(node).region);
-        recorder.explainWith(facts.traits(run.keyspace, run.architecture, run.world));
+        recorder.explainWith(
+                facts.traits(run.keyspace, run.architecture, run.world, new RunWithoutSlowness(run, given)));
         recorder.watchBlockers(new BlockerLog(run.blockers));
         if (run.options.settledPhases()
                 || scenario.expectations().stream()

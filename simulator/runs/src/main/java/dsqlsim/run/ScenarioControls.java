@@ -65,7 +65,7 @@ record ScenarioControls(Experiment main, Scenario scenario) implements ControlRu
                         .toList());
     }
 
-    private static Fault neverInjected(Fault fault) {
+    static Fault neverInjected(Fault fault) {
         return new Fault(fault.id(), fault.kind(), 0, 0, 0, 0, fault.disruption(), fault.action(), fault.line());
     }
 

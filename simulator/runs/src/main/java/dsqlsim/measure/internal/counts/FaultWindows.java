@@ -162,9 +162,17 @@ public final class FaultWindows {
         return lasting(traits.slowingFaults(), from, to);
     }
 
-    /** Returns the surges that last at some time of an interval, in the order of time. */
-    public List<Injection> surges(long from, long to) {
-        return lasting(traits.surges(), from, to);
+    /** Returns true if a surge lasts at some time of an interval. */
+    public boolean hasSurge(long from, long to) {
+        return !lasting(traits.surges(), from, to).isEmpty();
+    }
+
+    /** Returns true if an operator action or the failure of a region can have moved the database by a time. Slowness does not count. */
+    public boolean mayHaveMoved(long time) {
+        return all.stream()
+                .filter(each -> each.at <= time && !traits.slowingFaults().test(each.fault))
+                .anyMatch(each ->
+                        isAnswer(faults.get(each.fault)) || asCause(each).reach() == FaultReach.REGION);
     }
 
     private List<Injection> lasting(IntPredicate selected, long from, long to) {

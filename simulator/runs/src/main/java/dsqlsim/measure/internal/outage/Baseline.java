@@ -4,6 +4,7 @@ import static dsqlsim.measure.internal.counts.OutageRules.RULES;
 
 import dsqlsim.measure.internal.counts.Latency.Histogram;
 import java.util.Arrays;
+import java.util.List;
 
 /** The requests of a series between warm-up and the first fault: their rate, their usual latency and their success. */
 final class Baseline {
@@ -74,6 +75,13 @@ final class Baseline {
         // The few requests of a rare kind may have come before a queue formed.
         long own = kinds[kind].quantile(50);
         return kinds[kind].total() < FEWEST && median - own > RULES.windowNanos() ? median : own;
+    }
+
+    /** Returns the median latencies by kind, with 0 for a kind that never succeeded. */
+    List<Long> mediansNanos() {
+        return Arrays.stream(kinds)
+                .map(each -> each == null ? 0L : each.quantile(50))
+                .toList();
     }
 
     /** The median latency of all kinds; 0 without a success. */

@@ -7,34 +7,41 @@ import dsqlsim.measure.internal.counts.FaultWindows.Injection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
+import java.util.function.LongBinaryOperator;
 
 /**
  * Keeps the slowness that a fault injects from counting as steady service. A request that meets such a fault is judged against the steady
- * latency just before the injection. Only a longer path or a surge can set a higher level while the fault lasts.
+ * latency just before the injection. Only a longer path or a surge can set a higher level while the fault lasts. That level
+ * comes from the run without such faults.
  */
 final class InjectedSlowness {
     static final long UNLIMITED = Long.MAX_VALUE;
 
-    /** A fault that delays no request for this long is not the cause of the slowness that a later surge brings. */
-    private static final long HARMLESS_AFTER_NANOS = RULES.lastingNanos() / 3;
+    /** The other run goes on for this much longer, because only a new request makes it classify the earlier ones. */
+    private static final long MARGIN_NANOS = 2_000_000_000L;
 
     private final OperationLog log;
     private final FaultWindows windows;
 
-    /** Selects the rare kinds of request that did not occur before the faults. They may always be slow, so the other kinds decide. */
-    private final IntPredicate unknownKinds;
+    /** For a rare kind of request that did not occur before the faults: its latency in the run without faults. Otherwise 0. */
+    private final IntToLongFunction unseenUsualNanos;
+
+    /** See {@link ReferenceRuns#limitWithoutSlowness}. */
+    private final LongBinaryOperator limitWithoutSlowness;
 
     /** By the time of an injection: the limit of the slow service just before it. Looked up, never iterated. */
     private final Map<Long, Long> limitsBefore = new HashMap<>();
 
-    /** By the time of an injection: the start of the first request that it made late. Looked up, never iterated. */
-    private final Map<Long, Long> firstDelays = new HashMap<>();
-
-    InjectedSlowness(OperationLog log, FaultWindows windows, IntPredicate unknownKinds) {
+    InjectedSlowness(
+            OperationLog log,
+            FaultWindows windows,
+            IntToLongFunction unseenUsualNanos,
+            LongBinaryOperator limitWithoutSlowness) {
         this.log = log;
         this.windows = windows;
-        this.unknownKinds = unknownKinds;
+        this.unseenUsualNanos = unseenUsualNanos;
+        this.limitWithoutSlowness = limitWithoutSlowness;
     }
 
     /** Records that service was slow but steady just before an injection, and that requests could take {@code limitNanos}. */
@@ -48,35 +55,32 @@ final class InjectedSlowness {
     }
 
     /**
-     * Returns the highest latency that can be steady service, as far as a late success shows. Call it in the order of the requests,
-     * because it records the first request that each fault delayed.
+     * Returns the highest latency that can be steady service, as far as a late success shows.
+     *
+     * @param lagNanos the time after its start by which a run has classified a request
      */
-    long allowedNanos(long number) {
-        if (log.distant(number) || unknownKinds.test(log.kind(number))) {
+    long allowedNanos(long number, long lagNanos) {
+        long start = log.start(number);
+        List<Injection> slowing = windows.slowing(start, log.end(number));
+        if (slowing.isEmpty() || log.distant(number)) {
             return UNLIMITED;
         }
-        long start = log.start(number);
-        long allowedNanos = UNLIMITED;
-        for (Injection each : windows.slowing(start, log.end(number))) {
-            if (!surgeExplains(each, start)) {
-                allowedNanos = Math.min(allowedNanos, limitBefore(each));
-                if (log.end(number) - start > limitBefore(each)) {
-                    firstDelays.putIfAbsent(each.at(), start);
-                }
-            }
+        long allowedNanos =
+                Math.max(limitBefore(slowing), RULES.latencySpread() * unseenUsualNanos.applyAsLong(log.kind(number)));
+        long end = log.end(number);
+        boolean surge = windows.hasSurge(start - RULES.lastingNanos(), end);
+        if (end - start <= allowedNanos || !(surge || windows.mayHaveMoved(end))) {
+            return allowedNanos;
         }
-        return allowedNanos;
+        long limitNanos = limitWithoutSlowness.applyAsLong(start, start + lagNanos + MARGIN_NANOS);
+        if (limitNanos == ReferenceRuns.UNKNOWN) {
+            // Without that run, only a mild fault is known to add little to the latency of the surge.
+            return surge && slowing.stream().allMatch(windows::isMild) ? UNLIMITED : allowedNanos;
+        }
+        return Math.max(allowedNanos, limitNanos);
     }
 
     private long limitBefore(Injection injection) {
         return limitsBefore.getOrDefault(injection.at(), 0L);
-    }
-
-    /** Returns true if there is a surge or its backlog at a time, and a slowing fault is mild or was harmless until that surge. */
-    private boolean surgeExplains(Injection slowing, long time) {
-        long firstDelay = firstDelays.getOrDefault(slowing.at(), FaultWindows.NEVER);
-        return windows.surges(time - RULES.lastingNanos(), time).stream()
-                .anyMatch(surge -> windows.isMild(slowing)
-                        || (surge.at() - slowing.at() >= HARMLESS_AFTER_NANOS && surge.at() <= firstDelay));
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
  *
  * @param known false if it had no request, or no baseline although it needs one. It then has no outage.
  * @param limitNanos the latency up to which a typical request is on time
+ * @param usualNanos by kind, the median latency before the first fault; 0 for a kind without a success
  * @param slower by fault, the latency of successful requests before the first fault and during that one; empty unless known
  * @param firstRequests by the time of an injection, see {@link #firstRequest}
  * @param waits what the unserved requests waited for or failed with
@@ -20,6 +21,7 @@ public record MeasuredSeries(
         boolean known,
         SeriesOutages found,
         long limitNanos,
+        List<Long> usualNanos,
         List<Slower> slower,
         LongMap firstRequests,
         WaitLog waits,

@@ -78,18 +78,8 @@ final class NormalReading {
         return simulated(normal, main.plan(), firstFault, main.runEnd());
     }
 
-    /**
-     * Returns the service without faults if latency may not have settled by the first fault, and otherwise an empty list. The latency of a
-     * queue that still fills is too low a baseline, because the full queue would look like an outage.
-     */
-    static List<List<NormalService>> settled(NormalRun normal, MeasurePlan plan, long firstFault) {
-        return normal != null && normal.mayBeFilling(firstFault)
-                ? simulated(normal, plan, firstFault, Long.MAX_VALUE)
-                : List.of();
-    }
-
-    private static List<List<NormalService>> simulated(
-            NormalRun normal, MeasurePlan plan, long firstFault, long runEnd) {
+    /** Returns the same from the run without faults. */
+    static List<List<NormalService>> simulated(NormalRun normal, MeasurePlan plan, long firstFault, long runEnd) {
         long leastNanos = Math.max(firstFault, Math.min(runEnd, plan.warmupNanos() + TREND_NANOS));
         List<?> rules = plan.faults().stream().map(PlanQueries::servedRules).toList();
         List<Object> inputs = List.of(normal.inputs(), plan.workloads(), rules, leastNanos);

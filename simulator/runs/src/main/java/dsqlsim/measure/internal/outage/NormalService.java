@@ -7,6 +7,7 @@ import dsqlsim.measure.internal.outage.WaitEvidence.WaitSlice;
 import dsqlsim.measure.internal.outage.WaitLog.WaitState;
 import dsqlsim.report.internal.ConnectionLimit;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The service that one series receives without faults.
@@ -17,6 +18,7 @@ import java.util.Arrays;
  * @param queues true if its unserved requests waited for the pool for a lasting time in total
  * @param waits what its unserved requests met; null without a run that shows it
  * @param limitNanos the {@link MeasuredSeries#limitNanos} of the run without faults; 0 without that run
+ * @param usualNanos the {@link MeasuredSeries#usualNanos} of the run without faults; empty without that run
  */
 public record NormalService(
         Sample sample,
@@ -26,13 +28,14 @@ public record NormalService(
         double conflicts,
         boolean queues,
         WaitSlice waits,
-        long limitNanos) {
+        long limitNanos,
+        List<Long> usualNanos) {
 
     /** Reads the requests before the first fault. Failures that ended before the {@code latest} of them belong to the start of the run. */
     static NormalService before(Sample all, Sample latest, double tolerated) {
         boolean lasts = latest.requests() == 0 || latest.share() > tolerated;
         return new NormalService(
-                all, all.mostlyUnserved() || (all.exceeds(tolerated) && lasts), false, 1, 0, false, null, 0);
+                all, all.mostlyUnserved() || (all.exceeds(tolerated) && lasts), false, 1, 0, false, null, 0, List.of());
     }
 
     /** Reads a series of the run without faults. */
@@ -49,7 +52,8 @@ public record NormalService(
                 series.waits().conflicts(judged),
                 series.waits().seconds(WaitState.POOL, judged) > RULES.lastingNanos() / 1e9,
                 run.evidence().mainWait(series.waits(), judged),
-                series.limitNanos());
+                series.limitNanos(),
+                series.usualNanos());
     }
 
     /** Reads a series of a run whose queue already grew before its first fault. */
@@ -64,7 +68,8 @@ public record NormalService(
                         0,
                         true,
                         run.evidence().mainWait(series.waits(), rest),
-                        0)
+                        0,
+                        List.of())
                 : series.normal();
     }
 

@@ -109,14 +109,13 @@ final class RecoverySeries {
     /**
      * Starts judging requests at the first fault.
      *
-     * @param settled see {@link NormalReading#settled}
      * @param listener receives each lapse when it ends
      */
     void follow(
             MeasurePlan plan,
             FaultWindows faults,
             Phases phases,
-            List<List<NormalService>> settled,
+            ReferenceRuns references,
             Consumer<ServiceOutage> listener) {
         windows = faults;
         before.close();
@@ -125,12 +124,7 @@ final class RecoverySeries {
         }
         for (FaultEntry fault : plan.faults()) {
             if (measurement(fault) == null) {
-                long leastLimitNanos = settled.isEmpty()
-                        ? 0
-                        : settled.get(plan.faults().indexOf(fault))
-                                .get(id.index())
-                                .limitNanos();
-                RequestJudge outages = outages(plan, fault, leastLimitNanos, listener);
+                RequestJudge outages = outages(plan, fault, references, listener);
                 TimesDuringFaults times = new TimesDuringFaults(
                         log, outages, phases, plan.faults().size());
                 measurements.add(new Measurement(fault, outages, times));
@@ -149,7 +143,7 @@ final class RecoverySeries {
     }
 
     private RequestJudge outages(
-            MeasurePlan plan, FaultEntry fault, long leastLimitNanos, Consumer<ServiceOutage> listener) {
+            MeasurePlan plan, FaultEntry fault, ReferenceRuns references, Consumer<ServiceOutage> listener) {
         // A transaction type that hardly ran before the fault has no usual latency.
         boolean lenient = id.transaction() != null && !before.known() && fault.slowIsServed();
         long margin = lenient ? Math.max(fault.withinNanos(), RULES.lastingNanos()) : fault.withinNanos();
@@ -158,8 +152,12 @@ final class RecoverySeries {
             // late.
             margin = Math.max(margin, RULES.windowNanos());
         }
-        LatencyLimits limits =
-                new LatencyLimits(fault.withinNanos(), margin, leastLimitNanos, before, PlanQueries.requestKinds(plan));
+        LatencyLimits limits = new LatencyLimits(
+                fault.withinNanos(),
+                margin,
+                references.leastLimitNanos(fault, id),
+                before,
+                PlanQueries.requestKinds(plan));
         // A longer window would hide the few failures of a rare workload.
         long window = id.carriesTransactions()
                 ? Math.min(
@@ -168,9 +166,13 @@ final class RecoverySeries {
                         RULES.lastingNanos())
                 : before.windowNanos();
         double share = Math.min(RULES.windowShare(), fault.servedShare());
-        boolean observed = windows.next(0) - plan.warmupNanos() >= RULES.windowNanos();
         InjectedSlowness injected = new InjectedSlowness(
-                log, windows, kind -> observed && !before.knows(kind) && PlanQueries.isOfMix(plan, kind));
+                log,
+                windows,
+                kind -> !before.knows(kind) && PlanQueries.isOfMix(plan, kind)
+                        ? references.usualNanos(fault, id, kind)
+                        : 0,
+                (time, knownAt) -> references.limitWithoutSlowness(fault, id, time, knownAt));
         SlowPeriods slow = new SlowPeriods(
                 log,
                 limits,
@@ -183,6 +185,12 @@ final class RecoverySeries {
         SearchRules rules =
                 new SearchRules(limits, window, share, id.source() == SeriesSource.SUBSET, !id.carriesTransactions());
         return new RequestJudge(log, before.sample(limits), windows, rules, slow, grid, listener);
+    }
+
+    /** Returns {@link SlowPeriods#limitAt} by the rules of a fault. */
+    long slowLimitAt(FaultEntry rules, long time) {
+        Measurement measurement = measurement(rules);
+        return measurement == null ? 0 : measurement.outages.slow.limitAt(time);
     }
 
     /** Notes an injection, to measure the time until the next request. */
@@ -230,7 +238,8 @@ final class RecoverySeries {
                     new ServiceProfile(new ServiceGrid(0, 0, 0), windows, Sample.EMPTY, rules, end, List.of());
             SeriesOutages found = new SeriesOutages(none, List.of(), List.of(), List.of());
             NormalService idle = NormalService.before(Sample.EMPTY, Sample.EMPTY, 0);
-            return new MeasuredSeries(id, false, found, 0, List.of(), firstRequests, waits, idle, trend, List.of());
+            return new MeasuredSeries(
+                    id, false, found, 0, List.of(), List.of(), firstRequests, waits, idle, trend, List.of());
         }
         Measurement measurement = measurement(rules);
         RequestJudge requests = measurement.outages;
@@ -265,6 +274,7 @@ final class RecoverySeries {
                 true,
                 SeriesOutages.join(profile, shares, requests.stalls(stalls), transactions),
                 requests.limits.limitOf(before.medianNanos()),
+                before.mediansNanos(),
                 measurement.times.slower(before.p95()),
                 firstRequests,
                 waits,

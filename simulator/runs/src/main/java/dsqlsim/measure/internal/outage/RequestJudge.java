@@ -36,7 +36,7 @@ final class RequestJudge {
     private final FaultWindows windows;
     private final SearchRules rules;
     final LatencyLimits limits;
-    private final SlowPeriods slow;
+    final SlowPeriods slow;
     private final ServiceGrid grid;
     private final Consumer<ServiceOutage> listener;
     private final Sample baseline;

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.LongFunction;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
 
@@ -374,17 +375,21 @@ public final class RequestRouter {
 
     // ---- faults
 
-    /** Notes an injection. {@code normal} is the run without faults, or null. */
-    public void injected(long now, NormalRun normal) {
+    /** Notes an injection. The other parameters are those of {@link ReferenceRuns}. */
+    public void injected(long now, NormalRun normal, LongFunction<RequestRouter> withoutSlowness) {
         if (!injected) {
             injected = true;
-            List<List<NormalService>> settled = NormalReading.settled(normal, plan, now);
+            ReferenceRuns references = new ReferenceRuns(plan, now, normal, withoutSlowness);
             for (RecoverySeries each : all) {
                 boolean writes = each.id.index() < origins.length && each.id.index() % SERIES == WRITE;
-                each.follow(plan, windows, phases, settled, writes ? this::writesAreBack : lapse -> {});
+                each.follow(plan, windows, phases, references, writes ? this::writesAreBack : lapse -> {});
             }
         }
         all.stream().filter(each -> each.id.carriesTransactions()).forEach(each -> each.injected(now));
+    }
+
+    RecoverySeries series(SeriesId id) {
+        return all.get(id.index());
     }
 
     private void writesAreBack(ServiceOutage lapse) {

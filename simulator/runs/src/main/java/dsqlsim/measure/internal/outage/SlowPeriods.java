@@ -80,7 +80,8 @@ final class SlowPeriods {
             if (log.open(next) && now - start < timeout) {
                 return start;
             }
-            long allowedNanos = start >= nextCheck && isLateSuccess(next) ? injected.allowedNanos(next) : 0;
+            long allowedNanos =
+                    start >= nextCheck && isLateSuccess(next) ? injected.allowedNanos(next, periodNanos + timeout) : 0;
             if (allowedNanos > 0 && log.end(next) - start <= allowedNanos) {
                 if (now - start < periodNanos + timeout) {
                     return start;
@@ -100,6 +101,17 @@ final class SlowPeriods {
             }
         }
         return false;
+    }
+
+    /** Returns the highest latency that counts as slow service for a request that starts around a time; 0 if service is not slow. */
+    long limitAt(long time) {
+        long limitNanos = 0;
+        for (int i = periods.size() - 1; i >= 0 && periods.get(i).to > time; i--) {
+            if (periods.get(i).from <= time + CHECK_EVERY_NANOS) {
+                limitNanos = Math.max(limitNanos, periods.get(i).limitNanos);
+            }
+        }
+        return limitNanos;
     }
 
     /** True if service was slow at some time of a period. */
@@ -156,7 +168,6 @@ final class SlowPeriods {
         if (beforeNanos > 0) {
             later.forEach(each -> injected.steadyBefore(each, Math.min(limitNanos, beforeNanos)));
         }
-        periods.removeIf(each -> each.to < log.start(log.first()));
         periods.add(new SlowPeriod(from, to, limitNanos, slowedAt, injected.limitBefore(later)));
         boolean continues =
                 !history.isEmpty() && history.get(history.size() - 1).to() >= from;

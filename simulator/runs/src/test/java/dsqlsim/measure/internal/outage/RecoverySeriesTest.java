@@ -219,7 +219,7 @@ class RecoverySeriesTest {
                 phases.injected(0, at);
                 windows.injected(0, at);
                 if (at == injections[0]) {
-                    series.follow(plan, windows, phases, List.of(), outage -> {});
+                    series.follow(plan, windows, phases, new ReferenceRuns(plan, 0, null, time -> null), outage -> {});
                 }
             });
         }
