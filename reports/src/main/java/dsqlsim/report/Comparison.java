@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.RunResult.ScenarioSource;
 import dsqlsim.report.internal.Frozen;
 import dsqlsim.report.internal.facts.FaultWords;
+import dsqlsim.report.internal.words.DatabaseName;
 import dsqlsim.report.internal.words.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -240,7 +241,7 @@ public record Comparison(
         Map<String, List<String>> adapted = new LinkedHashMap<>();
         designs.forEach(design -> design.adaptations()
                 .forEach(each -> adapted.computeIfAbsent(each, absent -> new ArrayList<>())
-                        .add(design.architecture())));
+                        .add(DatabaseName.of(this, design.architecture()))));
         adapted.forEach(
                 (text, names) -> notes.add(Words.listed(names) + (names.size() > 1 ? ": each " : " ") + text + "."));
         return notes;
@@ -263,15 +264,23 @@ public record Comparison(
         }
         for (ComparedDesign design : designs) {
             for (ComparedDesign.Meaningless each : design.meaningless()) {
-                String where = each.reason().contains(design.architecture()) ? "" : " on " + design.architecture();
+                String name = DatabaseName.of(this, design.architecture());
+                String reason = each.reason().replace(design.architecture(), name);
+                String where = reason.contains(name) ? "" : " on " + name;
                 if (all || isUntested(design, each.fault())) {
-                    notes.add(each.fault() + where + ": " + each.reason() + ".");
+                    notes.add(each.fault() + where + ": " + reason + ".");
                 }
             }
         }
-        warnings.forEach(each -> notes.add("Warning: " + each + (each.endsWith(".") ? "" : ".")));
+        warnings.forEach(each -> notes.add("Warning: " + named(each) + (each.endsWith(".") ? "" : ".")));
         leftOut.forEach(each -> notes.add("Not compared: " + each.architecture() + ", because " + each.reason() + "."));
         return notes;
+    }
+
+    /** A stored warning about one architecture starts with its id. A report uses the name of its row. */
+    private String named(String warning) {
+        int colon = warning.indexOf(": ");
+        return colon < 0 ? warning : DatabaseName.of(this, warning.substring(0, colon)) + warning.substring(colon);
     }
 
     /** True if the summary hides that a fault had no effect, because another fault had one. An operator's action is no such fault. */

@@ -589,7 +589,7 @@ public final class ComparisonReport {
                 ? ""
                 : ", workload fingerprint " + comparison.workloadFingerprint();
         String fingerprints = comparison.results().stream()
-                .map(each -> each.run().architecture() + " " + each.run().fingerprint())
+                .map(each -> DatabaseName.of(each) + " " + each.run().fingerprint())
                 .collect(Collectors.joining(", ", "fingerprints: ", ""));
         return new Section(
                 "again",

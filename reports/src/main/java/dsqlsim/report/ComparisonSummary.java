@@ -203,7 +203,7 @@ public final class ComparisonSummary {
                 .isPresent();
         String reason = passing.size() == 1
                 ? count + " passes"
-                : (cheaper ? "the cheapest that keeps every update; " : "the cheapest; ") + count + " pass";
+                : (cheaper ? "the cheapest with transaction isolation; " : "the cheapest; ") + count + " pass";
         return "Recommended: " + name(best) + " (" + reason + ")."
                 + unsafe.map(each -> overwriting(each, best, cheaper)).orElse("");
     }

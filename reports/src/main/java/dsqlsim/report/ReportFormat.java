@@ -7,6 +7,7 @@ import dsqlsim.report.internal.page.AnswerPicture;
 import dsqlsim.report.internal.study.ComparisonPicture;
 import dsqlsim.report.internal.summary.RunFigures;
 import dsqlsim.report.internal.terminal.Ink;
+import dsqlsim.report.internal.words.DatabaseName;
 import dsqlsim.report.internal.words.Words;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -89,7 +90,7 @@ public enum ReportFormat {
             RunSummary run = result.run();
             return "**" + gist + "**\n"
                     + "![Throughput over time and key figures](" + ReportFormat.PICTURE.fileName() + ")\n"
-                    + "- " + MarkdownReport.escaped(run.architecture())
+                    + "- " + MarkdownReport.escaped(DatabaseName.of(result))
                     + (faults.isEmpty() ? ", no fault" : "; " + faults)
                     + ". " + asked + "\n"
                     + "- "
@@ -131,9 +132,9 @@ public enum ReportFormat {
                 String figures = summary.rows().stream()
                         .map(row -> row.title() + ": " + row.cells().get(column))
                         .collect(Collectors.joining("; "));
-                designs.add(
-                        "**" + MarkdownReport.escaped(comparison.worst().get(i).architecture()) + "** "
-                                + MarkdownReport.escaped(figures));
+                designs.add("**"
+                        + MarkdownReport.escaped(
+                                DatabaseName.of(comparison.worst().get(i))) + "** " + MarkdownReport.escaped(figures));
             }
             return String.join(". ", designs);
         }

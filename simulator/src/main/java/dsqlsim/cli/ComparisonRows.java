@@ -4,6 +4,7 @@ import dsqlsim.compare.internal.ComparisonListener;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.internal.study.ComparisonColumns;
 import dsqlsim.report.internal.study.ComparisonColumns.SummaryColumn;
+import dsqlsim.report.internal.words.DatabaseName;
 import dsqlsim.run.internal.StageStatus;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +27,8 @@ record ComparisonRows(StageProgress progress, UnaryOperator<Comparison> asReport
     @Override
     public void verdict(String architecture, Comparison alone) {
         String row = alone == null ? "error" : cells(asReported.apply(alone));
-        progress.print(String.format(Locale.ROOT, "  %-20s %s", architecture, row));
+        String name = alone == null ? architecture : DatabaseName.of(alone, architecture);
+        progress.print(String.format(Locale.ROOT, "  %-20s %s", name, row));
     }
 
     private static String cells(Comparison alone) {

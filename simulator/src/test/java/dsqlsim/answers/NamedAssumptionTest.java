@@ -86,10 +86,10 @@ class NamedAssumptionTest {
     @CsvSource({
         "objectives.rto=30s, true",
         "objectives.rto=90s, false",
-        "objectives.rto=2s, false",
+        "objectives.rto=2s, true",
         "membership.detect=3s, false"
     })
-    void aPassSaysIfARangeExceedsItsObjective(String override, boolean says) throws InvalidScenario {
+    void aCauseSaysIfARangeExceedsItsObjective(String override, boolean says) throws InvalidScenario {
         assertThat(assumed(new LoggedRun(PEER_LOST, override).result)
                         .matches("Cause: .* membership.detect = 3s \\(.*\\). That range exceeds the RTO objective .*"))
                 .isEqualTo(says);

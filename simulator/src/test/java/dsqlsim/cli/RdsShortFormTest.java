@@ -67,13 +67,16 @@ class RdsShortFormTest {
     @Test
     void theRowsOfAFileWithTheSettingSayRds() throws Exception {
         for (String text : List.of(
-                CommandAnswer.of(SETTING, "compare", "--architectures", "aurora-multi-az")
+                CommandAnswer.of(SETTING, "compare", "--architectures", "aurora-multi-az,dsql-single-region")
                         .text(),
                 CommandAnswer.of(SETTING, "risk", "--architectures", "aurora-multi-az", "--runs", "10")
                         .text())) {
             assertThat(text)
                     .containsPattern("(?m)^  RDS Multi-AZ +(PASS|FAIL)")
-                    .doesNotContainPattern("(?m)^  aurora-multi-az");
+                    .doesNotContain("rds.multi-az-instance = on");
+            // Only a command names the architecture by its id.
+            assertThat(text.replaceAll("--(as|architectures)[\\s\\\\]+\\S+", ""))
+                    .doesNotContain("aurora-multi-az");
         }
     }
 

@@ -35,7 +35,7 @@ public final class AssumedParameters {
     private AssumedParameters() {}
 
     /**
-     * The statement on how far an RTO that does not miss its objective rests on an assumed timer.
+     * The statement on how far an RTO rests on an assumed timer.
      *
      * @param timer the timer whose plausible range exceeds the objective; null if {@code --ranges} measured the limit
      * @param afterRange the same statement, for the place directly after that range
@@ -70,6 +70,14 @@ public final class AssumedParameters {
                 .filter(Optional::isPresent)
                 .map(Optional::orElseThrow)
                 .findFirst();
+    }
+
+    /** Returns the statement on the explained fault alone. A cause makes it even if an RTO is missed. */
+    static Optional<RtoMargin> marginOfCause(RunResult result) {
+        return WorstOutage.explained(result)
+                .map(each -> RunAsWritten.sameFault(result, each.fault()))
+                .filter(AssumedParameters::hasRtoObjective)
+                .flatMap(each -> beyondObjective(result, each));
     }
 
     /** Returns the sentence on the range of the outage that the summary explains; empty without {@code --ranges}. */
@@ -187,7 +195,7 @@ public final class AssumedParameters {
                 .orElseGet(() -> AssumedWaits.of(result, fault));
         String excess = " exceeds the RTO objective" + of(result, fault) + " ("
                 + Figures.duration(fault.objective().rto()) + ")."
-                + (fault.rto().stream().allMatch(each -> each.range() == null)
+                + (!WorstOutage.missesRto(fault) && fault.rto().stream().allMatch(each -> each.range() == null)
                         ? " To measure its effect, use --ranges."
                         : "");
         return figure.waits().stream()

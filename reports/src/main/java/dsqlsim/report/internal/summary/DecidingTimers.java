@@ -39,6 +39,8 @@ record DecidingTimers(List<String> ofCause, List<String> ofPauses, Set<String> s
         if (WorstOutage.explained(result).filter(each -> each.seconds() > 0).isPresent()) {
             AssumedParameters.timers(AssumedParameters.ofHeadline(result))
                     .forEach(each -> settings.add(each.setting()));
+            margin = margin.or(
+                    () -> AssumedParameters.marginOfCause(result).filter(each -> settings.contains(each.timer())));
             margin.map(RtoMargin::timer).ifPresent(settings::add);
             if (!settings.isEmpty()) {
                 sentences.add("Assumed, not published: " + AssumedParameters.listed(result, settings) + ".");

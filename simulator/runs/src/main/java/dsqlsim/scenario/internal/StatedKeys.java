@@ -158,8 +158,7 @@ final class StatedKeys {
         List<String> ids = settings.all().stream()
                 .filter(Settings.Setting::overridden)
                 .map(each -> each.assumption().id())
-                .filter(id -> !id.equals(Scenario.ESTIMATE)
-                        && !(RDS.contains(id) && RdsInstance.of(scenario).isRds()))
+                .filter(id -> !id.equals(Scenario.ESTIMATE) && !(RDS.contains(id) && !isAurora()))
                 .toList();
         if (ids.isEmpty()) {
             return List.of();
@@ -172,6 +171,12 @@ final class StatedKeys {
                         id -> overrides.contains(id) ? 0 : unused.contains(id) ? 3 : imported.contains(id) ? 2 : 1))
                 .map(id -> id + " = " + settings.written(id))
                 .toList();
+    }
+
+    /** RDS shows its settings as its name. Another architecture ignores them, so its row in a study must not claim them. */
+    private boolean isAurora() {
+        return scenario.topology().design().name().equals(RdsDeployment.ARCHITECTURE)
+                && !RdsInstance.of(scenario).isRds();
     }
 
     private static String time(ScheduledOrder step) {
