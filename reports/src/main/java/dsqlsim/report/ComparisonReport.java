@@ -18,6 +18,7 @@ import dsqlsim.report.ComposedReport.Section;
 import dsqlsim.report.ComposedReport.Tone;
 import dsqlsim.report.RunResult.RunSummary;
 import dsqlsim.report.WorkloadResult.ErrorCount;
+import dsqlsim.report.internal.RdsDeployment;
 import dsqlsim.report.internal.RunAccount;
 import dsqlsim.report.internal.RunAccount.SteadyState;
 import dsqlsim.report.internal.TableOf;
@@ -532,7 +533,9 @@ public final class ComparisonReport {
                 .forEach(row -> titles.merge(
                         row.why() + (row.basis() == null ? "" : first()), row.title(), (a, b) -> a + ", " + b));
         List<ReportText> reasons = new ArrayList<>();
-        titles.forEach((why, of) -> reasons.add(new ReportText(Tone.SOFT, of + ":").then(Tone.PLAIN, why)));
+        String id = RdsDeployment.ARCHITECTURE; // A stored explanation has this id for RDS too.
+        titles.forEach((why, of) ->
+                reasons.add(new ReportText(Tone.SOFT, of + ":").then(Tone.PLAIN, why.replace(id, name(id)))));
         return new Section("why", "Explanation", "", reasons);
     }
 

@@ -130,7 +130,12 @@ class StatedKeysTest {
             }
         }
         RunResult result = run(settings);
-        assertThat(HtmlReport.render(result).replace(" = ", "=")).contains(settings);
+        String page = HtmlReport.render(result);
+        // The page's command repeats each override without spaces, so only the spaced form proves the list.
+        // The two settings that select RDS appear as its name.
+        assertThat(settings)
+                .filteredOn(each -> !each.matches("rds\\.(deployment|multi-az-instance)=.*"))
+                .allMatch(each -> page.contains(each.replaceFirst("=", " = ")));
         assertThat(screen(result)).containsPattern("\nSettings .{200,340}, and 3\\d\\d more in the --html file\n");
     }
 

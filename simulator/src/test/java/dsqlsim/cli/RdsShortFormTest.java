@@ -66,6 +66,11 @@ class RdsShortFormTest {
 
     @Test
     void theRowsOfAFileWithTheSettingSayRds() throws Exception {
+        String markdown = CommandAnswer.of(SETTING, "compare", "--architectures", "aurora-multi-az", "--markdown", "-")
+                .text();
+        assertThat(markdown.lines().filter(each -> !each.contains("dsqlsim ")))
+                .anyMatch(each -> each.contains("RDS Multi-AZ"))
+                .noneMatch(each -> each.contains("aurora-multi-az"));
         for (String text : List.of(
                 CommandAnswer.of(SETTING, "compare", "--architectures", "aurora-multi-az,dsql-single-region")
                         .text(),
