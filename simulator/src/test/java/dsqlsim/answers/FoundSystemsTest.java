@@ -137,6 +137,15 @@ class FoundSystemsTest {
     }
 
     @Test
+    void aSlowWriterCausesManyShortOutages() throws Exception {
+        CellMeasurement row =
+                ObjectiveOnlyJudgesRowTest.row(StoredSystem.read("slow-writer").system(), "rto: 1m, within: 3s");
+
+        assertThat(row.rtoVerdict()).isEqualTo(Verdict.MISSED);
+        assertThat(row.evidence().outage()).startsWith("Outages recur until the repair.");
+    }
+
+    @Test
     void aSlowWriterFillsThePool() throws Exception {
         new ObjectiveOnlyJudgesRowTest().checkStored("slow-writer");
 
