@@ -32,7 +32,14 @@ class Release0110Test extends ReleaseSample {
 
     @Test
     void overlappingFaultsKeepTheirKeysEventAndColumns() throws IOException {
-        repeatsRun("overlap", " --out now-overlap", 0);
+        // Only a sum of outages has a longest one. The second fault begins in a pause of 0.35 s, which belongs to the
+        // outage.
+        repeatsRun("overlap", " --out now-overlap", 0, ".faults[].detail.observed.rto[].downtime.longest");
+        assertThat(read("now-overlap-result.json")
+                        .at("/faults/0/detail/observed/rto")
+                        .findValues("outages"))
+                .isNotEmpty()
+                .allSatisfy(outages -> assertThat(outages).hasSize(1));
         assertThat(release.file("now-overlap-result.json")).content().contains("endpoint-switched");
         assertThat(columns("now-overlap/timeline.csv")).containsAll(columns("overlap-columns.csv"));
     }

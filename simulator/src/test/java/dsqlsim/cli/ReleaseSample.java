@@ -58,11 +58,11 @@ abstract class ReleaseSample {
     }
 
     /** Repeats the command that wrote a released result, and compares the two results. */
-    final void repeatsRun(String name, String options, int status) throws IOException {
+    final void repeatsRun(String name, String options, int status, String... corrected) throws IOException {
         String released = name + "-result.json";
         String current = "now-" + released;
         exitsWith(status, "run " + name + ".yaml" + options + " --json " + current);
-        keepsKeys(release, released, current);
+        keepsKeys(release, released, current, corrected);
         keepsValues(released, current, "/faults/0/objective");
         assertThat(succeeds("diff " + released + " " + current).contains("models differ"))
                 .as("whether diff reports a different model")

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Judges every verdict and metric of a run against an earlier one. A regression exceeds both chance and a tolerance. */
 public final class Regressions {
@@ -92,7 +93,10 @@ public final class Regressions {
     }
 
     private List<String> lines(ChangeKind kind) {
-        return outcome().decisive(kind).stream()
+        DiffOutcome outcome = outcome();
+        Stream<JudgedChange> total = Optional.ofNullable(outcome.downtime()).stream()
+                .filter(each -> each.decisive() && each.change() == kind);
+        return Stream.concat(outcome.decisive(kind).stream(), total)
                 .map(each -> each.name() + ": " + each.a() + " before, " + each.b() + " now")
                 .toList();
     }

@@ -186,10 +186,10 @@ record RecoveryTimers(RecoveryParts outage, OutageMarks marks, TimerLog log, Mea
             return phase == RecoveryPhase.REPLAY ? "journal.catch-up-rate" : "engine.connect-cpu";
         }
         for (StepWait each : ended(phase)) {
-            // A wait that fills less than a tenth of its phase did not decide it. A brief phase keeps its own timer.
+            // A wait that fills less than a tenth of its phase did not decide it. A brief phase keeps its timer.
             long nanos = each.toNanos() - each.fromNanos();
             long phaseNanos = outage.span(phase).nanos();
-            if (10 * nanos > phaseNanos || (nanos > 0 && phaseNanos <= NEAR_NANOS && phase.isTimedBy(each.setting()))) {
+            if (10 * nanos > phaseNanos || (nanos > 0 && phaseNanos <= NEAR_NANOS)) {
                 return each.setting();
             }
         }

@@ -30,8 +30,8 @@ final class InjectedSlowness {
     /** See {@link ReferenceRuns#limitWithoutSlowness}. */
     private final LongBinaryOperator limitWithoutSlowness;
 
-    /** By the time of an injection: the limit of the slow service just before it. Looked up, never iterated. */
-    private final Map<Long, Long> limitsBefore = new HashMap<>();
+    /** By the time of an injection: the limit of the slow service just before it. */
+    private final Map<Long, Long> limitsBefore = new HashMap<>(); // Looked up, never iterated.
 
     InjectedSlowness(
             OperationLog log,
