@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class ModelId {
     /** Digest of the reference runs. {@code ModelIdTest} rewrites this line when it runs with {@code -Ddsqlsim.update=true}. */
-    static final String REFERENCE_RUNS = "f050aa555cd5ba60";
+    static final String REFERENCE_RUNS = "f03cd8b80754fb7b";
 
     private static final String CURRENT = of(REFERENCE_RUNS, parameters());
 
