@@ -17,6 +17,7 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioReader;
 import dsqlsim.testing.Campaign;
+import dsqlsim.workload.RoutingSpec.By;
 import dsqlsim.workload.internal.JdbcClients;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -129,10 +130,13 @@ class TimelineTimersTest implements AnswerProperty {
 
     private static boolean hasDifferentDnsCaches(String text) throws InvalidScenario {
         Scenario scenario = ScenarioReader.read("generated.yaml", text, List.of());
+        // Route 53's health checks are clients too, and do not run on Java.
         return scenario.workloads().stream()
-                        .map(each -> DnsCache.nanos(
-                                scenario.settings(),
-                                JdbcClients.usesJdbc(each.client().libraries())))
+                        .flatMap(each -> {
+                            boolean java = JdbcClients.usesJdbc(each.client().libraries());
+                            return each.routing().by() == By.DNS ? Stream.of(java, false) : Stream.of(java);
+                        })
+                        .map(java -> DnsCache.nanos(scenario.settings(), java))
                         .distinct()
                         .count()
                 > 1;
