@@ -96,7 +96,8 @@ final class FaultParser {
                             .refuse("not valid for " + what.kind + ": " + reason));
         }
         boolean endless = lasts == Fault.LASTS && !(what.action instanceof MaintenanceAction);
-        if (every > 0 && (endless || lasts > every) && !(what.action instanceof RollingRestart)) {
+        boolean rolling = what.action instanceof RollingRestart;
+        if (every > 0 && (endless || lasts > every) && !rolling) {
             everyField.reject(
                     "expected a 'for' of at most 'every', so that each injection ends before the next starts");
         }
@@ -116,8 +117,8 @@ final class FaultParser {
         String disruption = disruptionField.or(what.action.disruption().label(), Shape.word(DISRUPTIONS));
         int count = count(countField, everyField, at, every);
         // The other kinds need 'for' in order to repeat.
-        if (forField.present() && (every == 0 || action instanceof RollingRestart)) {
-            String effect = action instanceof RollingRestart ? "has no effect" : "only ends the measured phase";
+        if (forField.present() && (every == 0 || rolling)) {
+            String effect = rolling ? "has no effect" : "only ends the measured phase";
             action.whyDurationIsIgnored()
                     .ifPresent(reason -> scope.notes().warn("'for' " + effect + ", because " + reason + "."));
         }
