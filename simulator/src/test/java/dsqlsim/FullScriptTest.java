@@ -48,7 +48,7 @@ class FullScriptTest {
 
     @Test
     void aFailureOrAnInterruptionReplacesAPass() throws Exception {
-        for (String maven : List.of("false", "kill $PPID")) {
+        for (String maven : List.of("false", "kill $PPID", "echo '[ERROR] Tests run: 2, Failures: 1'")) {
             full("true", "model");
             full(maven, "model");
             assertThat(full("true", "--stale model")).as(maven).contains("== model");
