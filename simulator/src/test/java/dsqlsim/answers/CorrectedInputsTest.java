@@ -68,6 +68,23 @@ class CorrectedInputsTest {
                 .allMatch(LoggedRequest::isPrompt);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "faults=[{at: 8s, for: 5s, %1$s}, {at: 13s, for: 5s, %1$s}]",
+                "faults=[{at: 8s, for: 5s, every: 5s, count: 2, %s}]"
+            })
+    void aDividedPacketLossHasTheOutageOfTheWhole(String faults) throws IOException {
+        String loss = "impair: {between: [us-east-1, us-east-1], loss: 9%}";
+        String outage = "failed or stalled for 7.65 s";
+        assertThat(answer("pause-of-a-packet-loss", "run", "--no-checks"))
+                .startsWith("FAIL")
+                .contains(outage);
+        assertThat(answer("pause-of-a-packet-loss", "run", "--no-checks", "--set", faults.formatted(loss)))
+                .startsWith("FAIL")
+                .contains(outage);
+    }
+
     static IntStream timeouts() {
         return IntStream.rangeClosed(1, 8);
     }

@@ -137,8 +137,10 @@ final class VerdictRewrites {
         }
     }
 
+    /** Returns true if a divided first fault changes random samples. The parts of an impairment keep those of the whole. */
     private boolean hasRandomFault() {
         return system.faults().stream()
+                .skip(first.action().contains("impair") ? 1 : 0)
                 .anyMatch(each -> RANDOM.matcher(each.action()).find());
     }
 

@@ -70,6 +70,8 @@ final class FaultTimeline {
 
     private final List<Occurrence> active = new ArrayList<>();
 
+    private ImpairmentChains chains = new ImpairmentChains(List.of());
+
     /** The injections that have begun, of the faults that choose a target for each. */
     final List<Occurrence> targeted = new ArrayList<>();
 
@@ -95,12 +97,14 @@ final class FaultTimeline {
 
     /** {@code changed} is told when a fault has done or undone what it does. */
     void schedule(Simulation simulation, Observer observer, Runnable changed) {
-        for (Occurrence each : FaultSchedule.of(
+        List<Occurrence> planned = FaultSchedule.of(
                 scenario.faults(),
                 scenario.topology(),
                 scenario.settings(),
                 simulation.seed(),
-                scenario.durationNanos())) {
+                scenario.durationNanos());
+        chains = new ImpairmentChains(planned);
+        for (Occurrence each : planned) {
             if (each.action instanceof MaintenanceAction) {
                 scheduleMaintenance(each, simulation, observer, changed);
             } else {
@@ -185,7 +189,8 @@ final class FaultTimeline {
         if (isIdleOrder(each)) {
             return;
         }
-        system.beginOf(scenario.faults().get(each.fault).id(), injections[each.fault]++, each.until);
+        ImpairmentChains.Chain chain = chains.of(each, injections[each.fault]++);
+        system.beginOf(scenario.faults().get(chain.fault).id(), chain.injection, chain.untilNanos);
         active.add(each);
         lacksResource = false;
         system.beforeStrike(nodes -> checkResource(each, nodes));

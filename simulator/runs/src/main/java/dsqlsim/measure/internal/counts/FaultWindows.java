@@ -147,9 +147,16 @@ public final class FaultWindows {
         return next(from) <= to
                 && (from <= next(0)
                         || injections().stream()
-                                .filter(each -> each.at >= from && each.at <= to)
+                                .filter(each -> each.at >= from && each.at <= to && !continuesSlowness(each))
                                 .anyMatch(each -> !traits.mildFaults().test(each.fault)
                                         || of(each.fault).size() > 1));
+    }
+
+    /** Returns true if equal slowness lasts until an injection. Clients then see one fault, whose outage can have pauses. */
+    private boolean continuesSlowness(Injection injection) {
+        String description = faults.get(injection.fault).description();
+        return slowing(injection.at - 1, injection.at - 1).stream()
+                .anyMatch(each -> faults.get(each.fault).description().equals(description));
     }
 
     /** True if a fault healed in an interval. */
