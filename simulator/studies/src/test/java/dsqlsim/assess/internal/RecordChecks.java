@@ -16,6 +16,7 @@ import dsqlsim.report.TerminalReport;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.OutageCause;
 import dsqlsim.report.internal.Outages;
+import dsqlsim.report.internal.RecoveryPhase;
 import dsqlsim.report.internal.Summary.SummaryLine;
 import dsqlsim.report.internal.summary.Summarizer;
 import dsqlsim.run.Experiment;
@@ -80,17 +81,21 @@ public final class RecordChecks {
         if (fault.objective().rtoVerdict() != Verdict.MISSED) {
             return;
         }
-        String recorded =
-                setting(Outages.longest(fault).map(OutageCause::waitOf).orElse(null));
+        String recorded = cause(Outages.longest(fault).map(OutageCause::waitOf).orElse(null));
         List<String> named = files.result().findings().stream()
                 .filter(each -> each.failures().contains(cell.failure()))
-                .map(each -> setting(each.waitedFor()))
+                .map(each -> cause(each.waitedFor()))
                 .toList();
         assertThat(named).as("the settings named for %s", cell.failure()).contains(recorded);
         // Another target of the row can wait for another setting.
         if (cell.targets().size() == 1) {
             assertThat(named).isSubsetOf(recorded, null);
         }
+    }
+
+    /** One finding covers the contention of all rows, whichever timer ended it. */
+    private static String cause(DecidingWait wait) {
+        return wait != null && RecoveryPhase.CONTENTION.is(wait.phase()) ? null : setting(wait);
     }
 
     private static String setting(DecidingWait wait) {

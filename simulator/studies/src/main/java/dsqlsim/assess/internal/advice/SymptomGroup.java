@@ -74,11 +74,15 @@ public record SymptomGroup(
 
     /** Returns the wait of the longest outage; empty if no downtime is too long. */
     public Optional<DecidingWait> waitedFor() {
-        return symptoms.stream().filter(each -> !each.losesData()).findFirst().flatMap(Symptom::waitedFor);
+        return firstDowntime().flatMap(Symptom::waitedFor);
     }
 
     String awaitedSetting() {
-        return waitedFor().map(DecidingWait::setting).orElse("");
+        return firstDowntime().map(Symptom::awaitedSetting).orElse("");
+    }
+
+    private Optional<Symptom> firstDowntime() {
+        return symptoms.stream().filter(each -> !each.losesData()).findFirst();
     }
 
     /** Returns the light changes that confirmed some findings, each once. */

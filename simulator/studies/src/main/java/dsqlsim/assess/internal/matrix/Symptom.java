@@ -84,9 +84,15 @@ public record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) 
                 : Optional.ofNullable(evidence().waitedFor());
     }
 
-    /** Returns the setting of that wait; empty without one. */
+    /**
+     * Returns the setting of that wait; empty without one. Contention has none here, because chance decides whether its last failure
+     * coincides with a timer.
+     */
     public String awaitedSetting() {
-        return waitedFor().map(DecidingWait::setting).orElse("");
+        return waitedFor()
+                .filter(each -> !RecoveryPhase.CONTENTION.is(each.phase()))
+                .map(DecidingWait::setting)
+                .orElse("");
     }
 
     public double harm() {
