@@ -8,6 +8,7 @@ import dsqlsim.ledger.PlantedBug;
 import dsqlsim.report.FileOutput;
 import dsqlsim.report.FileOutput.UnwritableOutputException;
 import dsqlsim.run.ModelId;
+import dsqlsim.run.ProgramVersion;
 import dsqlsim.scenario.InvalidScenario;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +39,7 @@ public final class KillTable {
             [Testing strategy](TESTING.md#planted-bugs) describes the method.
             The other mutants are in [`wrong-protocols.txt`](../../simulator/studies/src/test/resources/dsqlsim/wrong-protocols.txt).
 
-            | bug | detected by | found with | median runs | smallest scenario | model |
+            | bug | detected by | found with | median runs | smallest scenario | version (model) |
             |---|---|---|---|---|---|
             """;
 
@@ -115,13 +116,14 @@ public final class KillTable {
         }
         return String.format(
                 Locale.ROOT,
-                "| `%s` | %s | %d of %d seeds | %s | %s | %s |",
+                "| `%s` | %s | %d of %d seeds | %s | %s | %s (%s) |",
                 bug.label(),
                 smallest == null ? "not found" : smallest.caughtBy(),
                 findings.size(),
                 seeds,
                 median(needed),
                 smallest == null ? "-" : smallest.size(),
+                ProgramVersion.NUMBER,
                 ModelId.current());
     }
 

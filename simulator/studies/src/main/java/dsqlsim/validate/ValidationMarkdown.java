@@ -4,6 +4,8 @@ import com.google.common.math.Quantiles;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.report.ValidationReport.ValidationRow;
 import dsqlsim.run.ModelId;
+import dsqlsim.run.ProgramVersion;
+import dsqlsim.run.internal.ModelOrigin;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +17,9 @@ import java.util.stream.Collectors;
 
 /** The page of the documentation that says how far the simulator agrees with results from elsewhere. */
 public final class ValidationMarkdown {
+    /** The versions of the earlier models whose measurements the manual can hold. A stored row names only its model. */
+    private static final Map<String, String> RELEASED_MODELS = Map.of("a409626629a7", "0.10.0");
+
     private static final String NONE = "-";
     private static final String UNBIASED = "within 10 %";
 
@@ -142,13 +147,19 @@ public final class ValidationMarkdown {
 
     private static String models(List<ValidationRow> rows) {
         Map<String, Integer> counts = new LinkedHashMap<>();
-        rows.forEach(each -> counts.merge(ModelId.describe(each.model()), 1, Integer::sum));
+        rows.forEach(each -> counts.merge(origin(each.model()), 1, Integer::sum));
         return counts.entrySet().stream()
                 .map(each -> each.getValue() + " by " + each.getKey())
                 .collect(Collectors.joining(
                         "; ",
                         "\nMeasurements by model: ",
                         ". The last lines of `dsqlsim run` name the model of your build."));
+    }
+
+    private static String origin(String model) {
+        String version =
+                ModelId.current().equals(model) ? ProgramVersion.NUMBER : RELEASED_MODELS.get(String.valueOf(model));
+        return new ModelOrigin(version, model).describe();
     }
 
     private static String sizes(int all, long small) {

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -50,6 +51,15 @@ class ValidationTest {
                         .mapToObj(i -> DynamicTest.dynamicTest(
                                 CASES.get(i).id() + " " + CASES.get(i).title() + ", seed " + seed,
                                 () -> holds(i, seed))));
+    }
+
+    @Test
+    void thePageNamesTheVersionOfEveryModel() throws IOException {
+        assertThat(Files.readString(PAGE))
+                .as(
+                        "a model without a version; add it to ValidationMarkdown.RELEASED_MODELS, or renew its measurements")
+                .contains(" by dsqlsim ")
+                .doesNotContainPattern("\\d by model ");
     }
 
     private static boolean startsGroup(int number) {
