@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.run.ModelId;
+import dsqlsim.run.ProgramVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +27,7 @@ class KillTableTest {
 
         assertThat(Files.readAllLines(file))
                 .containsAll(older)
-                .filteredOn(line -> line.endsWith(" | " + ModelId.current() + " |"))
+                .filteredOn(line -> line.endsWith(" | " + ProgramVersion.NUMBER + " (" + ModelId.current() + ") |"))
                 .singleElement()
                 .asString()
                 .startsWith("| `ack-before-quorum` |");
