@@ -85,6 +85,17 @@ class CorrectedInputsTest {
                 .contains(outage);
     }
 
+    /** No transaction reaches its commit in the first second of the pause, and each works for 8 s. */
+    @Test
+    void theWorkOfClientsAfterAPauseIsNoSecondStall() throws IOException {
+        assertThat(answer("pause-after-a-lull", "run", "--no-checks")).contains("unavailable for 9 s");
+    }
+
+    @Test
+    void aRangeStartsAtTheStatedElectionTime() throws Exception {
+        new RangeEndsTest().checkStored("corrected/range-below-an-election");
+    }
+
     static IntStream timeouts() {
         return IntStream.rangeClosed(1, 8);
     }

@@ -10,6 +10,7 @@ import dsqlsim.measure.Metric.Restriction;
 import dsqlsim.measure.Metric.Unit;
 import dsqlsim.measure.MetricCatalog;
 import dsqlsim.report.ExpectationResult;
+import dsqlsim.report.FaultResult;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.internal.Outages;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,6 +50,8 @@ class MetricOraclesTest implements AnswerProperty {
 
     private static final Map<String, Function<MetricQuery, MetricAnswer>> ORACLES = new TreeMap<>();
     private static final double EPSILON = 1e-7;
+    private static final Pattern UNTESTED =
+            Pattern.compile("fault '(.+?)': (.* had no effect: |\\S+ does not apply to |the run ended before )");
 
     static {
         ClientOracles.addTo(ORACLES);
@@ -198,9 +202,34 @@ class MetricOraclesTest implements AnswerProperty {
                 String name = metric.name() + (arguments.isEmpty() ? "" : "(" + String.join(", ", arguments) + ")");
                 limits(answer, metric.unit())
                         .forEach((limit, allowed) -> probes.put(
-                                name + limit + (query.whole() ? "" : " during " + phase), new Probe(answer, allowed)));
+                                name + limit + (query.whole() ? "" : " during " + phase),
+                                new Probe(answer, isUntested(log, phase) ? unverified(allowed) : allowed)));
             }
         }
+    }
+
+    /** Returns true if the report says that the fault of a phase, or every fault, had no effect, was rejected or never began. */
+    private static boolean isUntested(MetricLog log, String phase) {
+        List<String> untested = Stream.concat(
+                        log.result.warnings().stream()
+                                .map(UNTESTED::matcher)
+                                .filter(Matcher::lookingAt)
+                                .map(each -> each.group(1)),
+                        log.result.faults().stream()
+                                .filter(each -> String.valueOf(each.findings().notCompleted())
+                                        .contains(" was rejected: "))
+                                .map(FaultResult::id))
+                .toList();
+        return untested.contains(phase.substring(phase.indexOf(' ') + 1))
+                || (!untested.isEmpty()
+                        && log.scenario.faults().stream().allMatch(each -> untested.contains(each.id()))
+                        && log.result.faults().stream().allMatch(each -> untested.contains(each.id())));
+    }
+
+    private static List<Verdict> unverified(List<Verdict> allowed) {
+        return allowed.stream()
+                .map(each -> each == Verdict.MET ? Verdict.UNKNOWN : each)
+                .toList();
     }
 
     private static Map<String, List<Verdict>> limits(MetricAnswer answer, Unit unit) {

@@ -11,6 +11,7 @@ import dsqlsim.report.WorkloadInterval;
 import dsqlsim.report.WorkloadInterval.IntervalService;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
+import dsqlsim.report.internal.ObservedOutages;
 import dsqlsim.run.Experiment;
 import dsqlsim.run.Options;
 import dsqlsim.scenario.InvalidScenario;
@@ -198,7 +199,8 @@ class TableCoversRunTest implements AnswerProperty {
         List<WorkloadInterval> marked = workload.intervals().stream()
                 .filter(each -> each.service() != IntervalService.SERVED)
                 .toList();
-        List<RecoveryTime> times = run.result.faults().stream()
+        // A fault's own RTO can come from a control run, but the table shows the run as written.
+        List<RecoveryTime> times = ObservedOutages.of(run.result.faults()).stream()
                 .flatMap(each -> each.workloadRto().stream())
                 .filter(each -> workload.name().equals(each.workload()) && each.downtime() != null)
                 .toList();

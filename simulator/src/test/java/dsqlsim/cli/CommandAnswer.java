@@ -18,8 +18,9 @@ public record CommandAnswer(int status, String text, String junit) {
         Path file = Files.writeString(Files.createTempFile("system", ".yaml"), scenario);
         Path junit = Files.createTempFile("junit", ".xml");
         try {
-            List<String> arguments = new ArrayList<>(
-                    List.of(command, (command.equals("decide") ? "--workload=" : "") + file, "--threads", "1"));
+            List<String> arguments =
+                    new ArrayList<>(List.of(command, (command.equals("decide") ? "--workload=" : "") + file));
+            arguments.addAll(command.equals("replay") ? List.of() : List.of("--threads", "1"));
             arguments.addAll(command.equals("run") ? List.of("--junit", junit.toString()) : List.of());
             arguments.addAll(List.of(options));
             CommandAnswer answer = ofArguments(arguments);

@@ -59,6 +59,9 @@ record StatedWaits(Scenario scenario, List<MeasuredOutage> outages) {
         if (holdsForMost(each -> each.waitedSeconds() > 0)) {
             scenario.faults().forEach(each -> waits.add(each.forNanos()));
         }
+        for (RecoveryPhase phase : RecoveryPhase.values()) {
+            phase.parameters().stream().filter(id -> mostAwaited(phase, id)).forEach(id -> waits.add(statedNanos(id)));
+        }
         if (mostHave(RecoveryPhase.DECIDE)) {
             waits.add(statedNanos("compare.decision-time"));
             scenario.around().monitors().forEach(each -> waits.add(leastNanos(each.reaction())));
@@ -77,6 +80,12 @@ record StatedWaits(Scenario scenario, List<MeasuredOutage> outages) {
             }
         }
         return waits;
+    }
+
+    /** Returns true if most runs waited for all of a stated timer. The others can count that time in a phase that ran beside it. */
+    private boolean mostAwaited(RecoveryPhase phase, String timer) {
+        return holdsForMost(
+                each -> each.timers().contains(timer) && phase.secondsIn(each.parts()) >= statedNanos(timer) / 1e9);
     }
 
     private boolean mostHave(RecoveryPhase phase) {

@@ -99,7 +99,7 @@ final class StallFinder {
             return false;
         }
         for (int i = gaps.size() - 1; i >= 0 && gap(i).endNanos + marginNanos > resumed; i--) {
-            if (gap(i).nanos() > marginNanos && gap(i).from <= attempt.beganAt + marginNanos) {
+            if (gap(i).nanos() > marginNanos && gap(i).startNanos <= attempt.beganAt + marginNanos) {
                 return true;
             }
         }

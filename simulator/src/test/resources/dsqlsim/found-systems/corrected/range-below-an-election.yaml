@@ -1,8 +1,3 @@
-# The range starts at 24.6 s, although every run waits for an election of 31 s.
-# kind: Neither end of a range is a bound.
-# check: RangeEndsTest
-# symptom: Expecting actual: 24.5
-# symptom: to be between: [30.99
 # seed: 727001276
 # features: {"application":"hosted","architecture":"dsql-single-region","fault":"hot-keys","length":"repeating","loop":"crowd","mix":"reads","pool":"hikaricp","retry":"custom","timeout":"deadline","workloads":"two"}
 # draws: ["31","timer"]

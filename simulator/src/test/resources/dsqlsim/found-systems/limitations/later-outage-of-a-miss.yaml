@@ -1,5 +1,5 @@
 # A first outage misses a short RTO, so the run ends before the connections expire and service stops.
-# kind: A failing row of `assess` can omit a later outage.
+# kind: A run of `assess` that has missed its objective can end before a later outage.
 # check: ObjectiveOnlyJudgesRowTest
 # symptom: downtime: Extent[kind=UNTIL_REPAIR
 # seed: 2741000340
