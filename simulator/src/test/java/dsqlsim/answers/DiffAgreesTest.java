@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each side of a diff says what the plain run of its command says, and a longer run revokes no judgement of latency or availability. */
 @Tag("slow")
-class DiffAgreesTest {
+class DiffAgreesTest implements AnswerProperty {
     private static final String SETTING = "[a-z][\\w-]*([.][\\w-]+)+(?= = )";
 
     private static final String PEERS = """
@@ -106,9 +106,8 @@ class DiffAgreesTest {
     @Test
     @Tag("campaign")
     void aLongerRunChangesNoJudgement() throws Exception {
-        AnswerProperty property = this::checkLongerRun;
         try {
-            property.checkAll(UserSystem.sequence(Campaign.size(2, 40, 400)));
+            checkAll(UserSystem.sequence(Campaign.size(2, 40, 400)));
         } finally {
             System.out.println(judgements + " judgements of " + settled + " settled pairs");
         }
@@ -118,12 +117,12 @@ class DiffAgreesTest {
     @Test
     @Tag("long")
     void aChangeAtTheToleranceKeepsItsJudgement() throws Exception {
-        AnswerProperty property = this::checkLongerRun;
-        property.checkStored("change-at-the-tolerance");
+        checkStored("change-at-the-tolerance");
         assertThat(settled).isOne();
     }
 
-    private void checkLongerRun(UserSystem system) throws Exception {
+    @Override
+    public void check(UserSystem system) throws Exception {
         String text = system.withFault();
         String edit = edit(system);
         RunDiff brief = diff(side(text), side(text, edit), 1);

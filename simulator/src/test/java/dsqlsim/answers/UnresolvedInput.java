@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *   <li>Each {@code # symptom:} is a part of the output or the failure of the check above it.
  * </ul>
  */
-record UnresolvedInput(String name, String text, String kind, List<Check> checks) {
+public record UnresolvedInput(String name, String text, String kind, List<Check> checks) {
     static final Path FAULTS = StoredSystem.FOLDER.resolve("unresolved");
     static final Path LIMITATIONS = StoredSystem.FOLDER.resolve("limitations");
 
@@ -93,6 +93,11 @@ record UnresolvedInput(String name, String text, String kind, List<Check> checks
         return all().stream()
                 .filter(each -> withoutComments(each.text).equals(withoutComments(scenario)))
                 .findFirst();
+    }
+
+    /** Returns true if a generated scenario is a known fault or a documented limitation. */
+    public static boolean isKnown(String scenario) throws IOException {
+        return matching(scenario).isPresent();
     }
 
     /** Runs a check, and returns its output or failure on one line. */
