@@ -85,6 +85,38 @@ class CorrectedInputsTest {
                 .contains(outage);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "faults=[{at: 10s, for: 12s, %1$s}, {at: 22s, for: 12s, %1$s}]",
+                "faults=[{at: 10s, for: 6s, every: 6s, count: 4, %s}]"
+            })
+    void theDistantOutagesOfADividedPacketLossAddUp(String faults) throws IOException {
+        String loss = "impair: {between: [us-east-1, us-east-1], loss: 7.5%}";
+        assertThat(answer(
+                        "outages-of-a-packet-loss",
+                        "run",
+                        "--no-checks",
+                        "--set",
+                        faults.replace("[{", "[{id: f10, ").formatted(loss)))
+                .startsWith("FAIL")
+                .contains("2.8 s");
+    }
+
+    @Test
+    void aDividedSlowDiskDoesNotFinishItsWritesBetweenTheParts() throws IOException {
+        assertThat(answer(
+                        "outages-of-a-packet-loss",
+                        "run",
+                        "--no-checks",
+                        "--set",
+                        "topology={architecture: self-managed, regions: [us-east-1]}",
+                        "--set",
+                        "faults=[{at: 10s, for: 1s, every: 1s, count: 30, disk: {role: database, slow: x3000}}]"))
+                .startsWith("FAIL")
+                .contains(" 30 s");
+    }
+
     /** No transaction reaches its commit in the first second of the pause, and each works for 8 s. */
     @Test
     void theWorkOfClientsAfterAPauseIsNoSecondStall() throws IOException {

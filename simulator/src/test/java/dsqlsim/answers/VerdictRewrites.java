@@ -19,6 +19,8 @@ final class VerdictRewrites {
     enum Relation {
         /** It has the same outage and verdict. */
         SAME,
+        /** It has the same log, and so the same answer with every seed. */
+        SAME_LOG,
         /** It has the same outage and verdict, unless its log differs. Other random numbers select the requests that fail. */
         SAME_BY_CHANCE,
         /** It has no better answer, unless its log is better. A repair can disturb a recovery. */
@@ -29,7 +31,7 @@ final class VerdictRewrites {
         LOOSER_THAN_DEFAULT;
 
         boolean hasSameLog() {
-            return this == LOOSER || this == LOOSER_THAN_DEFAULT;
+            return this == SAME_LOG || this == LOOSER || this == LOOSER_THAN_DEFAULT;
         }
     }
 
@@ -43,6 +45,8 @@ final class VerdictRewrites {
 
     /** The effects of these faults add up while two of them overlap. */
     private static final Pattern ADDITIVE = Pattern.compile("impair|slow|conflict|lie:");
+
+    private static final Pattern SLOWNESS = Pattern.compile("impair|slow|conflict|disk.*slow");
 
     private static final Pattern RANDOM = Pattern.compile("loss:|conflict");
 
@@ -64,6 +68,7 @@ final class VerdictRewrites {
 
     List<Rewrite> all() throws InvalidScenario {
         divideFault();
+        divideSlowness();
         cutLinks();
         divideTransaction();
         if (first.forSeconds() > 0) {
@@ -93,6 +98,15 @@ final class VerdictRewrites {
         if (first.forSeconds() > 0) {
             String twice = "for: %1$ss, every: %1$ss, count: 2, %2$s".formatted(seconds / 2.0, first.action());
             add("occurrences", relation, withFirst(new Fault(first.scope(), first.atSeconds(), 0, twice)));
+        }
+    }
+
+    private void divideSlowness() {
+        if (first.forSeconds() > 0
+                && SLOWNESS.matcher(first.action()).lookingAt()
+                && !first.action().contains("leader")) {
+            String parts = "for: 1s, every: 1s, count: %d, %s".formatted(seconds, first.action());
+            add("many-parts", Relation.SAME_LOG, withFirst(new Fault(first.scope(), first.atSeconds(), 0, parts)));
         }
     }
 

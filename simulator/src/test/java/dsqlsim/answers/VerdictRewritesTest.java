@@ -90,6 +90,10 @@ class VerdictRewritesTest {
         Answer rewritten = answer(rewrite.rewritten(), seed);
         return switch (rewrite.relation()) {
             case SAME -> isBetter(original, rewritten, CHANCE_SECONDS) || isBetter(rewritten, original, CHANCE_SECONDS);
+            case SAME_LOG ->
+                isBetter(original, rewritten, EDGE_SECONDS)
+                        || isBetter(rewritten, original, EDGE_SECONDS)
+                        || (original.status != PassStatus.PASS && rewritten.status == PassStatus.PASS);
             case SAME_BY_CHANCE ->
                 isBetterWithoutReason(original, rewritten) || isBetterWithoutReason(rewritten, original);
             case WORSE -> isBetterWithoutReason(rewritten, original);

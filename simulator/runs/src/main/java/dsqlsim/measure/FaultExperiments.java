@@ -37,6 +37,7 @@ import java.util.stream.IntStream;
  *   <li>A fault is not charged with an outage that the run without it has too.
  *   <li>A fault that begins during the outage of another is also run alone, because that outage hides its effect.
  *   <li>A fault that takes an outage beyond the objectives of all faults involved is charged with the whole outage.
+ *   <li>A fault that continues equal slowness, and takes the sum of its outages beyond the objective, is charged with that sum.
  *   <li>No fault is charged with more downtime than the run as written had.
  * </ol>
  */
@@ -82,7 +83,7 @@ final class FaultExperiments {
     /** The downtime of a fault. The first call can make control runs. */
     FaultRecovery of(int fault) {
         if (results[fault] == null) {
-            results[fault] = measure(fault);
+            results[fault] = withEarlierParts(fault, measure(fault));
         }
         return results[fault];
     }
@@ -146,6 +147,21 @@ final class FaultExperiments {
         FaultRecovery written = control == null && alone == null ? worst : withEveryOutage(fault);
         long savedNanos = worst.provenNanos() - written.provenNanos();
         return savedNanos > plan.faults().get(fault).withinNanos() ? written : worst;
+    }
+
+    private FaultRecovery withEarlierParts(int fault, FaultRecovery own) {
+        RunOutages run = main.get(fault);
+        if (own.provenNanos() == 0 || !own.isWithinObjective()) {
+            return own;
+        }
+        List<Injection> parts = ContinuedCharges.partsUpTo(
+                run.injectionsOf(fault).get(0), run.origins().get(0).profile().windows());
+        if (parts.size() == 1
+                || parts.stream().skip(1).anyMatch(each -> !of(each.fault()).isWithinObjective())) {
+            return own;
+        }
+        FaultRecovery sum = FaultRecovery.of(run, fault, Set.of(), new ContinuedCharges(parts, contributions));
+        return sum.provenNanos() > plan.faults().get(fault).rtoNanos() ? sum : own;
     }
 
     /** Charges a fault with every outage of the run as written that ended after its start. Another fault may have ended one early. */

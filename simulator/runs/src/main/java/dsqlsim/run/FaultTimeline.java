@@ -70,7 +70,7 @@ final class FaultTimeline {
 
     private final List<Occurrence> active = new ArrayList<>();
 
-    private ImpairmentChains chains = new ImpairmentChains(List.of());
+    private SlownessChains chains = new SlownessChains(List.of());
 
     /** The injections that have begun, of the faults that choose a target for each. */
     final List<Occurrence> targeted = new ArrayList<>();
@@ -103,7 +103,7 @@ final class FaultTimeline {
                 scenario.settings(),
                 simulation.seed(),
                 scenario.durationNanos());
-        chains = new ImpairmentChains(planned);
+        chains = new SlownessChains(planned);
         for (Occurrence each : planned) {
             if (each.action instanceof MaintenanceAction) {
                 scheduleMaintenance(each, simulation, observer, changed);
@@ -189,7 +189,7 @@ final class FaultTimeline {
         if (isIdleOrder(each)) {
             return;
         }
-        ImpairmentChains.Chain chain = chains.of(each, injections[each.fault]++);
+        SlownessChains.Chain chain = chains.of(each, injections[each.fault]++);
         system.beginOf(scenario.faults().get(chain.fault).id(), chain.injection, chain.untilNanos);
         active.add(each);
         lacksResource = false;

@@ -9,6 +9,7 @@ import dsqlsim.report.FaultResult.FaultWindow;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 
 /** The times at which each fault was injected and healed. An operator's response to another fault is no injection of its own. */
@@ -19,7 +20,7 @@ public final class FaultWindows {
      * One injection of a fault.
      *
      * @param healed {@link #NEVER} while it lasts
-     * @param occurrence equal for the injections of one occurrence. Only a rolling restart has several, one for each node.
+     * @param occurrence equal for the injections of one occurrence. A rolling restart has one for each node, and continued slowness one for each part.
      */
     public record Injection(int fault, long at, long healed, long occurrence) {}
 
@@ -55,7 +56,7 @@ public final class FaultWindows {
 
     private long occurrence(int fault, long now) {
         if (!faults.get(fault).kind().equals("rolling-restart")) {
-            return now;
+            return continuedBy(fault, now).map(Injection::occurrence).orElse(now);
         }
         long period =
                 fault < traits.faultPeriods().size() ? traits.faultPeriods().get(fault) : 0;
@@ -147,16 +148,21 @@ public final class FaultWindows {
         return next(from) <= to
                 && (from <= next(0)
                         || injections().stream()
-                                .filter(each -> each.at >= from && each.at <= to && !continuesSlowness(each))
+                                .filter(each -> each.at >= from
+                                        && each.at <= to
+                                        && continuedBy(each.fault, each.at).isEmpty())
                                 .anyMatch(each -> !traits.mildFaults().test(each.fault)
                                         || of(each.fault).size() > 1));
     }
 
-    /** Returns true if equal slowness lasts until an injection. Clients then see one fault, whose outage can have pauses. */
-    private boolean continuesSlowness(Injection injection) {
-        String description = faults.get(injection.fault).description();
-        return slowing(injection.at - 1, injection.at - 1).stream()
-                .anyMatch(each -> faults.get(each.fault).description().equals(description));
+    /** Returns the injection of equal slowness that ends exactly when a fault is injected. Clients see the two as one fault. */
+    public Optional<Injection> continuedBy(int fault, long at) {
+        return slowing(at - 1, at - 1).stream()
+                .filter(each -> each.healed == at
+                        && faults.get(each.fault)
+                                .description()
+                                .equals(faults.get(fault).description()))
+                .findFirst();
     }
 
     /** True if a fault healed in an interval. */

@@ -32,7 +32,8 @@ record UnprovenOutages(RunOutages run, int fault) {
             return Optional.empty();
         }
         Optional<Doubt> found = Optional.empty();
-        for (Injection injection : run.injectionsOf(fault)) {
+        for (Injection part : run.injectionsOf(fault)) {
+            Injection injection = sinceFirstPart(part);
             for (SeriesDowntime series : clients) {
                 found = found.or(() -> undecidedShare(series, injection, entry.rtoNanos(), each -> true))
                         .or(() -> undecidedShare(series, injection, entry.rtoNanos(), UnprovenOutages::isDistinct));
@@ -44,6 +45,14 @@ record UnprovenOutages(RunOutages run, int fault) {
             }
         }
         return found;
+    }
+
+    /** Slowness that continues without a break is tested from the start of its first part. */
+    private Injection sinceFirstPart(Injection part) {
+        boolean continues = run.origins().stream()
+                .anyMatch(each ->
+                        each.profile().windows().continuedBy(fault, part.at()).isPresent());
+        return continues ? new Injection(fault, part.occurrence(), part.healed(), part.occurrence()) : part;
     }
 
     /** Returns false for a few failures in a short time. At a low rate, a lasting share of failures makes such clusters by chance. */

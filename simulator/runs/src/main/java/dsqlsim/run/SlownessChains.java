@@ -1,17 +1,19 @@
 package dsqlsim.run;
 
+import dsqlsim.fault.Action;
 import dsqlsim.fault.FaultSchedule.Occurrence;
-import dsqlsim.fault.Impair;
+import dsqlsim.fault.Roles;
+import dsqlsim.fault.internal.FaultTrait;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the equal impairments of links that follow each other without a break. Such a chain acts as one longer fault: it keeps its
- * flows and its random samples, and a retransmission can be lost until the chain ends.
+ * Finds the equal injections of slowness that follow each other without a break. Such a chain acts as one longer fault. It keeps its
+ * targets and random samples, and work in progress stays slow until the chain ends.
  */
-final class ImpairmentChains {
+final class SlownessChains {
     /** One or more injections. The fault and the number of the first one select the random samples. */
     static final class Chain {
         final int fault;
@@ -25,17 +27,17 @@ final class ImpairmentChains {
         }
     }
 
-    private record ChainEnd(String impairment, long atNanos) {}
+    private record ChainEnd(String action, long atNanos) {}
 
     private final Map<Occurrence, Chain> chains = new IdentityHashMap<>(); // Looked up, never iterated.
 
     /** The injections must be in the order of time. */
-    ImpairmentChains(List<Occurrence> injections) {
+    SlownessChains(List<Occurrence> injections) {
         Map<ChainEnd, Chain> ends = new HashMap<>();
         Map<Integer, Long> counts = new HashMap<>();
         for (Occurrence each : injections) {
             long number = counts.merge(each.fault, 1L, Long::sum) - 1;
-            if (each.action instanceof Impair) {
+            if (canContinue(each.action)) {
                 Chain continued = ends.remove(new ChainEnd(each.action.describe(), each.at));
                 Chain chain = continued == null ? new Chain(each.fault, number, each.until) : continued;
                 chain.untilNanos = each.until;
@@ -43,6 +45,12 @@ final class ImpairmentChains {
                 chains.put(each, chain);
             }
         }
+    }
+
+    /** A slow leader loses its role, so the next injection can meet another node. */
+    private static boolean canContinue(Action action) {
+        return FaultTrait.INJECTS_SLOWNESS.holdsFor(action)
+                && action.targets().stream().noneMatch(each -> Roles.ADJUDICATOR_LEADER.equals(each.role()));
     }
 
     /** Returns the chain of an injection with a given number. An injection of another kind is a chain of its own. */
