@@ -102,11 +102,17 @@ final class VerdictRewrites {
     }
 
     private void divideSlowness() {
-        if (first.forSeconds() > 0
+        if (first.forSeconds() >= 3
                 && SLOWNESS.matcher(first.action()).lookingAt()
                 && !first.action().contains("leader")) {
             String parts = "for: 1s, every: 1s, count: %d, %s".formatted(seconds, first.action());
             add("many-parts", Relation.SAME_LOG, withFirst(new Fault(first.scope(), first.atSeconds(), 0, parts)));
+            if (system.faults().size() == 1) { // Further faults would get other ids, and so other random samples.
+                Fault[] thirds = IntStream.range(0, 3)
+                        .mapToObj(i -> part(i * seconds / 3, (i + 1) * seconds / 3))
+                        .toArray(Fault[]::new);
+                add("three-faults", Relation.SAME_LOG, withFirst(thirds));
+            }
         }
     }
 

@@ -20,7 +20,7 @@ public final class FaultWindows {
      * One injection of a fault.
      *
      * @param healed {@link #NEVER} while it lasts
-     * @param occurrence equal for the injections of one occurrence. A rolling restart has one for each node, and continued slowness one for each part.
+     * @param occurrence equal for the injections of one occurrence. A rolling restart has one for each node, and continued slowness one for each fault.
      */
     public record Injection(int fault, long at, long healed, long occurrence) {}
 
@@ -28,8 +28,11 @@ public final class FaultWindows {
     /** In the order of time, including responses. */
     private final List<Injection> all = new ArrayList<>();
 
+    /** The same as they were stated. In {@link #all}, the occurrences of one fault's slowness are joined if they leave no break. */
+    private final List<Injection> stated = new ArrayList<>();
+
     private final boolean[] answers;
-    /** The distinct times of the injections that are no responses; null when they must be recomputed. */
+    /** The distinct times of the injections that neither respond to a fault nor continue one; null when they must be recomputed. */
     private long[] times = {};
 
     private ScenarioTraits traits = ScenarioTraits.UNKNOWN;
@@ -44,7 +47,13 @@ public final class FaultWindows {
     }
 
     public void injected(int fault, long now) {
-        all.add(new Injection(fault, now, NEVER, occurrence(fault, now)));
+        Injection injection = new Injection(fault, now, NEVER, occurrence(fault, now));
+        stated.add(injection);
+        continuedBy(fault, now)
+                .filter(each -> each.fault == fault)
+                .ifPresentOrElse(
+                        each -> all.set(all.indexOf(each), new Injection(fault, each.at, NEVER, each.occurrence)),
+                        () -> all.add(injection));
         times = null;
     }
 
@@ -70,14 +79,21 @@ public final class FaultWindows {
     /** Removes the last injection: an operation that was refused. */
     public void retract() {
         all.remove(all.size() - 1);
+        stated.remove(stated.size() - 1);
         times = null;
     }
 
     /** Heals the oldest occurrence that still lasts. */
     public void healed(int fault, long now) {
-        for (int i = 0; i < all.size(); i++) {
-            if (all.get(i).fault == fault && all.get(i).healed == NEVER) {
-                all.set(i, new Injection(fault, all.get(i).at, now, all.get(i).occurrence));
+        heal(all, fault, now);
+        heal(stated, fault, now);
+    }
+
+    private static void heal(List<Injection> injections, int fault, long now) {
+        for (int i = 0; i < injections.size(); i++) {
+            Injection each = injections.get(i);
+            if (each.fault == fault && each.healed == NEVER) {
+                injections.set(i, new Injection(fault, each.at, now, each.occurrence));
                 return;
             }
         }
@@ -85,7 +101,7 @@ public final class FaultWindows {
 
     /** The occurrences of a fault in seconds; empty if it was never injected. */
     public List<FaultWindow> of(int fault) {
-        return all.stream()
+        return stated.stream()
                 .filter(each -> each.fault == fault)
                 .map(each -> new FaultWindow(each.at / 1e9, each.healed == NEVER ? null : (Double) (each.healed / 1e9)))
                 .toList();
@@ -131,7 +147,7 @@ public final class FaultWindows {
         for (int i = all.size() - 1; last > after && i >= 0; i--) {
             Injection each = all.get(i);
             if (each.at <= time && each.healed > time && !answers[each.fault]) {
-                last = each.at;
+                last = isFirstPart(each) ? each.at : each.occurrence;
                 break;
             }
         }
@@ -148,26 +164,36 @@ public final class FaultWindows {
         return next(from) <= to
                 && (from <= next(0)
                         || injections().stream()
-                                .filter(each -> each.at >= from
-                                        && each.at <= to
-                                        && continuedBy(each.fault, each.at).isEmpty())
+                                .filter(each -> each.at >= from && each.at <= to && isFirstPart(each))
                                 .anyMatch(each -> !traits.mildFaults().test(each.fault)
                                         || of(each.fault).size() > 1));
     }
 
     /** Returns the injection of equal slowness that ends exactly when a fault is injected. Clients see the two as one fault. */
     public Optional<Injection> continuedBy(int fault, long at) {
-        return slowing(at - 1, at - 1).stream()
+        return all.stream()
                 .filter(each -> each.healed == at
+                        && traits.slowingFaults().test(each.fault)
                         && faults.get(each.fault)
                                 .description()
                                 .equals(faults.get(fault).description()))
                 .findFirst();
     }
 
+    private boolean isFirstPart(Injection injection) {
+        return injection.occurrence == injection.at || !traits.slowingFaults().test(injection.fault);
+    }
+
+    private boolean isLastPart(Injection injection) {
+        return all.stream()
+                .noneMatch(each -> each.at == injection.healed
+                        && continuedBy(each.fault, each.at).equals(Optional.of(injection)));
+    }
+
     /** True if a fault healed in an interval. */
     public boolean healedWithin(long from, long to) {
-        return all.stream().anyMatch(each -> each.healed >= from && each.healed <= to && each.healed != NEVER);
+        return all.stream()
+                .anyMatch(each -> each.healed >= from && each.healed <= to && each.healed != NEVER && isLastPart(each));
     }
 
     /** Returns the injections of slowness that last at some time of an interval, in the order of time. */
@@ -252,7 +278,11 @@ public final class FaultWindows {
 
     private long[] times() {
         if (times == null) {
-            times = injections().stream().mapToLong(Injection::at).distinct().toArray();
+            times = injections().stream()
+                    .filter(this::isFirstPart)
+                    .mapToLong(Injection::at)
+                    .distinct()
+                    .toArray();
         }
         return times;
     }
