@@ -29,7 +29,7 @@ final class SlownessChains {
 
     private record ChainEnd(String action, long atNanos) {}
 
-    private final Map<Occurrence, Chain> chains = new IdentityHashMap<>(); // Looked up, never iterated.
+    private final IdentityHashMap<Occurrence, Chain> chains = new IdentityHashMap<>(); // Looked up, never iterated.
 
     /** The injections must be in the order of time. */
     SlownessChains(List<Occurrence> injections) {
