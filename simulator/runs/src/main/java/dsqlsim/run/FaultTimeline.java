@@ -189,7 +189,7 @@ final class FaultTimeline {
         if (isIdleOrder(each)) {
             return;
         }
-        SlownessChains.Chain chain = chains.of(each, injections[each.fault]++);
+        SlownessChains.InjectionChain chain = chains.of(each, injections[each.fault]++);
         system.beginOf(scenario.faults().get(chain.fault).id(), chain.injection, chain.untilNanos);
         active.add(each);
         lacksResource = false;

@@ -15,12 +15,12 @@ import java.util.Map;
  */
 final class SlownessChains {
     /** One or more injections. The fault and the number of the first one select the random samples. */
-    static final class Chain {
+    static final class InjectionChain {
         final int fault;
         final long injection;
         long untilNanos;
 
-        private Chain(int fault, long injection, long untilNanos) {
+        private InjectionChain(int fault, long injection, long untilNanos) {
             this.fault = fault;
             this.injection = injection;
             this.untilNanos = untilNanos;
@@ -29,17 +29,19 @@ final class SlownessChains {
 
     private record ChainEnd(String action, long atNanos) {}
 
-    private final IdentityHashMap<Occurrence, Chain> chains = new IdentityHashMap<>(); // Looked up, never iterated.
+    private final IdentityHashMap<Occurrence, InjectionChain> chains =
+            new IdentityHashMap<>(); // Looked up, never iterated.
 
     /** The injections must be in the order of time. */
     SlownessChains(List<Occurrence> injections) {
-        Map<ChainEnd, Chain> ends = new HashMap<>();
-        Map<Integer, Long> counts = new HashMap<>();
+        Map<ChainEnd, InjectionChain> ends = new HashMap<>(); // Looked up, never iterated.
+        Map<Integer, Long> counts = new HashMap<>(); // Looked up, never iterated.
         for (Occurrence each : injections) {
             long number = counts.merge(each.fault, 1L, Long::sum) - 1;
             if (canContinue(each.action)) {
-                Chain continued = ends.remove(new ChainEnd(each.action.describe(), each.at));
-                Chain chain = continued == null ? new Chain(each.fault, number, each.until) : continued;
+                InjectionChain continued = ends.remove(new ChainEnd(each.action.describe(), each.at));
+                InjectionChain chain =
+                        continued == null ? new InjectionChain(each.fault, number, each.until) : continued;
                 chain.untilNanos = each.until;
                 ends.put(new ChainEnd(each.action.describe(), each.until), chain);
                 chains.put(each, chain);
@@ -54,7 +56,7 @@ final class SlownessChains {
     }
 
     /** Returns the chain of an injection with a given number. An injection of another kind is a chain of its own. */
-    Chain of(Occurrence injection, long number) {
-        return chains.getOrDefault(injection, new Chain(injection.fault, number, injection.until));
+    InjectionChain of(Occurrence injection, long number) {
+        return chains.getOrDefault(injection, new InjectionChain(injection.fault, number, injection.until));
     }
 }
