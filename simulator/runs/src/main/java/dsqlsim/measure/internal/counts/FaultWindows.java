@@ -20,7 +20,8 @@ public final class FaultWindows {
      * One injection of a fault.
      *
      * @param healed {@link #NEVER} while it lasts
-     * @param occurrence equal for the injections of one occurrence. A rolling restart has one for each node, and continued slowness one for each fault.
+     * @param occurrence equal for the injections of one occurrence. A rolling restart has one injection for each node. Continued slowness has
+     *     one for each of its faults.
      */
     public record Injection(int fault, long at, long healed, long occurrence) {}
 
@@ -28,7 +29,7 @@ public final class FaultWindows {
     /** In the order of time, including responses. */
     private final List<Injection> all = new ArrayList<>();
 
-    /** The same as they were stated. In {@link #all}, the occurrences of one fault's slowness are joined if they leave no break. */
+    /** The injections as they were stated. In {@link #all}, the occurrences of one fault's slowness are joined if they leave no break. */
     private final List<Injection> stated = new ArrayList<>();
 
     private final boolean[] answers;
@@ -173,6 +174,7 @@ public final class FaultWindows {
     public Optional<Injection> continuedBy(int fault, long at) {
         return all.stream()
                 .filter(each -> each.healed == at
+                        && each.at < at
                         && traits.slowingFaults().test(each.fault)
                         && faults.get(each.fault)
                                 .description()
