@@ -123,6 +123,15 @@ class CorrectedInputsTest {
         assertThat(answer("pause-after-a-lull", "run", "--no-checks")).contains("unavailable for 9 s");
     }
 
+    /** The clients time out every 2 s, and the time of their own work (0.3 s) is no downtime. */
+    @ParameterizedTest
+    @ValueSource(doubles = {2.5, 4.6, 5, 6.9})
+    void aStallLastsUntilTheRetriesSucceed(double seconds) throws Exception {
+        LoggedRun run =
+                new LoggedRun(text("end-of-a-stall-with-retries"), "faults.0.schema-change.holds=" + seconds + "s");
+        assertThat(run.result.faults().get(0).downtime().seconds()).isBetween(seconds - 0.4, seconds);
+    }
+
     @Test
     void aRangeStartsAtTheStatedElectionTime() throws Exception {
         new RangeEndsTest().checkStored("corrected/range-below-an-election");

@@ -83,13 +83,26 @@ final class StallFinder {
         if (serviceNanos > marginNanos && !waitedInEarlierStall(attempt)) {
             waited(began + workNanos, now, began + workNanos);
         }
-        // A prompt transaction shows that the database has served since it began, unless a stall fits into the client's
-        // work.
-        close(Math.max(serviceNanos, workNanos) <= marginNanos ? began : now);
+        // A stall could fit into the client's work, so long work does not show that the database served.
+        boolean prompt = Math.max(serviceNanos, workNanos) <= marginNanos;
+        close(prompt ? servedSince(attempt, began, serviceNanos) : now);
         current.startNanos = now;
         successes++;
         current.rate = successes * 1e9 / Math.max(1, now);
         current.serviceNanos = serviceNanos;
+    }
+
+    /**
+     * Returns the time since which a prompt attempt shows that the database has served. That is its start, unless its request was open
+     * during a stall. Then its delay beyond the preceding service time is the last part of that stall.
+     */
+    private long servedSince(Attempt attempt, long began, long serviceNanos) {
+        if (current.nanos() <= marginNanos || attempt.offeredAt >= current.to) {
+            return began;
+        }
+        long resumed = began + Math.max(0, serviceNanos - current.serviceNanos);
+        current.to = Math.max(current.to, resumed);
+        return resumed;
     }
 
     /** A stall before the client's long work delays the success into a later gap. That gap must not count the stall again. */

@@ -1,7 +1,4 @@
-# A table lock stops reads for 5.3 s. The last retries succeed within the latency margin, so the RTO ends with the last timeout.
-# kind: If requests time out and retry, the last second of a stall can go uncounted.
-# check: LogBoundsRtoTest
-# symptom: Expecting actual: 3.71
+# A table lock stops reads for 5 s. The usual latency is high, and the last retries succeed within the latency margin.
 # seed: 2741015077
 # features: {"application":"external","architecture":"aurora-global","driver":"dns","fault":"schema-change","forwarding":"off","length":"long","loop":"crowd","mix":"reads","pool":"hikaricp","reads":"reader","retry":"custom","routing":"own","timeout":"attempt","users":"home","workloads":"one"}
 # draws: ["11"]
