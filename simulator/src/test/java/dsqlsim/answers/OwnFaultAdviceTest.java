@@ -19,15 +19,23 @@ class OwnFaultAdviceTest implements AnswerProperty {
         checkAll(UserSystem.sequence(Campaign.size(1, 10, 100)));
     }
 
+    /** A remedy's run ends between two outages. */
     @Test
     @Tag("long")
     void recurringOutagesGiveNoFalseImprovement() {
-        // A remedy's run ends between two outages. In the second system, a remedy only spreads the failures over time.
-        for (String name : List.of("chance-pause-2", "slow-writer")) {
-            assertThat(AssessmentReport.html(checked(StoredSystem.read(name).system())))
-                    .contains("No experiment confirmed a cause.")
-                    .doesNotContain("not enough; down for at least");
-        }
+        assertThat(AssessmentReport.html(
+                        checked(StoredSystem.read("chance-pause-2").system())))
+                .contains("No experiment confirmed a cause.")
+                .doesNotContain("not enough; down for at least");
+    }
+
+    /** All writes stall without the changes, and most of them stall with the changes. */
+    @Test
+    @Tag("long")
+    void aPartialReturnOfServiceIsNotReportedAsHalfTheHarm() {
+        assertThat(checked(StoredSystem.read("slow-writer").system()).findings())
+                .isNotEmpty()
+                .allSatisfy(each -> assertThat(each.mechanism()).contains("service returns, but not fully."));
     }
 
     @Override

@@ -167,7 +167,9 @@ public record CauseExperiment(
         }
         String effect = removesSymptom()
                 ? "service is back in time."
-                : "the harm falls by half or more, but is still too much.";
+                : symptom.becomesPartialIn(after.measured())
+                        ? "service returns, but not fully."
+                        : "the harm falls by half or more, but is still too much.";
         String wait = changes.size() > 1 ? share("nearly all", "").strip() : "";
         return start + effect + (wait.isEmpty() ? "" : " Without the first change, " + wait);
     }

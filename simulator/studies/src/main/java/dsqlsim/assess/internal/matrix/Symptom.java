@@ -121,6 +121,11 @@ public record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) 
                                 && after.downtimeShare() < 2 * before.downtimeShare()));
     }
 
+    /** Returns true if a total outage without an end becomes a partial one. That counts as halved, whatever its share. */
+    public boolean becomesPartialIn(CellMeasurement after) {
+        return effect().back() == null && effect().rto() == null && after.staysDegraded();
+    }
+
     public boolean followsMistake() {
         return trial.target().style() == RunStyle.RESTORE;
     }
