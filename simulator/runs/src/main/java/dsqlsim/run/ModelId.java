@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class ModelId {
     /** Digest of the reference runs. {@code ModelIdTest} rewrites this line when it runs with {@code -Ddsqlsim.update=true}. */
-    static final String REFERENCE_RUNS = "f03cd8b80754fb7b";
+    static final String REFERENCE_RUNS = "521a7992a8c18299";
 
     private static final String CURRENT = of(REFERENCE_RUNS, parameters());
 
