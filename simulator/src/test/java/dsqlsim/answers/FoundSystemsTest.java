@@ -35,7 +35,7 @@ class FoundSystemsTest {
         LoggedRun run = new LoggedRun(
                 StoredSystem.read("only-connections-fail").system().withFault());
         assertThat(Outages.longest(run.result.faults()).orElseThrow().parts())
-                .containsOnlyKeys("decide", "elect", "repoint");
+                .containsOnlyKeys("decide", "elect", "repoint", "idle"); // A prompt retry ends the outage.
     }
 
     @Test
