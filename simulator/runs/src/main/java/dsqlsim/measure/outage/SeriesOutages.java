@@ -70,10 +70,8 @@ record SeriesOutages(
 
         List<ServiceOutage> outages = new ArrayList<>();
         for (ServiceOutage each : bridged(sorted(all), stalled.grid(), stalled.windows())) {
-            ServiceOutage needed = whileNeeded(each, stalled, transactions);
-            if (transactions.isEmpty() || needed.nanos() > profile.withinNanos()) {
-                outages.add(needed);
-            }
+            outages.addAll(
+                    transactions.isEmpty() ? List.of(each) : new ConnectionDemand(stalled, transactions).needed(each));
         }
         UnservedTime time = new UnservedTime(stalled, stalls, List.of());
         outages.replaceAll(
@@ -127,34 +125,5 @@ record SeriesOutages(
             }
         }
         return nanos;
-    }
-
-    /**
-     * Ends an outage of new connections where transactions were served again, unless connection attempts kept failing. A pool connects
-     * only on demand, so the time until its next attempt is no downtime.
-     */
-    private static ServiceOutage whileNeeded(
-            ServiceOutage outage, ServiceProfile profile, List<SeriesOutages> transactions) {
-        long back = transactions.stream()
-                .flatMap(each -> each.outages.stream())
-                .filter(each -> each.period().overlaps(outage.period()))
-                .mapToLong(ServiceOutage::to)
-                .reduce(outage.from(), Math::max);
-        Period rest = new Period(back, outage.to());
-        boolean servedAgain = outage.to() - back > profile.withinNanos()
-                && transactions.stream()
-                        .map(each -> each.profile.grid().sample(rest))
-                        .anyMatch(each -> each.unserved() < each.requests());
-        if (!servedAgain) {
-            return outage;
-        }
-        // Attempts that began just as service returned do not show that connections kept failing.
-        Period later = back > outage.from() ? new Period(back + profile.withinNanos(), outage.to()) : rest;
-        if (profile.grid().sample(later).unserved() < RULES.fewestUnserved()) {
-            return profile.part(outage, outage.from(), back);
-        }
-        return outage.endsInSilence(profile.runEnd())
-                ? profile.part(outage, outage.from(), outage.lastEvidence())
-                : outage;
     }
 }

@@ -159,6 +159,24 @@ public final class ServiceGrid {
         return cells[cell].last;
     }
 
+    /** Returns the last time at which a request was unserved before the cell that holds a time, or -1. */
+    long lastUnservedBefore(long time) {
+        int cell = index(time) - 1;
+        while (cell >= 0 && cells[cell].last < 0) {
+            cell--;
+        }
+        return cell < 0 ? -1 : cells[cell].last;
+    }
+
+    /** Returns the first time at which a request was unserved in or after the cell that holds a time, or {@link Long#MAX_VALUE}. */
+    long firstUnservedFrom(long time) {
+        int cell = index(time);
+        while (cell < size - 1 && cells[cell].last < 0) {
+            cell++;
+        }
+        return cells[cell].first;
+    }
+
     /** The requests of a cell. A waiting client sends nothing, so a closed loop is weighted by client time if that is worse. */
     Sample sample(int index) {
         CellCounts cell = cells[index];

@@ -1,0 +1,68 @@
+package dsqlsim.measure.outage;
+
+import static dsqlsim.measure.counts.OutageRules.RULES;
+import dsqlsim.measure.counts.FaultWindows;
+import dsqlsim.measure.counts.Period;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Limits the outages of a region's new connections to the time in which clients needed a connection. A pool connects only on demand, so the
+ * time until its next attempt is no downtime.
+ *
+ * @param profile the connection attempts of the region
+ * @param transactions the outages of the region's reads and writes
+ */
+record ConnectionDemand(ServiceProfile profile, List<SeriesOutages> transactions) {
+    /** Returns the parts of an outage that count, in order. A quiet time between two faults divides it. */
+    List<ServiceOutage> needed(ServiceOutage outage) {
+        FaultWindows windows = profile.windows();
+        ServiceGrid grid = profile.grid();
+        List<ServiceOutage> parts = new ArrayList<>();
+        ServiceOutage rest = outage;
+        for (long at = windows.next(outage.from() + 1); at < outage.lastEvidence(); at = windows.next(at + 1)) {
+            long last = grid.lastUnservedBefore(at);
+            long next = grid.firstUnservedFrom(at);
+            if (last < rest.from()
+                    || next > outage.lastEvidence()
+                    || !windows.injections().touching(at - 1, at - 1).isEmpty()) {
+                continue;
+            }
+            long end = Math.min(at, next);
+            ServiceOutage first = whileNeeded(new ServiceOutage(
+                    rest.from(), end, last, grid.sample(new Period(rest.from(), end)), rest.detectors()));
+            if (first.to() < end) {
+                parts.add(first);
+                rest = profile.part(rest, next, rest.to());
+            }
+        }
+        parts.add(whileNeeded(rest));
+        parts.removeIf(each -> each.nanos() <= profile.withinNanos());
+        return parts;
+    }
+
+    /** Ends an outage where transactions were served again, unless connection attempts kept failing. */
+    private ServiceOutage whileNeeded(ServiceOutage outage) {
+        long back = transactions.stream()
+                .flatMap(each -> each.outages().stream())
+                .filter(each -> each.period().overlaps(outage.period()))
+                .mapToLong(ServiceOutage::to)
+                .reduce(outage.from(), Math::max);
+        Period rest = new Period(back, outage.to());
+        boolean servedAgain = outage.to() - back > profile.withinNanos()
+                && transactions.stream()
+                        .map(each -> each.profile().grid().sample(rest))
+                        .anyMatch(each -> each.unserved() < each.requests());
+        if (!servedAgain) {
+            return outage;
+        }
+        // Attempts that began just as service returned do not show that connections kept failing.
+        Period later = back > outage.from() ? new Period(back + profile.withinNanos(), outage.to()) : rest;
+        if (profile.grid().sample(later).unserved() < RULES.fewestUnserved()) {
+            return profile.part(outage, outage.from(), back);
+        }
+        return outage.endsInSilence(profile.runEnd())
+                ? profile.part(outage, outage.from(), outage.lastEvidence())
+                : outage;
+    }
+}
