@@ -1,5 +1,7 @@
 package dsqlsim.answers;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.matrix.CellMeasurement;
@@ -15,6 +17,30 @@ import org.junit.jupiter.api.Test;
 /** Systems on which a long campaign found a wrong answer. Each is a {@link StoredSystem}. */
 @Tag("slow")
 class FoundSystemsTest {
+    @Test
+    void aLongerRunEndsTheDoubtOfAShortOne() throws Exception {
+        new LongerRunTest().checkStored("unfinished-restarts", "pending-alarm");
+    }
+
+    /** Requests wait 20 s for a pool of four, from 30 s until the surge ends at 70 s. */
+    @Test
+    void aSteadyWaitForThePoolDuringASurgeIsAnOutage() throws Exception {
+        LoggedRun run = new LoggedRun(
+                StoredSystem.read("surge-of-a-closed-loop").system().withFault());
+        assertThat(run.result.faults().get(0).downtime().seconds()).isBetween(40.0, 65.0);
+    }
+
+    /** Each occurrence lasts 4 s. No client opens a connection between them. */
+    @ParameterizedTest
+    @ValueSource(longs = {464913713465909569L, 1, 2, 3, 4, 5})
+    void aQuietTimeDividesAnOutageOfNewConnections(long seed) throws Exception {
+        String text = StoredSystem.read("limitations/end-of-a-connection-outage")
+                .system()
+                .withFault();
+        assertThat(new LoggedRun(text, "seed=" + seed).result.faults().get(0).downtime().seconds())
+                .isLessThan(6);
+    }
+
     @Test
     void aConnectionBreaksDuringACacheLookup() throws Exception {
         new NoSuccessWithoutPathTest().checkStored("cache-lookup");

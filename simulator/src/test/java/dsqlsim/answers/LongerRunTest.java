@@ -1,5 +1,6 @@
 package dsqlsim.answers;
 
+import dsqlsim.report.RunResult;
 import static dsqlsim.answers.UserSystem.DURATION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -29,7 +30,8 @@ class LongerRunTest implements AnswerProperty {
     public void check(UserSystem system) throws Exception {
         String text = system.withFault() + UserSystem.objectives("rto: 30s, rpo: 10s")
                 + "expect: [read-wait.max < 1s, lock-wait.max < 1s, quorum-wait.max < 1s, commit-wait.max < 1s]\n";
-        List<FaultResult> faults = new LoggedRun(text).result.faults();
+        RunResult usual = new LoggedRun(text).result;
+        List<FaultResult> faults = usual.faults();
         LoggedRun run = new LoggedRun(text, "duration=" + (DURATION + 80) + "s");
         LoggedRun shorter = new LoggedRun(text, "duration=" + system.choices.between(60, 85) + "s");
         List<FaultResult> cut = shorter.result.faults();
@@ -46,7 +48,7 @@ class LongerRunTest implements AnswerProperty {
             requireLowerBound(cut.get(0).downtime(), run.result.faults().get(0).downtime());
         }
         for (int i = 0; i < faults.size(); i++) {
-            requireSettled(faults.get(i), run.result.faults().get(i), run);
+            requireSettled(faults.get(i), run.result.faults().get(i), run, isTooShort(usual, faults.get(i)));
         }
     }
 
@@ -79,7 +81,14 @@ class LongerRunTest implements AnswerProperty {
                 .toList());
     }
 
-    private static void requireSettled(FaultResult shorter, FaultResult longer, LoggedRun run) {
+    /** Returns true if a run withholds a pass, and asks for a longer run. */
+    private static boolean isTooShort(RunResult result, FaultResult fault) {
+        return fault.findings().questions().threat().isPresent()
+                || result.doubts().stream()
+                        .anyMatch(each -> each.withheld() && each.step().contains("duration"));
+    }
+
+    private static void requireSettled(FaultResult shorter, FaultResult longer, LoggedRun run, boolean tooShort) {
         if (shorter.objective() != null && shorter.objective().rtoVerdict() == Verdict.MISSED) {
             assertThat(longer.objective().rtoVerdict()).as("a missed RTO").isEqualTo(Verdict.MISSED);
         }
@@ -94,9 +103,10 @@ class LongerRunTest implements AnswerProperty {
         }
         assertThat(doubtOf(longer)).isEqualTo(doubtOf(shorter));
         if (shorter.objective() != null) {
+            Verdict before = shorter.objective().rtoVerdict();
             assertThat(longer.objective().rtoVerdict())
                     .as("the verdict on a settled RTO")
-                    .isEqualTo(shorter.objective().rtoVerdict());
+                    .isIn(before, tooShort && before == Verdict.UNKNOWN ? Verdict.MET : before);
         }
         assertThat(rtoOfTransactions(longer)).as("RTO").isCloseTo(rtoOfTransactions(shorter), within(0.01));
         // The window that ends an outage of new connections has ten attempts, and no time limit. Later ones can

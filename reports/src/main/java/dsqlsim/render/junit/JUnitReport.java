@@ -42,12 +42,14 @@ public final class JUnitReport {
     /** A suite of test cases. Its failed cases quote the property {@code reproduce}. */
     public record JUnitSuite(String name, Map<String, String> properties, List<JUnitCase> cases) {}
 
-    /** One suite; a test case for each expectation, each half of an objective, each safety check, and each requirement. */
+    /** One suite; a test case for each expectation, each half of an objective, each promised safety check, and each requirement. */
     public static String render(RunResult result, List<Requirement> requirements) {
         List<JUnitCase> cases = new ArrayList<>();
         result.expectations().forEach(expectation -> cases.add(of(result, expectation)));
         result.faults().forEach(fault -> cases.addAll(of(result, fault)));
-        result.safety().forEach(check -> cases.add(of(check)));
+        result.safety().stream()
+                .filter(check -> check.verdict() != SafetyVerdict.NOT_PROMISED || VerdictRules.isFailure(check))
+                .forEach(check -> cases.add(of(check)));
         requirements.forEach(requirement -> cases.add(of(requirement)));
         if (result.verdict() != RunVerdict.MET && cases.stream().noneMatch(each -> each.ending() == Ending.FAILED)) {
             cases.add(elsewhere(result));

@@ -266,12 +266,13 @@ public final class RequestRouter {
         }
     }
 
-    /** Closed-loop clients that share a pool wait for it in normal operation too. */
+    /** Closed-loop clients that share a pool wait for it in normal operation too, so only a surge gives them a backlog. */
     private boolean waitedInBacklog(Attempt last) {
         long ownNanos = last.endedAt - last.beganAt;
         return last.beganAt >= 0
                 && last.endedAt - last.startedAt > OutageRules.RULES.latencySpread() * ownNanos
-                && plan.workloads().get(last.plan.workload).clients() == 0;
+                && (plan.workloads().get(last.plan.workload).clients() == 0
+                        || windows.hasSurge(last.startedAt, last.endedAt));
     }
 
     /** Passes each series of a transaction to an action, with the start of its request in that series. */
