@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <testsuites>
-<testsuite name="dsqlsim &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`" tests="8" failures="5" errors="0" skipped="1" time="0">
+<testsuite name="dsqlsim &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`" tests="7" failures="5" errors="0" skipped="1" time="0">
 <properties>
 <property name="architecture" value="dsql-multi-region"/>
 <property name="seed" value="1"/>
@@ -111,8 +111,6 @@ Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.safety" name="snapshot-isolation" time="0"><skipped message="0 examined">0 examined
 Reproduce: dsqlsim run region-isolation --seed 1</skipped>
-</testcase>
-<testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.safety" name="linearizable-reads" time="0"><system-out>12 examined, found {stale-read=4}</system-out>
 </testcase>
 </testsuite>
 </testsuites>

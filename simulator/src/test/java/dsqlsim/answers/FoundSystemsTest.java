@@ -22,12 +22,9 @@ class FoundSystemsTest {
         new LongerRunTest().checkStored("unfinished-restarts", "pending-alarm");
     }
 
-    /** Requests wait 20 s for a pool of four, from 30 s until the surge ends at 70 s. */
     @Test
-    void aSteadyWaitForThePoolDuringASurgeIsAnOutage() throws Exception {
-        LoggedRun run = new LoggedRun(
-                StoredSystem.read("surge-of-a-closed-loop").system().withFault());
-        assertThat(run.result.faults().get(0).downtime().seconds()).isBetween(40.0, 65.0);
+    void aRunThatEndsDuringSlowServiceClaimsNoLongerOutage() throws Exception {
+        new LongerRunTest().checkStored("surge-of-a-closed-loop");
     }
 
     /** Each occurrence lasts 4 s. No client opens a connection between them. */

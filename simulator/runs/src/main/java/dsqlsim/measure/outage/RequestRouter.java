@@ -266,13 +266,12 @@ public final class RequestRouter {
         }
     }
 
-    /** Closed-loop clients that share a pool wait for it in normal operation too, so only a surge gives them a backlog. */
+    /** Closed-loop clients that share a pool wait for it in normal operation too. */
     private boolean waitedInBacklog(Attempt last) {
         long ownNanos = last.endedAt - last.beganAt;
         return last.beganAt >= 0
                 && last.endedAt - last.startedAt > OutageRules.RULES.latencySpread() * ownNanos
-                && (plan.workloads().get(last.plan.workload).clients() == 0
-                        || windows.hasSurge(last.startedAt, last.endedAt));
+                && plan.workloads().get(last.plan.workload).clients() == 0;
     }
 
     /** Passes each series of a transaction to an action, with the start of its request in that series. */

@@ -95,7 +95,11 @@ final class SlowPeriods {
     /** True if a request that took so long belongs to slow service. */
     boolean covers(long number, long nanos) {
         long start = log.start(number);
-        for (int i = periods.size() - 1; i >= 0 && periods.get(i).to > start; i--) {
+        // The requests that are open when a run ends cannot form a period. They continue a period that is recent enough.
+        long after = log.open(number) && !periods.isEmpty()
+                ? Math.min(start, start + nanos - periods.get(periods.size() - 1).limitNanos)
+                : start;
+        for (int i = periods.size() - 1; i >= 0 && periods.get(i).to > after; i--) {
             if (periods.get(i).covers(start, nanos)) {
                 return nanos < timeouts[log.kind(number)] && !log.queued(number);
             }
