@@ -2,6 +2,7 @@ package dsqlsim.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.victools.jsonschema.generator.FieldScope;
@@ -18,12 +19,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The JSON Schema that a record stands for, and whether it is the published one. */
 final class RecordSchema {
     private static final Path FOLDER = Path.of("src/main/resources/dsqlsim/report");
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern OMISSION = Pattern.compile("(?i)left out|omitted");
     private static final Set<Class<?>> NULLABLE =
             Set.of(Double.class, ObjectiveResult.class, Diff.FirstEvent.class, TransactionChanges.class);
     private static final Set<String> NULLABLE_NAMES = Set.of(
@@ -52,6 +57,13 @@ final class RecordSchema {
             "AssessmentCover.date",
             "UnjudgedRisk.remedy",
             "UnjudgedRisk.remedied",
+            "DrillOutcome.verdict",
+            "DrillOutcome.unverified",
+            "RiskOfDesign.minutesAway",
+            "RiskOfDesign.commitsLost",
+            "RiskOfDesign.anyLost",
+            "Item.priceRegion",
+            "WorkloadStates.pool",
             "FirstEvent.a",
             "FirstEvent.b");
 
@@ -95,9 +107,26 @@ final class RecordSchema {
     }
 
     private static String describe(FieldScope field) {
-        return field.isFakeContainerItemScope()
+        String text = field.isFakeContainerItemScope()
                 ? null
                 : RecordComment.of(field.getDeclaringType().getErasedType()).component(field.getDeclaredName());
+        return text == null || OMISSION.matcher(text).find() ? text : text + omission(field, text);
+    }
+
+    /** Returns a space and a sentence on the value that the file omits; empty if the key is always written. */
+    private static String omission(FieldScope field, String text) {
+        JsonInclude include = field.getAnnotation(JsonInclude.class);
+        if (include == null && text.contains("null")) {
+            include = field.getDeclaringType().getErasedType().getAnnotation(JsonInclude.class);
+        }
+        Class<?> type = field.getType().getErasedType();
+        boolean holdsItems = Collection.class.isAssignableFrom(type) || type == Map.class;
+        return switch (include == null ? JsonInclude.Include.ALWAYS : include.value()) {
+            case NON_NULL -> " Left out if null.";
+            case NON_EMPTY -> holdsItems ? " Left out if empty." : " Left out if null.";
+            case NON_DEFAULT -> type == boolean.class ? " Left out if false." : " Left out if 0.";
+            default -> "";
+        };
     }
 
     /** Numbers in boxes are metrics, which are null without samples; the rest is named. */

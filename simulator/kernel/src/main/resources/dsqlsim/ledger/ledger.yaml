@@ -675,7 +675,7 @@ storage.split-restore-time:
   inferred: <paper>, section 7, which says that a new server serves in seconds
 
 storage.split-snapshot-age:
-  note: Age of the snapshot that such a replica starts from. The replica replays the journal from that point.
+  note: Age of the snapshot that a replica starts from if a split or a scale-out adds it. The replica replays the journal from that point.
   duration: 5s
   ideal: 0ms
   plausible: 1s to 5m
@@ -811,7 +811,7 @@ health.slow-factor:
   inferred: unpublished; well above the usual variation of service times
 
 health.region-slow-factor:
-  note: The same for a node of another region. It is higher, because an evicted region serves none of its clients.
+  note: Slowdown at which the probes of a node in another region are bad. It is higher than health.slow-factor, because an evicted region serves none of its clients.
   factor: x100
   plausible: x10 to x1000
   inferred: unpublished; at about this slowdown, a small transaction takes half a second
@@ -1994,7 +1994,7 @@ cost.compute-per-row-written:
   inferred: fitted to the same examples as cost.compute-per-commit
 
 cost.dpu-write-share:
-  note: Share of the write DPU that is billed again for the second region.
+  note: Share of the write DPU that is billed again for each further peer region.
   share: 100%
   documented: <dsql-billing>
 
@@ -2413,7 +2413,7 @@ monitoring.extra-periods:
   inferred: "<cloudwatch>: its examples retrieve 5 periods for N = 3; the exact range depends on the period, and is unpublished"
 
 monitoring.extra-short-periods:
-  note: The number of such periods for an alarm whose period is shorter than five minutes. Its default applies unless monitoring.extra-periods is stated.
+  note: The value of monitoring.extra-periods for an alarm whose period is shorter than five minutes. Its default applies unless monitoring.extra-periods is stated.
   number: 5
   plausible: 2 to 6
   inferred: "<game-day>: a 3-of-3 alarm with periods of 60 s changed once its last good data point was older than eight periods"
@@ -2487,7 +2487,7 @@ operator.decision-time:
   inferred: the default of compare.decision-time
 
 compare.decision-time:
-  note: The same time only for failovers and restores that the scenario does not order. Prefer operator.decision-time.
+  note: Time until an operator orders a failover or a restore that the scenario does not order itself. Prefer operator.decision-time.
   duration: 60s
   plausible: 10s to 4h
   inferred: assumes an operator who is on duty, is watching and has the authority to decide

@@ -62,7 +62,8 @@ public record AssessmentAdvice(
      * @param edits every difference from the user's file
      * @param caveats the consequences that the simulation does not show
      * @param changed the changed system, with every row
-     * @param screened true if each target had one run. A row that met its objective then has the verdict {@code unknown}.
+     * @param screened true unless this is the recommended option with its full verdict, which the stage {@code end} gives. A row of a
+     *     screened option that met its objective has the verdict {@code unknown}
      * @param settings the real settings to change, of AWS, the database or a library
      * @param worse all that gets worse with equal seeds, apart from the cost; null in results of 0.4.0 and earlier
      * @param patch the edits as lines of the user's file, from its end to its start; left out in results of 0.6.0 and earlier
@@ -137,7 +138,7 @@ public record AssessmentAdvice(
      * @param title the cause in a few words
      * @param effect the downtime and the data loss
      * @param remedy the first light change that reduced it much in one run; null if none did
-     * @param remedied the effect in that run
+     * @param remedied the effect in a run with {@code remedy}; null without a remedy
      */
     public record UnjudgedRisk(
             @JsonProperty(required = true) List<String> failures,

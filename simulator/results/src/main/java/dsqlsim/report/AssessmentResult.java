@@ -28,13 +28,14 @@ import java.util.Map;
  * @param architectures the assessed architectures, with the file's own first
  * @param cells the result of each failure, by architecture and then by failure
  * @param findings the causes of missed objectives. Those of the file's own architecture come first, and the most harmful first.
- * @param recommendation the recommended changes; null if the file's own architecture needs no remedy, or if every option still fails
+ * @param recommendation the recommended changes; null if the file's own architecture needs no remedy, if every option still fails, and with
+ *     {@code --until matrix}
  * @param margins the margins of the objectives that the architectures meet as they are
  * @param assumptions the decisions that the assessment made where the file is silent, a sentence each
  * @param notTested the subjects that the assessment does not cover
  * @param runs the number of simulations behind the result
  * @param reproduce the command that repeats the assessment
- * @param qualifications the findings of an import that limit the verdict, a sentence each
+ * @param qualifications the findings of an import and the uncovered clock errors that limit the verdict, a sentence each
  * @param drills the drill of each row of the file's own architecture; left out if there are none
  * @param advice the options, attainable objectives and unjudged risks; left out of older results
  * @param cover the owner and date that the user gave; left out without either
@@ -425,8 +426,8 @@ public record AssessmentResult(
      * @param endpoints the home endpoint, then the failover endpoints
      * @param libraries the client libraries
      * @param timeout the time limit of an attempt in seconds; null if attempts have no time limit
-     * @param attempts the most attempts that a transaction makes
-     * @param pool the size of the connection pool
+     * @param attempts the most attempts that a transaction makes; 65535 stands for unlimited
+     * @param pool the size of the connection pool; 524288 stands for unlimited
      * @param poolByZone the connections of each zone of an application; empty for external clients
      * @param retries the outcomes besides conflicts that get another attempt; left out up to 0.12.0
      */
@@ -493,10 +494,11 @@ public record AssessmentResult(
      * @param target the worst target, such as {@code us-east-1 lost}
      * @param targets all targets that were simulated
      * @param effect the downtime and the data loss; null if the failure cannot affect the architecture
-     * @param runs the number of runs of the worst target
+     * @param runs the number of runs of the worst target; in a row that passes, of the target with the lowest share of passing runs
      * @param runsMet the number of those runs that met the objective
      * @param share the same runs, with the share that a pass needs and the reason for an unknown verdict; left out without a verdict
-     * @param range the RTO over the seeds and the plausible values of unpublished parameters; left out without an RTO
+     * @param range the RTO over the seeds and the plausible values of unpublished parameters; left out without an RTO, before the stage
+     *     {@code end}, and in a screened option
      * @param assumed the facts that the file does not state and that this verdict needs, a clause each with its margin
      */
     @JsonPropertyOrder({
@@ -554,9 +556,10 @@ public record AssessmentResult(
     /**
      * The effect of one failure in one run.
      *
-     * @param rto the longest outage, partial ones included; null if it did not end or is unknown
+     * @param rto the longest outage, partial ones included; for the standard surge, only its part after the surge. It is null if the outage
+     *     did not end or is unknown
      * @param back the time until service returned, even if it stayed degraded; null if it did not return
-     * @param degradation the partial failure that followed, such as {@code 61 % of redeem fails}; null if there was none
+     * @param degradation the partial failure that followed, such as {@code 61 % of redeem transactions fail}; null if there was none
      * @param observed the time from the failure to the end of the run
      * @param rpo the span of the commits that are at risk; null if it has no bound
      * @param parts the recovery phases of the longest outage
@@ -600,7 +603,7 @@ public record AssessmentResult(
     }
 
     /**
-     * The share of requests that were served over time, for the workload that suffered most.
+     * The share of requests that were served over time. Each step has the share of the workload that suffered most in it.
      *
      * @param from the start of the first step, relative to the failure
      * @param step the length of a step in seconds
@@ -630,7 +633,8 @@ public record AssessmentResult(
      * @param remedies every change that was simulated, the best first
      * @param mechanism the difference between runs with and without a change, in sentences; left out if no experiment confirmed the cause
      * @param evidence the measurements with which the mechanism begins; left out without one, and in results of 0.6.0 and earlier
-     * @param waitedFor the run's record of its longest outage, whose setting all rows share; left out for data loss, and in results of 0.9.0 and earlier
+     * @param waitedFor the wait that decided the longest outage, whose setting is the same in all rows of the finding; left out for data
+     *     loss, and in results of 0.9.0 and earlier
      */
     public record AssessmentFinding(
             int number,
@@ -665,7 +669,7 @@ public record AssessmentResult(
      * @param fixes true if the change removes this finding, and breaks no other objective
      * @param stillFails the target of a run that does not pass; null if all pass
      * @param effect the effect of the finding's worst target after the change, or of the target in which the finding remains
-     * @param costChange US dollars per month; null unless the change fixes the finding
+     * @param costChange the change of the monthly cost in US dollars; null unless the change fixes the finding
      * @param latencyChange the change of the median commit latency in normal operation; null unless the change fixes the finding
      * @param caveats the consequences that the simulation does not show
      * @param breaks the objective that only the changed system misses, such as {@code the data loss objective for 'Zone lost'}; left out if there is none

@@ -35,11 +35,12 @@ public record CellDrill(
      *
      * @param rto the measured RTO in seconds; null if service did not return, or if the RTO is unknown
      * @param rpo the measured RPO in seconds; null if it is unknown
-     * @param lost the number of acknowledged commits that were lost
+     * @param lost the number of acknowledged commits that were lost; 0 also if the writes could not be read back
      * @param verdict the verdict by the assessment's objective; null without one
      * @param unverified the reason why the drill verifies nothing or not all, as a clause; null if there is none
      * @param outside true if the RTO or the RPO lies outside the prediction
-     * @param settings values with which the simulation reproduces an RTO outside the range; empty if none was found
+     * @param settings values with which the simulation reproduces the measured RTO. They are sought if that RTO is outside the range, or if
+     *     the drill passes a row whose miss rests on an assumed fact; empty if none was sought or found
      * @param notes a sentence for each fact that qualifies the comparison, such as a reduced load
      */
     @JsonPropertyOrder({"rto", "rpo", "lost", "verdict", "unverified", "outside", "settings", "notes"})

@@ -257,7 +257,7 @@ public record Comparison(
          * The value of one metric on one architecture.
          *
          * @param value the number; null when there is none
-         * @param text the value as text: the figure, {@code not recovered}, or a dash
+         * @param text the value as text: the figure, a dash, or words such as {@code not recovered}
          * @param best true if no architecture has a better value, and some have a worse one
          */
         public record Cell(
@@ -274,7 +274,8 @@ public record Comparison(
      * A guarantee, or a property that an architecture does not guarantee, beside the result.
      *
      * @param architecture the name of the architecture
-     * @param promise a safety check's id, or {@code rpo} or {@code rto} after a type of disruption: {@code rpo after zone}
+     * @param promise a safety check's id, {@code no lost updates}, or {@code rpo} or {@code rto} after a type of disruption:
+     *     {@code rpo after zone}
      * @param bound the guaranteed limit in seconds; null for a safety check, and without a guarantee
      * @param verdict the verdict on the guarantee
      * @param found the result in a few words

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The aborts of a run by transaction, table, row and winner, over the attempts that ended after the warm-up. Each {@code occ-data}
+ * The aborts of a run by transaction, table, row and winner, over the attempts that began after the warm-up. Each {@code occ-data}
  * or {@code deadlock} abort is either injected or blamed once, so {@code tables} and {@code pairs} each add up to the blamed ones.
  *
  * @param transactions the attempts and aborts of each transaction
@@ -104,7 +104,7 @@ public record Contention(
      * The aborts of one transaction at one step, caused by another on one table. Both are named {@code workload/transaction}.
      *
      * @param loser the transaction that was aborted
-     * @param step the position in the loser's list of steps, from 1; for a transaction without steps, its statement
+     * @param step the position in the loser's list of steps, from 1; for a transaction without steps, its statement; 0 if it is unknown
      * @param winner the transaction that caused the aborts
      * @param table the table of the conflict
      * @param aborts the number of aborts

@@ -61,8 +61,9 @@ public record Degradation(
      *
      * @param kind the name of a recovery phase, such as {@code contention}, {@code saturation} or {@code fault}
      * @param subject the contended row, such as {@code promotion(1)}, or the saturated resource; null if there is none
-     * @param commitBefore the workload's median commit latency before the first fault, in seconds; null without a commit
-     * @param commitAfter the same under the fault
+     * @param commitBefore the workload's median commit latency before the first fault, in seconds; null without a commit, and unless the
+     *     writes of one workload are degraded
+     * @param commitAfter the same latency under the fault, or during its recovery if the degradation began after the repair
      */
     @JsonPropertyOrder({"kind", "subject", "commit-before", "commit-after"})
     public record DegradationCause(

@@ -13,7 +13,8 @@ import java.util.List;
  * @param b the second run
  * @param firstEvent the first event in which the runs differ; null if all their events agree
  * @param metrics the difference of each metric
- * @param transactions the transactions whose outcome differs; left out unless the command made both runs, with the same workload
+ * @param transactions the transactions whose outcome differs; left out unless the command made both runs, with the same workloads, and
+ *     neither is an estimate
  * @param warningTexts the warnings, as sentences
  * @param outcome both summaries, and the judgement of b against a; null (and left out) in older files
  */
@@ -52,7 +53,7 @@ public record Diff(
      * @param architecture the name of the architecture
      * @param seed the seed of the run
      * @param version the version of dsqlsim
-     * @param model identifier of the simulation model; null (and omitted) in files from before identifiers existed
+     * @param model the identifier of the simulation model; left out for a drill, and in files from before identifiers existed
      * @param fingerprint the fingerprint of the run
      * @param replications the number of replications
      */
@@ -72,7 +73,7 @@ public record Diff(
      *
      * @param number the number of the event in the run, from 1; null if only the timelines of files were compared
      * @param at the time of the event in seconds
-     * @param a the event of the first run, in words; null if that run had no more events
+     * @param a the event of the first run, in words; null if that run had no further event, or none at this time
      * @param b the same for the second run
      */
     public record FirstEvent(
@@ -94,13 +95,13 @@ public record Diff(
      * @param onlyB offered in the second run alone
      * @param gaveUp given up only in the first run
      * @param rescued given up only in the second run
-     * @param aborted succeeded in both, with more aborted attempts in the first
-     * @param failed succeeded in both, with more attempts in the first that failed or ended unknown
+     * @param aborted transactions with more aborted attempts in the first run
+     * @param failed transactions with more attempts in the first run that failed or ended unknown
      * @param delayed succeeded in both alike, over a millisecond later in the first
      * @param hastened succeeded in both alike, over a millisecond earlier in the first
      * @param same all others
      * @param delaySeconds how much later those that succeeded in both ended in the first run, all together
-     * @param worst those that fared worst in the first run: first those that gave up, then by delay
+     * @param worst the transactions that fared worst in the first run, at most 20: first those that gave up, then by delay
      */
     @JsonPropertyOrder({
         "matched",

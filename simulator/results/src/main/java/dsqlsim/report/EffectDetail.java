@@ -123,7 +123,7 @@ public record EffectDetail(
      * The transactions that one failure costs.
      *
      * @param failed those that end with an error or use wrong data; null if the outage has no end
-     * @param lost the most acknowledged commits that can be lost; null if all data is unavailable
+     * @param lost the most acknowledged commits that can be lost; null if the data loss has no known bound
      * @param inDoubt those whose clients never learn whether they committed
      * @param duplicates those that took effect more than once; null up to 0.12.0. It and {@code inDoubt} are the most in any run.
      */

@@ -15,8 +15,9 @@ import java.util.Optional;
  * @param value what was measured, in seconds for times; null when there was no sample or it is no number
  * @param verdict the verdict on the expectation
  * @param line its line in the scenario file; 0 if it came from the command line
- * @param unit {@code s}, {@code share}, {@code 1/s} or {@code count}; null when unknown
- * @param found what was found where that is no number, such as {@code violated}; else null and left out
+ * @param unit {@code s}, {@code share}, {@code 1/s}, {@code count} or {@code USD}; null for the verdict of a safety check, and when unknown
+ * @param found the finding in words, if it is no final number or does not verify the expectation, such as {@code violated} or
+ *     {@code at least 30 s}; else null and left out
  * @param doubt the reason behind {@code found} as a value; left out if it is none of the listed kinds. Later versions can add kinds.
  * @param worst the worst value of several replications, whose median is {@code value}; left out for one run
  * @param runs in a comparison, the runs that could decide it; otherwise null, and left out

@@ -17,7 +17,7 @@ import java.util.Map;
  * @param coverage the coverage tables, with a count for each cell
  * @param events the counts of events, by name
  * @param bound the upper 95 % confidence limit of the share of violating runs
- * @param findings the violations
+ * @param findings the first violation of each kind, in the order of the runs
  * @param warnings the warnings, as sentences
  */
 @JsonPropertyOrder({"dsqlsim-exploration", "version", "model"})

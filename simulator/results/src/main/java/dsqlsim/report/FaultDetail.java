@@ -13,7 +13,8 @@ import java.util.Optional;
  * Further facts about a fault, beside its RTO and RPO. Each is left out if it does not apply.
  *
  * @param exposure the data that the fault could have cost at another moment or with another seed
- * @param notCompleted a lower-case clause that says how and why an operation was rejected or rolled back
+ * @param notCompleted a lower-case clause that says how and why an operation was rejected or rolled back; in a drill, why the measurement
+ *     verifies no objective
  * @param failingLoad the workload, the cause and the remedy if the load is not served even without faults. The run then verifies no
  *     RTO.
  * @param application the recovery of the service beside that of the database; present if a workload's application can fail

@@ -19,14 +19,15 @@ import java.util.function.UnaryOperator;
  * @param description what it was in a few words, such as {@code us-east-2 isolated}
  * @param disruption {@code application}, {@code infrastructure}, {@code zone} or {@code region}
  * @param at the second of the first injection
- * @param healed the second of the last repair; null if the run ended first
+ * @param healed the second of the last repair; null if the run ended first, and in a drill
  * @param windows every injection of a fault that repeats; empty when there is just the one
  * @param rto the recovery time of each client region and operation, for the workload that was hit worst; unknown recovery times are
  *     left out
  * @param endpointRto the recovery time of each regional endpoint and operation. Each attempt is a request, and an abort counts as
  *     served.
  * @param rpo the data loss
- * @param objective the limits and their verdicts; null if the scenario states no objective for this disruption
+ * @param objective the limits and their verdicts; null if no objective covers the fault, if it responds to another fault, or if it had no
+ *     effect and another fault tests the same objective
  * @param workloadRto the recovery time of each workload and operation
  * @param degraded partial failures that are no outage because the required share of requests was still served
  * @param rtoUnknown the reason why the run cannot determine the RTO, as a lower-case clause; null if it can
@@ -248,7 +249,7 @@ public record FaultResult(
      * @param lost the acknowledged commits that no component holds
      * @param unavailable the acknowledged commits that only a failed component held, including those that came back
      * @param seconds the RPO: the time span of the commits that are lost, overwritten or still unavailable; 0 without any. It is a lower
-     *     bound if {@code allUnavailable}.
+     *     bound if {@code allUnavailable}, and null if a drill could not read its writes back
      * @param allUnavailable whether no working copy of the data existed when the run ended
      * @param transactions the first 100 lost transactions
      * @param stillUnavailable the commits that were still unavailable when the run ended
@@ -311,17 +312,17 @@ public record FaultResult(
      *
      * @param region the region of the clients, or of the endpoint
      * @param operation {@code read}, {@code write} or {@code connect}
-     * @param from the second at which the outage began, which can be long after the injection; left out without an outage, and in
+     * @param from the second at which the longest outage began, which can be long after the injection; left out without an outage, and in
      *     older files
      * @param seconds the downtime; 0 without an outage, and null if the run ended during it
      * @param recovered whether service was back before the run ended
-     * @param parts the seconds of each recovery phase in order, such as {@code detect}, {@code evict} and {@code elect}; they add up
-     *     to the downtime
+     * @param parts the seconds of each recovery phase in order, such as {@code detect}, {@code evict} and {@code elect}; they add up to the
+     *     downtime. It is empty if the outage did not end
      * @param slower the latency of served operations before and during the fault
      * @param range the range of the downtime over the seeds and the unpublished parameters; left out unless it was requested
      * @param goodWithin a typical operation counts as served if it succeeds within this many seconds; null in some older files
-     * @param workload the workload that was hit worst; null for endpoints, for regions without an outage, and if the figures are
-     *     only those of the whole region
+     * @param workload the workload of an entry in {@code workload-rto} or {@code degraded}; in {@code rto}, the one that was hit worst. It
+     *     is null for endpoints, for regions without an outage, and if the figures are only those of the whole region
      * @param downtime the details of the outage; null without one, and in older files
      */
     @JsonPropertyOrder({

@@ -103,7 +103,7 @@ public record Impact(
     /**
      * The metric at one end of the range: null without a sample or without recovery.
      *
-     * @param setting the value of the parameter at this end
+     * @param setting the value of the parameter at this end, or its unchanged value if the scenario refuses this end
      * @param value the value of the metric
      * @param effect the effect over all seeds that tested this end
      */

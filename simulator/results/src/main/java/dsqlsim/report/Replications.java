@@ -93,7 +93,8 @@ public record Replications(
      * @param p95 the 95th percentile
      * @param p99 the 99th percentile
      * @param interval 95 % confidence interval of the mean
-     * @param values one per replication, in order, null where there was none; of the first 10,000
+     * @param values one per replication, in order; null where there was none, or where the measured time never ended. At most the first
+     *     10,000 are listed, and the points of a sweep share that number
      */
     public record Scalar(
             @JsonProperty(required = true) String name,

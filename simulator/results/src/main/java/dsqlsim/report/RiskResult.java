@@ -89,7 +89,7 @@ public record RiskResult(
      * @param perYear the expected number of failures in a year
      * @param lasts the duration of a failure, as a scenario states it
      * @param mean the mean duration in seconds
-     * @param assumed true if the figures are defaults, and not those of the scenario
+     * @param assumed true if the scenario does not state both the rate and the duration
      */
     @JsonPropertyOrder({"what", "per-year", "for", "mean", "assumed"})
     public record FailureSource(
@@ -180,9 +180,9 @@ public record RiskResult(
             @JsonProperty(value = "p-lost", required = true) BoundedFigure anyLost) {}
 
     /**
-     * A failure, or a combination of two overlapping failures, that no run covered. Its effect is estimated from similar runs.
+     * A combination of two overlapping failures that no run covered. Its effect is estimated from similar runs.
      *
-     * @param what the one or two failures
+     * @param what the two failures
      * @param perYear expected occurrences per year
      */
     @JsonPropertyOrder({"what", "per-year"})
@@ -244,9 +244,9 @@ public record RiskResult(
      * The annual risk of one architecture.
      *
      * @param architecture the name of the architecture
-     * @param minutesAway the minutes of downtime in a year, for the users of any region
-     * @param commitsLost the acknowledged commits that are lost in a year
-     * @param anyLost the probability that any acknowledged commit is lost
+     * @param minutesAway the minutes of downtime in a year, for the users of any region; null with an {@code error}
+     * @param commitsLost the acknowledged commits that are lost in a year; null with an {@code error}
+     * @param anyLost the probability that any acknowledged commit is lost; null with an {@code error}
      * @param longer the probability of an outage that exceeds each length, the shortest first
      * @param causes the downtime by the failure that causes it, the largest first
      * @param parts the downtime by recovery phase, the largest first
@@ -256,7 +256,7 @@ public record RiskResult(
      * @param error why there are no figures; left out if there are
      * @param availability annual availability by time, 0 to 1; derived from {@code minutesAway}
      * @param objectives the scenario's objectives, each against the worst single failure of its type
-     * @param notRun failures and combinations of two failures that no run covered, the most frequent first
+     * @param notRun the combinations of two failures that no run covered, the most frequent first
      * @param overwrites true if the architecture silently overwrote updates in the runs; these do not count as lost commits
      * @param unrecovered the failures from which the architecture does not recover before their repair
      * @param duplicates true if a transaction took effect twice in some run; left out otherwise, and up to 0.12.0

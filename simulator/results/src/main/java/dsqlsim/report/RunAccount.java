@@ -43,7 +43,7 @@ public record RunAccount(
      * @param setting the setting that the outage waited for, which is only inferred unless {@code cause} names it; null if none is
      *     recorded, as is its {@code value}
      * @param value the value of the setting in {@code setting}
-     * @param assumed true if that value is not published
+     * @param assumed true if the value of the setting in {@code setting} is not published
      * @param misses a sentence with the cause of each missed objective
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)

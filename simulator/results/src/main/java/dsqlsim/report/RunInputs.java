@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param system its regions, in words
  * @param workloads the load and the clients of each workload
- * @param yaml the text of the scenario file
+ * @param yaml the text of the scenario file, without its comments
  * @param overrides the arguments of {@code --set}
  * @param assumptions those warnings of the result that state an assumption, and ask for no correction
  * @param replaced the general objective, once for each type whose own entry replaces it; only in files before 0.13.0

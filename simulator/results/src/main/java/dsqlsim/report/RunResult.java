@@ -25,8 +25,9 @@ import java.util.Optional;
  * @param workloads the transactions, attempts, errors, availability and latency of each workload
  * @param regions the figures of each client region
  * @param waits waits inside the database by name: {@code read-wait}, {@code lock-wait}, {@code commit-wait}, {@code quorum-wait}, {@code replication-lag}
- * @param incidents the counts of anomalies that no client was told about, such as {@code lost-updates}; null in older files
- * @param hotKeys the keys with most aborts, hottest first, at most 20
+ * @param incidents the counts of anomalies that no client was told about, such as {@code lost-updates}; empty in a drill, and in older
+ *     files
+ * @param hotKeys the keys with the most aborts, and then with the most commits; at most 20. A listed key can have no abort
  * @param phases the clients' figures for {@code before}, each fault, its {@code recovery}, and {@code after}. Phases may overlap.
  * @param faults the RTO, the RPO and the verdict of each fault
  * @param failoverGaps every change of a leader, in the order of time
@@ -212,7 +213,7 @@ public record RunResult(
      * @param question the question that the scenario answers
      * @param sha256 the digest of the scenario file's bytes, in hexadecimal
      * @param path the path of the file as it was given, but never absolute
-     * @param inputs the system, the load and the clients; null (and left out) in results before 0.7.0
+     * @param inputs the system, the load and the clients; left out in a sweep, a risk study and an assessment, and in results before 0.7.0
      */
     public record ScenarioSource(
             @JsonProperty(required = true) String name,
@@ -243,7 +244,7 @@ public record RunResult(
      * @param simulated seconds of simulated time, warm-up included
      * @param warmup seconds at the beginning that are left out of the statistics
      * @param reproduce the command that repeats the run
-     * @param model identifier of the simulation model; null (and omitted) in files from before identifiers existed
+     * @param model the identifier of the simulation model; left out in a drill, and in files from before identifiers existed
      */
     @JsonPropertyOrder({
         "architecture",
@@ -401,7 +402,8 @@ public record RunResult(
      * @param at seconds at which the old leader crashed, paused, was cut off or began to hand over
      * @param gap seconds to the first new commit that its successor acknowledged, null when none came
      * @param leaderGap seconds to the election itself, null when none came
-     * @param cause the way in which the leader was lost, such as {@code crash}, {@code pause}, {@code cut} or {@code hand-over}
+     * @param cause {@code hand-over} for a planned transfer, {@code crash} for the crash of a self-managed primary, and otherwise
+     *     {@code lost}
      * @param pause seconds until the successor could commit, which is less than the gap if no commit was waiting; null if unknown
      * @param waits the waits that set the length of the pause, the longest first; only the longest failover of a run has them
      */
@@ -466,7 +468,7 @@ public record RunResult(
     }
 
     /**
-     * A key with many aborts.
+     * A key that ranks high by its aborts, or else by its commits.
      *
      * @param key the table and the key of the row
      * @param commits the commits that wrote the key
@@ -482,7 +484,7 @@ public record RunResult(
      *
      * @param id the id of the parameter
      * @param value the effective value, with its unit
-     * @param source the source of its value
+     * @param source the source of its default value, even if the parameter is overridden
      * @param confidence the strength of that source, such as {@code documented}, {@code measured} or {@code inferred}
      * @param overridden whether the scenario or the command line changed it
      * @param standard the default value; left out unless the parameter is overridden

@@ -13,11 +13,11 @@ import java.util.stream.Stream;
  * @param check its id, such as {@code durability}
  * @param verdict the verdict of the check; {@code not-promised} if the architecture does not guarantee it
  * @param meaning the guarantee that the check tests; empty in older files
- * @param effect what users get when it is violated, a sentence; null for a check that is not, or whose violation users may not notice
+ * @param effect the consequence for users, as a sentence; null unless the check is violated, and if users may not notice the violation
  * @param examined the number of transactions, reads or other items that the check examined
  * @param expected whether the scenario expected this violation, so that it is no failure
  * @param anomalies how often each kind of anomaly was found; empty when none was
- * @param evidence the smallest evidence, a sentence each; empty when there is none
+ * @param evidence examples of the findings, a sentence each; empty when there is none
  * @param first the time of the first violation; null (and left out) without one, and up to 0.10.0
  */
 @JsonPropertyOrder({"check", "verdict", "meaning", "effect", "examined", "expected", "anomalies", "evidence", "first"})

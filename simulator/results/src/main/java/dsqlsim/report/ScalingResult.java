@@ -11,8 +11,8 @@ import java.util.List;
  * @param autoShards true if the controller may split shards; false for a stated number
  * @param autoPartitions true if the controller may split partitions and add replicas; false for a stated number
  * @param sizes the size at the start, and after each change
- * @param overloads the periods of overload, in the order of their start
- * @param surges the response to each injection of a {@code load} fault
+ * @param overloads the periods of overload, in the order of their start; at most 200
+ * @param surges the response to each injection of a {@code load} fault; at most 200
  */
 @JsonPropertyOrder({"auto-shards", "auto-partitions", "sizes", "overloads", "surges"})
 public record ScalingResult(

@@ -65,7 +65,7 @@ public record SearchResult(
      * @param kind the kind of failure
      * @param target the target of the failure
      * @param passed the number of tries that passed
-     * @param failed the number of tries that failed
+     * @param failed the number of tries that missed an objective, or could not verify it
      */
     public record TargetCoverage(String kind, String target, long passed, long failed) {}
 

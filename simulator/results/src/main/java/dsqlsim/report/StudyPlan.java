@@ -27,7 +27,7 @@ import java.util.Map;
  * @param checks true if the safety checks run
  * @param batch the number of runs in one file; 0 with {@code precision}, where each check of the precision ends a batch
  * @param model identifier of the simulation model; null (and omitted) in files from before identifiers existed
- * @param metrics those that each run records beside the usual ones, such as those of a phase; left out if there are none
+ * @param metrics the metrics that each run records beside the usual ones, such as those of a phase; left out if there are none
  */
 @JsonPropertyOrder({
     "dsqlsim-study",

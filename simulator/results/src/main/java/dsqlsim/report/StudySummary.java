@@ -26,11 +26,11 @@ import java.util.stream.Stream;
  *
  * @param status the status of all runs together
  * @param runs the number of runs
- * @param alike the number of runs that have this status
+ * @param alike the number of runs whose own status is {@code status}
  * @param unknown the UNKNOWN runs if only some runs fail; else null, as it is up to 0.10.0
  * @param seed the seed of the run that {@code reason} describes
  * @param reason the reason for the status, as a clause; null for a pass
- * @param doubt the kind of that reason; null if it is none of the listed kinds
+ * @param doubt the kind of {@code reason}; null if it is none of the listed kinds
  * @param downtime the downtime with its kind; null if no fault was tested
  * @param dataAtRisk the data loss or exposure with its kind; null if no fault was tested
  * @param rto the RTO objective in seconds; null unless all judged faults share one
@@ -80,7 +80,7 @@ public record StudySummary(
      * @param states the periods of each workload
      * @param warnings the warnings, as sentences
      * @param estimate the sampling of the run; null unless it is an estimate
-     * @param attempts those that committed or aborted, by phase and by {@code workload/transaction}; null in older files
+     * @param attempts the attempts that committed or aborted, by phase and by {@code workload/transaction}; null in older files
      * @param expectations the verdict on each expectation; empty up to 0.10.0
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * A parameter study: the content of the file that {@code sweep} writes, format 1.
+ * A parameter study: the content of the file that {@code sweep} writes, format 1. If the runs are estimates, the file also
+ * has {@code "estimate": true}.
  *
  * @param format the version of the file format
  * @param scenario the scenario that was studied
@@ -25,7 +26,8 @@ import java.util.regex.Pattern;
  * @param precision the allowed half-width of each metric's interval, as a share of its mean; left out unless a precision was
  *     requested
  * @param effects the effect of each path on each shown metric, in a Sobol study
- * @param points every combination of values; the last path varies fastest. Empty if there are too many: then the study's folder has them
+ * @param points every combination of values, with the last path varying fastest, or the sampled points of {@code design}. It is empty if
+ *     there are too many: then the study's folder has them
  * @param model identifier of the simulation model; null (and omitted) in files from before identifiers existed
  * @param warnings the warnings, as sentences
  * @param reproduce the command that repeats the study
@@ -86,10 +88,11 @@ public record SweepResult(
      *
      * @param values the value of each varied path
      * @param met replications whose verdict was met
-     * @param missed replications that missed an expectation or objective
+     * @param missed replications that missed an expectation or objective, or could not verify it
      * @param violated replications that violated a promised safety check
      * @param failed the replications that ended with an internal error; left out if there is none
-     * @param scalars the distribution of each metric over the replications
+     * @param scalars the distribution of each metric over the replications; in a very large study, only of the shown metrics and the
+     *     downtime
      * @param differences the differences of the shown metrics from the first point; left out at that point, and in a sampled study
      * @param openLosses replications that ended before their data loss was final; left out when there is none
      * @param summary the status and the worst measures of its runs

@@ -22,8 +22,7 @@ import java.util.Map;
  * @param errors unsuccessful attempts and transactions by cause; only causes that occurred
  * @param outageWithoutFault the longest outage before the first fault; left out if there was none, and in the results of phases
  * @param poolByZone the connections of each zone of an application; empty for external clients, and in the results of phases
- * @param pool the size of the connection pool; null for an unlimited pool, in the results of phases and drills, and in results
- *     before 0.7.0
+ * @param pool the size of the connection pool; null for an unlimited pool, in the results of phases, and in results before 0.7.0
  * @param periods its states in the order of time; empty in the results of phases, and in results before 0.7.0
  * @param intervals its requests by their start, from the warm-up to the end without a gap; empty in the results of phases, and in results
  *     before 0.9.0
@@ -164,7 +163,7 @@ public record WorkloadResult(
     /**
      * The attempts of transactions, by their outcome.
      *
-     * @param total all attempts that ended
+     * @param total all attempts that began, including those that were still open at the end of the run
      * @param committed the attempts that committed
      * @param unknown the attempts that sent COMMIT and got no definite answer
      * @param aborted the aborted attempts by cause

@@ -21,11 +21,12 @@ import java.util.stream.Stream;
  *
  * @param architecture the name of the architecture
  * @param struck the failed region that gives the longest RTO, or else the largest loss; null if no region fault affected the architecture
- * @param verdict the verdict on all objectives; null if the scenario states none for its faults
+ * @param verdict the verdict on all objectives and safety checks, and for the scenario's own architecture also on its expectations; null if
+ *     the scenario states no objective for its faults
  * @param lost acknowledged commits that no surviving component holds
  * @param unavailable acknowledged commits that exist only on components that were still down when the run ended
  * @param allUnavailable true if no acknowledged commit was readable when the run ended
- * @param rpo seconds back to the first lost commit
+ * @param rpo the RPO in seconds: the time span of the commits that are lost, overwritten or still unavailable
  * @param rto the RTO in seconds; null if service did not recover or the RTO is unknown
  * @param recovered true if service returned before the run ended
  * @param parts the phases of the RTO, in order

@@ -18,8 +18,9 @@ import java.util.List;
  * @param perYear how often, on average; above 0
  * @param lasts for how long each time
  * @param line where the scenario says so; 0 if the ledger does
+ * @param assumed true if the scenario does not state both the rate and the duration
  */
-public record FailureRate(String kind, Action action, double perYear, Distribution lasts, int line) {
+public record FailureRate(String kind, Action action, double perYear, Distribution lasts, int line, boolean assumed) {
     /** The kinds that may strike {@code any} place or link, each for itself. */
     public static final List<String> OF_PLACES = List.of("zone-outage", "region-outage", "partition");
 
@@ -45,7 +46,8 @@ public record FailureRate(String kind, Action action, double perYear, Distributi
             double perYear = settings.number(rate(kind));
             if (perYear > 0) {
                 Distribution lasts = settings.distribution(time(kind));
-                everywhere(kind, topology).forEach(each -> all.add(new FailureRate(kind, each, perYear, lasts, 0)));
+                boolean assumed = !settings.stated(rate(kind)) || !settings.stated(time(kind));
+                everywhere(kind, topology).forEach(each -> all.add(new FailureRate(kind, each, perYear, lasts, 0, assumed)));
             }
         }
         return all;

@@ -77,9 +77,11 @@ final class RiskParser {
             timeField.reject("expected a duration above 0 with a finite mean, not '" + lasts + "'");
         }
         int line = fields.line();
+        boolean statesRate = rateField.present() || (known && settings.stated(FailureRate.rate(what.kind)));
+        boolean statesTime = timeField.present() || (known && settings.stated(FailureRate.time(what.kind)));
         return what.actions.stream()
                 .filter(each -> perYear > 0)
-                .map(each -> new FailureRate(what.kind, each, perYear, lasts, line))
+                .map(each -> new FailureRate(what.kind, each, perYear, lasts, line, !statesRate || !statesTime))
                 .toList();
     }
 

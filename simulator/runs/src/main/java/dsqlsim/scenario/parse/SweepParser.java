@@ -47,7 +47,7 @@ final class SweepParser {
         for (String kind : PointDesign.KINDS) {
             Cursor samples = fields.optional(
                     kind,
-                    "Samples this many points from the range of each path, instead of running every combination.");
+                    "Takes this many samples from the range of each path, instead of running every combination. A Sobol sample has two points, and one more for each path.");
             if (samples.present() && drawn != null) {
                 samples.reject("expected either '" + drawn.kind() + "' or '" + kind + "', not both");
             }

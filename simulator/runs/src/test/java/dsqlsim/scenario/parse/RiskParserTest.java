@@ -55,6 +55,21 @@ class RiskParserTest {
     }
 
     @Test
+    void aFailureIsAssumedUnlessItsRateAndDurationAreStated() throws InvalidScenario {
+        String zone = SHORT + "risk: [{zone-outage: any%s}]\n";
+        assertThat(isAssumed(SHORT)).isTrue();
+        assertThat(isAssumed(zone.formatted(""))).isTrue();
+        assertThat(isAssumed(zone.formatted(", per-year: 1"))).isTrue();
+        assertThat(isAssumed(zone.formatted(", per-year: 1, for: 1h"))).isFalse();
+        assertThat(isAssumed(zone.formatted(", for: 1h"), "risk.zone-outages=1")).isFalse();
+        assertThat(isAssumed(SHORT, "risk.zone-outages=1", "risk.zone-outage-time=1h")).isFalse();
+    }
+
+    private static boolean isAssumed(String text, String... overrides) throws InvalidScenario {
+        return read(text, overrides).failures().get(0).assumed();
+    }
+
+    @Test
     void mistakesAreTold() {
         assertThat(problems(SHORT + "risk: [{zone-outage: us-east-1x, per-year: 1}]\n"))
                 .singleElement()
