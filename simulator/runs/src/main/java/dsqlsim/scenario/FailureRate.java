@@ -47,7 +47,8 @@ public record FailureRate(String kind, Action action, double perYear, Distributi
             if (perYear > 0) {
                 Distribution lasts = settings.distribution(time(kind));
                 boolean assumed = !settings.stated(rate(kind)) || !settings.stated(time(kind));
-                everywhere(kind, topology).forEach(each -> all.add(new FailureRate(kind, each, perYear, lasts, 0, assumed)));
+                everywhere(kind, topology)
+                        .forEach(each -> all.add(new FailureRate(kind, each, perYear, lasts, 0, assumed)));
             }
         }
         return all;

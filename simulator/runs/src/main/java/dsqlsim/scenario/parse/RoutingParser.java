@@ -57,8 +57,9 @@ final class RoutingParser {
         Cursor policyField = fields.optional(
                 "policy",
                 "For DNS: the first healthy endpoint (failover), the nearest (latency), or by 'weights' (weighted). Default: failover.");
-        Cursor homeField =
-                fields.optional("home", "The endpoint used in normal operation. Default: the clients' region, or the first region if theirs has no endpoint.");
+        Cursor homeField = fields.optional(
+                "home",
+                "The endpoint used in normal operation. Default: the clients' region, or the first region if theirs has no endpoint.");
         Cursor failoverField = fields.optional("failover", "The endpoints to fail over to, in order.");
         String home = homeField.or(nearest(region), this::region);
         List<String> failover = failoverField.or(List.of(), each -> each.list(this::region));

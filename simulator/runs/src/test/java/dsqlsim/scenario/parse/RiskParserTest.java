@@ -61,8 +61,10 @@ class RiskParserTest {
         assertThat(isAssumed(zone.formatted(""))).isTrue();
         assertThat(isAssumed(zone.formatted(", per-year: 1"))).isTrue();
         assertThat(isAssumed(zone.formatted(", per-year: 1, for: 1h"))).isFalse();
-        assertThat(isAssumed(zone.formatted(", for: 1h"), "risk.zone-outages=1")).isFalse();
-        assertThat(isAssumed(SHORT, "risk.zone-outages=1", "risk.zone-outage-time=1h")).isFalse();
+        assertThat(isAssumed(zone.formatted(", for: 1h"), "risk.zone-outages=1"))
+                .isFalse();
+        assertThat(isAssumed(SHORT, "risk.zone-outages=1", "risk.zone-outage-time=1h"))
+                .isFalse();
     }
 
     private static boolean isAssumed(String text, String... overrides) throws InvalidScenario {
