@@ -11,7 +11,7 @@ import java.util.Map;
  *
  * @param subjects by recovery phase, the contended row or the resource that requests queued for
  * @param remedies the changes that the scenario has not made and that could shorten the outage
- * @param without the ids of the faults that were left out of the control run in which the outage was measured; empty for the run itself
+ * @param without if a control run measured the outage, the ids of the faults that it lacks; empty for the run itself
  * @param cause the longest phase of an outage that did not end, and so has no {@code parts}; null for other outages
  * @param soFar the phases of an outage that did not end, in seconds up to the end of the run; empty for other outages
  * @param waitedFor what the recovery waited for; null in older files, and for the figures of workloads and endpoints
@@ -70,7 +70,7 @@ public record OutageEvidence(
      * @param condition the state that kept the database from serving, as a clause; null if the phase says enough
      * @param setting the model parameter or workload key that sets the length of the wait; null if none does
      * @param value the value of that setting in the run, also if it is a default
-     * @param replays the runs that tested the inferred wait and then any others, in order; empty if the wait is only inferred
+     * @param replays the runs that tested this wait and any others, with those of this wait last; empty if the wait is only inferred
      */
     @JsonPropertyOrder({"phase", "condition", "setting", "value", "replays"})
     public record DecidingWait(

@@ -34,7 +34,8 @@ import java.util.stream.Stream;
  * @param commitP50 the median commit latency in seconds before the first fault, by client region
  * @param commitP50Struck the same while a region was down
  * @param costMonth the monthly cost in US dollars, at the load of the run
- * @param minutesAway expected annual downtime from region outages; omitted unless requested
+ * @param minutesAway the expected minutes of downtime in a year from region outages; only {@code decide} gives it, and it is omitted if an
+ *     outage is unknown
  * @param range the RTO over the plausible range of unpublished parameters; omitted unless requested
  * @param error the reason why the architecture has no figures; omitted if it has
  * @param detail further figures; null if the simulation failed, and in older files

@@ -82,7 +82,7 @@ public record Restore(Map<String, String> parameters, long decisionNanos) implem
                 .or(null, SOURCE);
         Long point = fields.optional(
                         POINT,
-                        "Time of the run to restore, or latest. A backup must not be newer. Default: just before the first mistake.")
+                        "Time of the run to restore, or latest. A backup must not be newer. Default: just before the first mistake, or latest without one.")
                 .or(null, Shape.DURATION.orKeyword(LATEST, LATEST_NANOS));
         String to = fields.optional(
                         TO,
