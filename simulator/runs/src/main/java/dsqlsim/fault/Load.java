@@ -18,7 +18,8 @@ public record Load(String workload, double factor) implements Action {
     static Action parse(Cursor yaml, FaultScope scope) {
         return yaml.record(fields -> new Load(
                 Workloads.parse(fields, scope),
-                fields.field("factor", "Multiplier for the arrival rate, or for the clients of a closed loop.").value(Shape.FACTOR)));
+                fields.field("factor", "Multiplier for the arrival rate, or for the clients of a closed loop.")
+                        .value(Shape.FACTOR)));
     }
 
     @Override
