@@ -21,11 +21,12 @@ import java.util.stream.Stream;
  *
  * @param architecture the name of the architecture
  * @param struck the failed region that gives the longest RTO, or else the largest loss; null if no region fault affected the architecture
- * @param verdict the verdict on all objectives; null if the scenario states none for its faults
+ * @param verdict the verdict on all objectives and safety checks, and for the scenario's own architecture also on its expectations; null if
+ *     the scenario states no objective for its faults
  * @param lost acknowledged commits that no surviving component holds
  * @param unavailable acknowledged commits that exist only on components that were still down when the run ended
  * @param allUnavailable true if no acknowledged commit was readable when the run ended
- * @param rpo seconds back to the first lost commit
+ * @param rpo the RPO in seconds: the time span of the commits that are lost, overwritten or still unavailable
  * @param rto the RTO in seconds; null if service did not recover or the RTO is unknown
  * @param recovered true if service returned before the run ended
  * @param parts the phases of the RTO, in order
@@ -33,7 +34,8 @@ import java.util.stream.Stream;
  * @param commitP50 the median commit latency in seconds before the first fault, by client region
  * @param commitP50Struck the same while a region was down
  * @param costMonth the monthly cost in US dollars, at the load of the run
- * @param minutesAway expected annual downtime from region outages; omitted unless requested
+ * @param minutesAway the expected minutes of downtime in a year from region outages; only {@code decide} gives it, and it is omitted if an
+ *     outage is unknown
  * @param range the RTO over the plausible range of unpublished parameters; omitted unless requested
  * @param error the reason why the architecture has no figures; omitted if it has
  * @param detail further figures; null if the simulation failed, and in older files
