@@ -39,6 +39,12 @@ class FoundSystemsTest {
     }
 
     @Test
+    @Tag("long")
+    void aRangeAllowsForALateFirstRequest() throws Exception {
+        new RangeCoverageTest().checkStored("range-of-a-late-start");
+    }
+
+    @Test
     void aConnectionBreaksDuringACacheLookup() throws Exception {
         new NoSuccessWithoutPathTest().checkStored("cache-lookup");
     }

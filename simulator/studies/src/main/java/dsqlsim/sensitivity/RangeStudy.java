@@ -251,7 +251,8 @@ public final class RangeStudy {
         double slowestSeed = seeds.stream().filter(Double::isFinite).reduce(least, Math::max);
         double most = Math.max(typical.seconds(), slowestSeed);
         double widening = SEED_GAPS / seeds.size();
-        double rest = Math.min(variable(least), least - stated);
+        // An outage that is shorter than its fault began late. With another seed, it can begin later still.
+        double rest = variable(least) == 0 ? least - stated : Math.min(variable(least), least - stated);
         double spread = slowestSeed - least;
         if (differ(low, least)) {
             // The fast parameters already reach below the seeds. A long tail of slow seeds must not lower that end
