@@ -116,6 +116,15 @@ class CombinedResourcesTest {
                 .contains("route53.checkers: 0");
     }
 
+    @Test
+    void aRecordWithoutAHealthCheckStopsOnlyItsOwnFailover() throws IOException {
+        assertThat(weighted(dns("A", 1, 50, true), dns("A", 2, 50, false)).settings())
+                .contains("route53.unchecked: us-east-2", "route53.interval: 30s")
+                .doesNotContain("route53.checkers: 0");
+        assertThat(weighted(dns("A", 1, 50, false), dns("A", 2, 50, false)).settings())
+                .contains("route53.checkers: 0");
+    }
+
     private static String instance(String name, String size, String more) {
         return "%s: {Type: 'AWS::RDS::DBInstance', Properties: {DBClusterIdentifier: !Ref Db, DBInstanceClass: db.r6g.%s, %s}}\n"
                 .formatted(name, size, more);

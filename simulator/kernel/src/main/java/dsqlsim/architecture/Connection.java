@@ -37,6 +37,8 @@ public final class Connection {
 
     /** Until this time, its sessions stand for those that a system in service already has, and cost no CPU time to open. */
     public long initialUntilNanos;
+    /** The time at which the client stops waiting for it to open; {@code Long.MAX_VALUE} if that is unknown. */
+    public long abandonedAtNanos = Long.MAX_VALUE;
     /** True if its pool replaces connections so rarely that the DNS cache is usually empty. */
     public boolean longLived;
     /** True if it stands for a connection from before the run. It does not count towards the connection rate. */

@@ -8,6 +8,8 @@ public final class QuotaUse {
     private double connections;
     private long backlogNanos;
     private long startUpEndNanos;
+    private long firstOmittedRefusalNanos = -1;
+    private long lastOmittedRefusalNanos = -1;
 
     /** Sets the time until which the pools fill for the first time. Until then, the burst allowance counts only if it is exhausted. */
     public void endStartUpAt(long nanos) {
@@ -18,6 +20,19 @@ public final class QuotaUse {
     public void noteConnections(double open, double limit) {
         number = Math.max(number, open / limit);
         connections = Math.max(connections, open);
+    }
+
+    /** Notes a connection that a real server could refuse, because abandoned sessions hold its free slots. */
+    public void noteOmittedRefusal(long nowNanos) {
+        if (firstOmittedRefusalNanos < 0) {
+            firstOmittedRefusalNanos = nowNanos;
+        }
+        lastOmittedRefusalNanos = nowNanos;
+    }
+
+    /** Returns the time from the first to the last such connection; 0 if there were fewer than two. */
+    public long omittedRefusalsNanos() {
+        return lastOmittedRefusalNanos - firstOmittedRefusalNanos;
     }
 
     /** Notes the rest of a burst allowance before a connection takes its part. It includes any deficit from the start-up. */

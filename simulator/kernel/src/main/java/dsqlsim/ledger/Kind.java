@@ -35,6 +35,8 @@ public enum Kind {
     PPM(ShapeKind.OTHER, "a drift such as '50ppm'"),
     /** The name of a region. */
     REGION(ShapeKind.OTHER, "a region such as 'us-east-1'"),
+    /** The names of regions, separated by spaces. */
+    REGIONS(ShapeKind.OTHER, "regions such as 'us-east-1 us-west-2'"),
     /** One of the assumption's words. */
     CHOICE(ShapeKind.KEYWORD, "one of the listed values"),
     /** The minimum and the maximum capacity of a serverless instance. */
@@ -68,7 +70,7 @@ public enum Kind {
             case SIZE -> "bytes";
             case PPM -> "ppm";
             case NUMBER, SHARE, FACTOR -> "1";
-            case REGION, CHOICE, CAPACITY -> "";
+            case REGION, REGIONS, CHOICE, CAPACITY -> "";
         };
     }
 
@@ -100,6 +102,8 @@ public enum Kind {
             case REGION ->
                 Optional.<Object>of(Keywords.fold(text))
                         .filter(name -> ((String) name).matches("[a-z][a-z0-9-]{0,40}"));
+            case REGIONS ->
+                Optional.<Object>of(text).filter(names -> text.matches("[a-z][a-z0-9 -]{0,400}"));
             case CHOICE -> Optional.empty();
             case CAPACITY -> AcuRange.parse(text).map(Object.class::cast);
         };

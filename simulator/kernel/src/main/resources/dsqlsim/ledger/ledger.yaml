@@ -875,6 +875,12 @@ engine.connect-cpu:
   plausible: 2ms to 20ms
   inferred: pgbench -C on PostgreSQL 15 on a busy machine cost 11.5 to 12.8 ms with TLS and SCRAM, and 8 to 9.4 ms without
 
+engine.abandoned-connect-share:
+  note: The share of engine.connect-cpu that a connection uses if its client has given up before a processor is free. The server starts a process, but skips TLS and authentication.
+  share: 40%
+  plausible: 20% to 100%
+  inferred: on PostgreSQL 15 on a busy machine, such a connection cost 5.0 of 13.8 ms with TLS and SCRAM, and 5.4 of 10.4 ms without TLS
+
 engine.max-connections:
   note: Maximum number of open connections per instance.
   number: 5000
@@ -1873,6 +1879,12 @@ route53.checkers:
   number: 16
   plausible: 1 to 32
   inferred: "<route53>: at a 30s interval, an endpoint receives a probe about every 2 s"
+
+route53.unchecked:
+  note: Regions whose DNS record has no working health check, separated by spaces. DNS keeps returning such a region when it fails.
+  regions: none
+  or: none
+  documented: "<route53>: a record without a health check always counts as healthy"
 
 route53.checker-regions:
   note: Regions in which the real health checkers run. The loss of one region silences at most its equal share of them.

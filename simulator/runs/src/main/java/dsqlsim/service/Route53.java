@@ -38,6 +38,10 @@ public final class Route53 {
     private final World world;
     private final Respondent[] pages;
     private final boolean[] checked;
+
+    /** The regions whose records always count as healthy. */
+    private final List<String> unchecked;
+
     private final long interval;
     private final int threshold;
     private final double healthyShare;
@@ -58,12 +62,13 @@ public final class Route53 {
      * @param checked the regions that some record names
      */
     public Route53(World world, Settings settings, Respondent[] pages, boolean[] checked) {
-        this(world, settings, pages, checked, "", null);
+        this(world, settings, pages, checked, unchecked(settings), "", null);
     }
 
     /**
      * The same for the health checks of an application. The listener gets their results, and no events are noted.
      *
+     * @param unchecked the regions whose records always count as healthy
      * @param prefix distinguishes the names of the nodes from those of other health checks
      */
     public Route53(
@@ -71,6 +76,7 @@ public final class Route53 {
             Settings settings,
             Respondent[] pages,
             boolean[] checked,
+            List<String> unchecked,
             String prefix,
             HealthListener listener) {
         this.prefix = prefix;
@@ -78,6 +84,7 @@ public final class Route53 {
         this.world = world;
         this.pages = pages.clone();
         this.checked = checked.clone();
+        this.unchecked = unchecked;
         this.interval = settings.nanos("route53.interval");
         this.threshold = (int) settings.number("route53.failure-threshold");
         this.healthyShare = settings.number("route53.healthy-share");
@@ -97,6 +104,12 @@ public final class Route53 {
         for (int i = 0; i < count; i++) {
             checkers[i] = new HealthChecker(world, this, i, i % regions, i / regions >= residents);
         }
+    }
+
+    /** Returns the regions whose records have no working health check. */
+    public static List<String> unchecked(Settings settings) {
+        String text = settings.overridden("route53.unchecked") ? settings.text("route53.unchecked") : "none";
+        return text.equals("none") ? List.of() : List.of(text.split(" +", -1));
     }
 
     /** Starts the checkers. */
@@ -317,7 +330,8 @@ public final class Route53 {
 
         void begin() {
             for (Opinion each : opinions) {
-                if (service.checks(each.endpoint)) {
+                if (service.checks(each.endpoint)
+ && !service.unchecked.contains(world.geography().regionName(each.endpoint))) {
                     each.begin();
                 }
             }

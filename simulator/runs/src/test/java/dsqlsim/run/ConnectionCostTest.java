@@ -27,6 +27,20 @@ class ConnectionCostTest {
         assertThat(Told.rto(Told.run(PAUSE), "us-east-1", "write")).isBetween(11.0, 18.0);
     }
 
+    /** The clients give up on most of the connections that wait for the paused server. */
+    @Test
+    void anAbandonedConnectionCostsLess() {
+        double whole = Told.rto(Told.run(PAUSE, "engine.abandoned-connect-share=100%"), "us-east-1", "write");
+        assertThat(Told.rto(Told.run(PAUSE), "us-east-1", "write")).isLessThan(whole - 1);
+    }
+
+    @Test
+    void connectionsThatOpenInTimeCostTheSame() {
+        String patient = "workload.app.connections.connect-timeout=20s";
+        assertThat(Told.run(PAUSE, patient, "workload.app.timeout=20s").fingerprint())
+                .isEqualTo(Told.run(PAUSE, patient, "workload.app.timeout=20s", "engine.abandoned-connect-share=100%").fingerprint());
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {"clients: {count: 2000, think: 10s}", "clients: {count: 600, think: 1s}", "arrivals: 2000/s"})

@@ -26,6 +26,9 @@ final class AuroraControlPlane extends Node {
     /** How much longer than its usual work a promotion may take before another reader is tried. */
     private static final long PATIENCE = 30_000_000_000L;
 
+    /** The time within which the instances of a restored cluster start, and its writer claims the volume. */
+    private static final long RESTORED_START_NANOS = 1_000_000_000L;
+
     private final AuroraCluster cluster;
     private final Occurrences occurrences = new Occurrences();
     private final AuroraConfig config;
@@ -54,6 +57,9 @@ final class AuroraControlPlane extends Node {
 
     /** True while the creation of a writer is retried because no zone can host it. */
     private boolean waitsForPlace;
+
+    /** The end of the start of a restored cluster; 0 without a restore. */
+    private long restoredUntilNanos;
 
     AuroraControlPlane(World world, AuroraCluster cluster, String name, Endpoints endpoints, boolean primary) {
         super(world, "control-plane", name, cluster.region, -1, -1);
@@ -272,8 +278,19 @@ final class AuroraControlPlane extends Node {
         return heardAt[index(writer)];
     }
 
+    /** Notes that the instances now stand for a restored cluster. The restore has included their start and the DNS record. */
+    void noteRestored() {
+        restoredUntilNanos = world.now() + RESTORED_START_NANOS;
+    }
+
+    /** Returns true while the instances of a restored cluster start, which takes no time. */
+    boolean startsRestored() {
+        return world.now() < restoredUntilNanos;
+    }
+
     /** Starts a restored instance in another zone. Its restore has included the time to create it. */
     void startRestored() {
+        noteRestored();
         create(null);
         promoteIfStranded();
     }
@@ -312,7 +329,7 @@ final class AuroraControlPlane extends Node {
         happened(EventTypes.WRITER_PROMOTED, instance);
         endpoints.learn(instance);
         toName = instance;
-        naming.set(world.timers().start(dnsUpdate(changesRegion, planned), draw(2)));
+        naming.set(startsRestored() ? 0 : world.timers().start(dnsUpdate(changesRegion, planned), draw(2)));
         if (cluster.global != null) {
             cluster.global.promoted(cluster);
         }

@@ -194,6 +194,11 @@ final class AuroraDeployment implements Deployment, WaitSource, DeadlineSource, 
         }
     }
 
+    @Override
+    public void onRestoredElsewhere() {
+        primary().control.noteRestored();
+    }
+
     // ---- audit
 
     @Override

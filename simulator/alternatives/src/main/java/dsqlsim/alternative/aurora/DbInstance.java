@@ -126,7 +126,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
 
     private void boot(TimerSetting length, long key) {
         bootSetting = length.id();
-        boot.set(world.timers().start(length, key));
+        boot.set(cluster.control.startsRestored() ? 0 : world.timers().start(length, key));
     }
 
     long epoch() {

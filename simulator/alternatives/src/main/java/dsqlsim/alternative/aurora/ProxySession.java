@@ -68,6 +68,7 @@ final class ProxySession implements Client {
         opening.instance = front.instance;
         opening.longLived = front.longLived;
         opening.initialUntilNanos = front.initialUntilNanos;
+        opening.abandonedAtNanos = proxy.world.now() + CONNECT_TIMEOUT_NANOS;
         opening.ofProxy = true;
         opening.usesJava = front.usesJava;
         backend = opening;

@@ -33,6 +33,7 @@ public final class EngineConfig {
     final int bulkThreshold;
     final long rowTime;
     final long connectCpu;
+    final double abandonedConnectShare;
     final LoadScale scale;
     final PlantedBug bug;
     /** True if serializable reads take shared locks. */
@@ -59,6 +60,7 @@ public final class EngineConfig {
         capacity = servers(settings.number("engine.capacity"));
         connectTime = settings.distribution("engine.connect-time");
         connectCpu = settings.nanos("engine.connect-cpu");
+        abandonedConnectShare = settings.number("engine.abandoned-connect-share");
         scale = settings.scale();
         maxConnections = settings.number("engine.max-connections");
         deadlockTimeout = settings.nanos("engine.deadlock-timeout");

@@ -37,6 +37,7 @@ public abstract class Instance extends Node implements LockingDatabase {
     public final EngineConfig config;
     final RowLocks locks = new RowLocks();
     final TableLocks tableLocks = new TableLocks(this);
+    final AbandonedSessions abandoned = new AbandonedSessions(this);
     final ReadDependencies dependencies;
     final TimerLane deadlockLane;
     /** Null where statements wait for locks for ever. */
@@ -241,6 +242,9 @@ public abstract class Instance extends Node implements LockingDatabase {
         if (!accepts() || sessions.size() >= config.maxConnections) {
             return null;
         }
+        if (sessions.size() + abandoned.count() >= config.maxConnections) {
+            world.quotas().noteOmittedRefusal(world.now());
+        }
         SqlSession session = new SqlSession(this, connection, peer, origin);
         sessions.add(session);
         return session;
@@ -278,6 +282,7 @@ public abstract class Instance extends Node implements LockingDatabase {
 
     /** Ends every connection. */
     protected final void dropAll() {
+        abandoned.clear();
         tableLocks.clear();
         while (!sessions.isEmpty()) {
             SqlSession last = sessions.remove(sessions.size() - 1);
@@ -351,6 +356,7 @@ public abstract class Instance extends Node implements LockingDatabase {
             }
         }
         sessions.clear();
+        abandoned.clear();
         locks.clear();
         tableLocks.clear();
         processors.clear(world.now());
@@ -373,12 +379,19 @@ public abstract class Instance extends Node implements LockingDatabase {
 
     // ---- for sessions
 
-    /** Gives the processors the work of a new connection, and returns the nanoseconds until the connection is ready. */
-    long connectWork(Connection connection) {
+    /**
+     * Gives the processors the work of a new connection, and returns the nanoseconds until the connection is ready. The work is less if the
+     * client has given up by the time that a processor is free.
+     */
+    long connectWork(Connection connection, long abandonedAtNanos) {
         long total = config.connectTime.sample(draw(7, connection.id));
         long cpu = Math.min(total, config.connectCpu);
         if (cpu == 0 || world.now() < connection.initialUntilNanos) {
             return total;
+        }
+        if (world.now() + processors.backlog(world.now()) >= abandonedAtNanos) {
+            cpu = Math.round(config.abandonedConnectShare * cpu);
+            total = cpu;
         }
         cpuShares.add(world.now(), (double) cpu, 0);
         long done = throttled(doneAt(processors, cpu), (double) cpu);

@@ -68,7 +68,8 @@ public final class SqlMessages {
             }
             boolean refused = injections.refuses(connection.id, connection.servingRegion); // A fault began in transit.
             SqlSession session = refused ? null : to.accept(connection, site, null);
-            long work = session == null ? 0 : to.connectWork(connection) + site.handshake(connection, to);
+            long abandonedAt = connection.server == ClientEnd.CLOSED ? 0 : connection.abandonedAtNanos;
+            long work = session == null ? 0 : to.connectWork(connection, abandonedAt) + site.handshake(connection, to);
             boolean full = session == null && !refused && to.accepts();
             to.answer(site, new SqlConnected(connection, session, reading, full), work);
         }
@@ -184,7 +185,8 @@ public final class SqlMessages {
                 if (session == null) {
                     to.answer(site, new NotTaken(connection, attempt, !dropped && to.accepts()), 0);
                 } else {
-                    to.connectWork(connection); // The transaction waits only if the processors are busy.
+                    // The transaction waits only if the processors are busy.
+                    to.connectWork(connection, Long.MAX_VALUE);
                     end.set(session);
                     if (!to.divert(session, attempt, ClientRequest.BEGIN, 0)) {
                         session.ask(attempt, ClientRequest.BEGIN, 0);

@@ -117,7 +117,10 @@ public final class SqlSession extends Locker implements ServerEnd {
             case BEGIN -> begin(of);
             case STATEMENT -> statement(of, number);
             case COMMIT -> commit(of);
-            case ROLLBACK -> reset();
+            case ROLLBACK -> {
+                instance.abandoned.add(this);
+                reset();
+            }
             default -> close();
         }
     }
@@ -228,6 +231,7 @@ public final class SqlSession extends Locker implements ServerEnd {
 
     /** Closed by the client: nobody is to be told. */
     void close() {
+        instance.abandoned.add(this);
         dead = true;
         reset();
         instance.forget(this);
@@ -406,6 +410,7 @@ public final class SqlSession extends Locker implements ServerEnd {
 
     /** Releases its locks on rows and tables. */
     void releaseLocks() {
+        instance.abandoned.release(this);
         instance.locks.release(this);
         usedPlan = null;
         usedAccesses = 0;

@@ -68,6 +68,11 @@ final class TableLocks {
         return false;
     }
 
+    /** Returns the schema change behind which a session's statement is queued; null if it is not queued. */
+    Object queuedBehind(SqlSession session) {
+        return queue.containsKey(session) ? blocker(session) : null;
+    }
+
     private LockRequest blocker(SqlSession session) {
         for (LockRequest each : requests) {
             if (each.applies() && !each.holders.contains(session) && session.statementUses(each.migration.rows())) {
@@ -214,6 +219,7 @@ final class TableLocks {
 
         void remove() {
             requests.remove(this);
+            instance.abandoned.release(this);
             releaseReplicas();
             runUnblocked();
             grantFree();

@@ -7,6 +7,7 @@ import dsqlsim.yaml.YamlMap;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -30,6 +31,9 @@ final class ApplicationResources {
 
     /** The regions between which users move, in order of preference; empty if the files show no switch. */
     private List<String> regions = List.of();
+
+    /** The regions whose users only an operator moves. */
+    private Set<String> operated = Set.of();
 
     private String switchKind;
     private CloudResource source;
@@ -89,7 +93,8 @@ final class ApplicationResources {
                 .sorted(Comparator.comparing(each -> dns.endpoints().get(each) == 0))
                 .toList();
         source = dns.records().get(0);
-        switchKind = dns.operated() ? "operator" : "dns";
+        switchKind = "dns";
+        operated = dns.operated();
         shallow = sketch.settings.containsKey("route53.probe");
     }
 
@@ -154,7 +159,7 @@ final class ApplicationResources {
         return Optional.of(imported(source)
                 .put("standby", standby)
                 .put("capacity", capacity(home, standby).orElse(null))
-                .put("switch", switchKind)
+                .put("switch", operated.contains(home) ? "operator" : switchKind)
                 .put("probe", shallow ? "shallow" : null));
     }
 

@@ -1,5 +1,7 @@
 package dsqlsim.importer.infrastructure;
 
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import dsqlsim.importer.infrastructure.HealthSignal.ProbeTimers;
 import dsqlsim.importer.infrastructure.HealthSignal.SignalResponse;
 import java.util.ArrayList;
@@ -14,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * Decides whether the records of one name fail over. Each active record needs a signal that its outage changes, and each record that
- * takes over must stay healthy. The model probes all endpoints or none, so one broken record stops every failover.
+ * takes over must stay healthy. A region that lacks either keeps its traffic when it fails.
  */
 final class DnsFailover {
     private final SystemSketch sketch;
@@ -24,8 +26,11 @@ final class DnsFailover {
     /** The check and the target health of each record. The record is unhealthy as soon as either is. */
     private final Map<CloudResource, List<HealthSignal>> signals = new LinkedHashMap<>();
 
-    /** The signals that keep a failed endpoint in DNS. */
-    private final List<HealthSignal> obstacles = new ArrayList<>();
+    /** The signals that keep a failed endpoint in DNS, by the region of that endpoint. */
+    private final ListMultimap<String, HealthSignal> obstacles = LinkedListMultimap.create();
+
+    /** The signals that make a record unhealthy when it must take over. */
+    private final Map<CloudResource, HealthSignal> unhealthyStandbys = new LinkedHashMap<>();
 
     /** The signal that gives the timers of each record. */
     private final List<HealthSignal> deciding = new ArrayList<>();
@@ -37,8 +42,8 @@ final class DnsFailover {
         this.weights = weights;
     }
 
-    /** Sets the {@code route53} parameters. Returns true if DNS fails over once an operator acts, and no sooner. */
-    boolean translate(HealthCheckRules checks) {
+    /** Sets the {@code route53} parameters. Returns the regions from which DNS fails over once an operator acts, and no sooner. */
+    Set<String> translate(HealthCheckRules checks) {
         for (CloudResource record : records.keySet()) {
             List<HealthSignal> own = new ArrayList<>();
             checks.signalOf(record).ifPresent(own::add);
@@ -47,27 +52,51 @@ final class DnsFailover {
             signals.put(record, own);
         }
         records.keySet().stream().filter(this::isActive).forEach(this::requireDetection);
-        boolean operated = isOperated();
+        boolean operated = !obstacles.isEmpty() && obstacles.keySet().stream().allMatch(this::isOperated);
         records.keySet().stream()
                 .filter(each -> !each.get("failover").is("PRIMARY") && weights.size() > 1)
                 .filter(each -> records.keySet().stream()
                         .anyMatch(
                                 other -> isActive(other) && !records.get(other).equals(records.get(each))))
                 .forEach(each -> requireHealthyStandby(each, operated));
+        weights.keySet().stream().filter(activeRegions()::contains).forEach(this::requireSuccessor);
         if (obstacles.isEmpty()) {
             setTimers();
-        } else {
-            sketch.set("route53.checkers", 0, obstacles.get(0).source());
-            deciding.forEach(
-                    each -> sketch.approximate(
-                            each.source(),
-                            "the model probes all endpoints or none, so the simulated DNS also keeps a failed endpoint that has a health check"));
+            return Set.of();
         }
-        return isOperated();
+        CloudResource source = obstacles.values().iterator().next().source();
+        Set<String> operatedRegions = obstacles.keySet().stream().filter(this::isOperated).collect(Collectors.toSet());
+        boolean allOperated = operatedRegions.containsAll(activeRegions());
+        if (allOperated || (operatedRegions.isEmpty() && obstacles.keySet().containsAll(activeRegions()))) {
+            sketch.set("route53.checkers", 0, source);
+        } else {
+            setTimers();
+            sketch.set("route53.unchecked", String.join(" ", obstacles.keySet()), source);
+        }
+        return allOperated ? weights.keySet() : operatedRegions;
     }
 
-    private boolean isOperated() {
-        return !obstacles.isEmpty() && obstacles.stream().allMatch(each -> each.response() == SignalResponse.OPERATED);
+    private boolean isOperated(String region) {
+        return obstacles.get(region).stream().allMatch(each -> each.response() == SignalResponse.OPERATED);
+    }
+
+    /** A failed region keeps its traffic if no other record is healthy then. */
+    private void requireSuccessor(String region) {
+        List<CloudResource> others = records.keySet().stream()
+                .filter(each -> !records.get(each).equals(region))
+                .toList();
+        List<CloudResource> unhealthy = others.stream().filter(unhealthyStandbys::containsKey).toList();
+        for (CloudResource each : unhealthy) {
+            if (unhealthy.size() == others.size()) {
+                obstacles.put(region, unhealthyStandbys.get(each));
+            } else if (!obstacles.containsKey(region)) {
+                sketch.report(
+                        FindingKind.UNVERIFIED_STANDBY,
+                        each,
+                        "the simulated record stays healthy when " + region + " fails. Check that the other regions can take over without "
+                                + records.get(each));
+            }
+        }
     }
 
     /** Returns the regions that get traffic in normal operation. */
@@ -112,7 +141,7 @@ final class DnsFailover {
     private void requireDetection(CloudResource record) {
         String region = records.get(record);
         if (signals.get(record).isEmpty()) {
-            obstacles.add(HealthSignal.of(record, SignalResponse.STAYS_HEALTHY, ""));
+            obstacles.put(region, HealthSignal.of(record, SignalResponse.STAYS_HEALTHY, ""));
             sketch.report(
                     FindingKind.NO_HEALTH_CHECK,
                     record,
@@ -130,7 +159,7 @@ final class DnsFailover {
                             + " also in normal operation");
             return;
         }
-        (best.response().movesTraffic() ? deciding : obstacles).add(best);
+        (best.response().movesTraffic() ? deciding : obstacles.get(region)).add(best);
         switch (best.response()) {
             case DETECTS, OPERATED -> {}
             case SHALLOW -> sketch.report(FindingKind.SHALLOW_HEALTH_CHECK, best.source(), best.reason());
@@ -150,7 +179,7 @@ final class DnsFailover {
         String region = records.get(record);
         for (HealthSignal each : signals.get(record)) {
             if (each.response().failsAsStandby()) {
-                obstacles.add(each);
+                unhealthyStandbys.putIfAbsent(record, each);
                 sketch.report(
                         FindingKind.UNHEALTHY_STANDBY,
                         each.source(),

@@ -174,7 +174,7 @@ final class DnsRecords {
         DnsFailover failover = new DnsFailover(sketch, used, endpoints);
         HealthCheckRules checks = new HealthCheckRules(sketch, used, failover.activeRegions());
         used.forEach((record, region) -> checks.checkOf(record).ifPresent(each -> probed.putIfAbsent(each, region)));
-        boolean operated = failover.translate(checks);
+        Set<String> operated = failover.translate(checks);
         sketch.routing = Optional.of(new SketchedRouting(policy, endpoints, List.copyOf(used.keySet()), operated));
     }
 

@@ -96,7 +96,7 @@ final class ScenarioMerge {
             // The operator responds to failed checks, so the model must probe. No workload follows the checks by
             // itself.
             sketch.routing
-                    .filter(SketchedRouting::operated)
+                    .filter(each -> !each.operated().isEmpty())
                     .ifPresent(each -> sketch.settings.remove("route53.checkers"));
         }
         sketch.caveats.addAll(sketch.inventory.reportAttributes());
@@ -217,7 +217,7 @@ final class ScenarioMerge {
      * or secondaries forward writes, because such records need not carry the writes.
      */
     private void useRegionalEndpoints(SketchedRouting dns) {
-        boolean failsOver = dns.endpoints().size() > 1 && !sketch.settings.containsKey("route53.checkers");
+        boolean failsOver = dns.endpoints().size() > 1 && !sketch.settings.containsKey("route53.checkers") && !sketch.settings.containsKey("route53.unchecked");
         boolean hasOneActive = dns.policy().equals("failover")
                 || dns.endpoints().values().stream().filter(each -> each > 0).count() == 1;
         boolean forwards = sketch.settings.containsKey("aurora-global.write-forwarding");

@@ -31,7 +31,7 @@ final class SystemSketch {
      * @param operated true if DNS fails over once an operator acts, and no sooner
      */
     record SketchedRouting(
-            String policy, Map<String, Integer> endpoints, List<CloudResource> records, boolean operated) {}
+            String policy, Map<String, Integer> endpoints, List<CloudResource> records, Set<String> operated) {}
 
     /** A fault, with its times from the start of its experiment. */
     record SketchedFault(String id, long startSeconds, long seconds, String kind, YamlMap arguments) {}

@@ -46,7 +46,36 @@ record OmittedOutages(FinishedRun run) {
                 .distinct()
                 .forEach(each -> doubts.addAll(standbyStall(each)));
         faults.stream().filter(this::losesApplicationZone).forEach(each -> doubts.addAll(cachedBalancer(each)));
+        doubts.addAll(exhaustedConnections(faults));
         return doubts;
+    }
+
+    /** A full server refuses every new connection, also those of requests that need none of the awaited locks. */
+    private List<Doubt> exhaustedConnections(List<FaultResult> faults) {
+        double seconds = run.system().quotas().omittedRefusalsNanos() / 1e9;
+        if (seconds == 0) {
+            return List.of();
+        }
+        Doubt doubt = Doubt.of(
+                WarningKind.OMITTED_BEHAVIOUR,
+                "real sessions that wait after their client's timeout can exhaust engine.max-connections for "
+                        + Figures.duration(seconds) + ", which this run omits",
+                "set an engine.lock-timeout below that timeout, or raise engine.max-connections");
+        List<Doubt> doubts = new ArrayList<>();
+        doubts.add(doubt.about(LimitKind.AVAILABILITY).within(perSecond(run.stated().workloads()) * seconds));
+        for (FaultResult each : faults) {
+            double further = seconds - each.downtime().seconds();
+            if (further > 0) {
+                doubts.add(doubt.aboutFault(each.id()).about(LimitKind.DOWNTIME).within(further));
+            }
+        }
+        return doubts;
+    }
+
+    private static double perSecond(List<WorkloadSpec> workloads) {
+        return workloads.stream()
+                .mapToDouble(each -> OfferedLoad.perSecond(each.arrivals()))
+                .sum();
     }
 
     private static double lastInjection(FaultResult fault, double until) {
@@ -109,12 +138,9 @@ record OmittedOutages(FinishedRun run) {
         if (further <= 0) {
             return List.of();
         }
-        double perSecond = workloads.stream()
-                .mapToDouble(each -> OfferedLoad.perSecond(each.arrivals()))
-                .sum();
         Doubt own = doubt.aboutFault(fault.id());
         return List.of(
                 own.about(LimitKind.DOWNTIME).within(further),
-                own.about(LimitKind.AVAILABILITY).within(share * perSecond * further));
+                own.about(LimitKind.AVAILABILITY).within(share * perSecond(workloads) * further));
     }
 }

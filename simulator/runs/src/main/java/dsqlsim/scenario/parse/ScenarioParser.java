@@ -1,5 +1,6 @@
 package dsqlsim.scenario.parse;
 
+import dsqlsim.ledger.AwsRegion;
 import dsqlsim.architecture.Topology;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultTraits;
@@ -444,6 +445,15 @@ final class ScenarioParser {
                 yaml.refuseReference("expected none or a region of the topology other than " + regions.get(0)
                         + ", not '" + text + "'; list it in topology.regions");
                 return Optional.empty();
+            }
+            // An option of a study can have fewer regions than its file, so any region of AWS is valid.
+            if (assumption.id().equals("route53.unchecked") && !text.equals("none")) {
+                for (String each : text.split(" +", -1)) {
+                    if (!regions.contains(each) && AwsRegion.find(each).isEmpty()) {
+                        yaml.refuseReference("expected none or regions of the topology, not '" + each + "'");
+                        return Optional.empty();
+                    }
+                }
             }
             if (topology.design().name().equals(RdsDeployment.SHORT_FORM)) {
                 String setting = assumption.id() + "=" + text;

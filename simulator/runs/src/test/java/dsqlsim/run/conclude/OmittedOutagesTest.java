@@ -70,6 +70,33 @@ class OmittedOutagesTest {
                 """.formatted(fault, rto), override)).isEqualTo(expected);
     }
 
+    /** Each second, about five clients give up their wait. The 30 free slots last for 6 s. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            for: 20s, schema-change: {table: main, lock-timeout: 60s} | seed=1                     | UNKNOWN
+            for: 3s, schema-change: {table: main, lock-timeout: 60s}  | seed=1                     | MET
+            for: 20s, schema-change: {table: main, lock-timeout: 60s} | engine.max-connections=500 | MET
+            for: 20s, schema-change: {table: main, lock-timeout: 60s} | engine.lock-timeout=500ms  | MET
+            for: 20s, disk-stall: {role: storage}                     | seed=1                     | UNKNOWN
+            for: 3s, disk-stall: {role: storage}                      | seed=1                     | MET
+            """)
+    void sessionsThatOutliveTheirClientsCanExhaustTheConnections(String fault, String override, Verdict expected)
+            throws InvalidScenario {
+        assertThat(verdict("""
+                dsqlsim: 1
+                duration: 40s
+                repeat: 20
+                topology: {architecture: aurora-multi-az}
+                settings: {engine.max-connections: 60}
+                tables: [{name: main, rows: 100000}, {name: other, rows: 100000}]
+                workload:
+                  - {name: app, arrivals: 25/s, timeout: 1s, retry: none, connections: {pool: 30}, transactions: [
+                      {name: order, weight: 1, table: main, writes: 1}, {name: browse, weight: 4, table: other, reads: 1}]}
+                faults: [{at: 10s, %s}]
+                expect: [availability > 75%%]
+                """.formatted(fault), override)).isEqualTo(expected);
+    }
+
     private static Verdict verdict(String text, String override) throws InvalidScenario {
         Scenario scenario = ScenarioReader.read("test.yaml", text, List.of(override));
         return VerdictRules.verdict(Runs.run(scenario, scenario.topology().design(), 1, Options.STANDARD));

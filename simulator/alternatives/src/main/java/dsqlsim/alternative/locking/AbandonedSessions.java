@@ -1,0 +1,78 @@
+package dsqlsim.alternative.locking;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.PriorityQueue;
+
+/**
+ * Counts the sessions whose clients left while they waited for a lock or a commit. The model ends such a session at once. A real one keeps its
+ * connection slot until the wait ends, unless the client cancels its statement. Only a doubt uses the count.
+ */
+final class AbandonedSessions {
+    private final Instance instance;
+
+    /** For each blocking transaction or schema change, the latest times at which its abandoned waiters reach their lock timeout. */
+    private final Map<Object, PriorityQueue<Long>> byBlocker = new LinkedHashMap<>();
+
+    AbandonedSessions(Instance instance) {
+        this.instance = instance;
+    }
+
+    /** Counts a session whose client gives up its transaction, if it waits. The abandoned sessions behind it then wait for its blocker. */
+    void add(SqlSession session) {
+        Object blocker = blocker(session);
+        if (blocker == null || Double.isInfinite(instance.config.maxConnections)) {
+            return;
+        }
+        PriorityQueue<Long> behind = byBlocker.remove(session);
+        PriorityQueue<Long> waiters = byBlocker.computeIfAbsent(blocker, key -> new PriorityQueue<>());
+        if (behind != null) {
+            waiters.addAll(behind);
+        }
+        boolean timesOut = !session.commits() && instance.lockLane != null;
+        if (count() < instance.config.maxConnections) {
+            waiters.add(timesOut ? instance.now() + instance.config.lockTimeout : Long.MAX_VALUE);
+        } else if (waiters.isEmpty()) {
+            byBlocker.remove(blocker);
+        }
+    }
+
+    /** Returns null if the session does not wait. A commit blocks its own session. */
+    private Object blocker(SqlSession session) {
+        if (session.attempt() == null) {
+            return null;
+        }
+        if (session.commits()) {
+            return session;
+        }
+        if (session.waitsForLock()) {
+            return session.waitingFor.holders.stream()
+                    .filter(each -> each != session)
+                    .findFirst()
+                    .orElse(null);
+        }
+        return instance.tableLocks.queuedBehind(session);
+    }
+
+    /** Ends the waits for a transaction or a schema change. */
+    void release(Object blocker) {
+        if (!byBlocker.isEmpty()) {
+            byBlocker.remove(blocker);
+        }
+    }
+
+    void clear() {
+        byBlocker.clear();
+    }
+
+    int count() {
+        int count = 0;
+        for (PriorityQueue<Long> waiters : byBlocker.values()) {
+            while (!waiters.isEmpty() && waiters.peek() <= instance.now()) {
+                waiters.remove();
+            }
+            count += waiters.size();
+        }
+        return count;
+    }
+}
