@@ -37,8 +37,8 @@ class ConnectionCostTest {
     @Test
     void connectionsThatOpenInTimeCostTheSame() {
         String patient = "workload.app.connections.connect-timeout=20s";
-        assertThat(Told.run(PAUSE, patient, "workload.app.timeout=20s").fingerprint())
-                .isEqualTo(Told.run(PAUSE, patient, "workload.app.timeout=20s", "engine.abandoned-connect-share=100%").fingerprint());
+        assertThat(Told.run(PAUSE, patient, "workload.app.timeout=20s").metrics())
+                .isEqualTo(Told.run(PAUSE, patient, "workload.app.timeout=20s", "engine.abandoned-connect-share=100%").metrics());
     }
 
     @ParameterizedTest

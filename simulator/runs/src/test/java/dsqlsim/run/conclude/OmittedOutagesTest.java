@@ -77,8 +77,8 @@ class OmittedOutagesTest {
             for: 3s, schema-change: {table: main, lock-timeout: 60s}  | seed=1                     | MET
             for: 20s, schema-change: {table: main, lock-timeout: 60s} | engine.max-connections=500 | MET
             for: 20s, schema-change: {table: main, lock-timeout: 60s} | engine.lock-timeout=500ms  | MET
-            for: 20s, disk-stall: {role: storage}                     | seed=1                     | UNKNOWN
-            for: 3s, disk-stall: {role: storage}                      | seed=1                     | MET
+            for: 20s, disk: {role: storage, stall: true}              | seed=1                     | UNKNOWN
+            for: 3s, disk: {role: storage, stall: true}               | seed=1                     | MET
             """)
     void sessionsThatOutliveTheirClientsCanExhaustTheConnections(String fault, String override, Verdict expected)
             throws InvalidScenario {
