@@ -31,12 +31,12 @@ class RestoreElsewhereTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            region-outage: us-east-1 | 10s
-            region-outage: us-east-1 | 45s
-            region-outage: us-east-1 | 70s
-            partition: us-east-1     | 10s
-            partition: us-east-1     | 45s
-            partition: us-east-1     | 70s
+            region-outage: us-east-1          | 10s
+            region-outage: us-east-1          | 45s
+            region-outage: us-east-1          | 70s
+            partition: {isolate: [us-east-1]} | 10s
+            partition: {isolate: [us-east-1]} | 45s
+            partition: {isolate: [us-east-1]} | 70s
             """)
     void aFastRestoreDoesNotDelayTheHealthChecks(String fault, String repoint) {
         String application = "workload.web.application={standby: us-east-2, probe: shallow}";

@@ -70,7 +70,7 @@ class OmittedOutagesTest {
                 """.formatted(fault, rto), override)).isEqualTo(expected);
     }
 
-    /** Each second, about five clients give up their wait. The 30 free slots last for 6 s. */
+    /** Each second, about five clients give up their wait. The free slots last for about 10 s. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             for: 20s, schema-change: {table: main, lock-timeout: 60s} | seed=1                     | UNKNOWN
@@ -88,12 +88,13 @@ class OmittedOutagesTest {
                 repeat: 20
                 topology: {architecture: aurora-multi-az}
                 settings: {engine.max-connections: 60}
-                tables: [{name: main, rows: 100000}, {name: other, rows: 100000}]
+                tables: {main: {key: [1..100000]}, other: {key: [1..100000]}}
                 workload:
-                  - {name: app, arrivals: 25/s, timeout: 1s, retry: none, connections: {pool: 30}, transactions: [
-                      {name: order, weight: 1, table: main, writes: 1}, {name: browse, weight: 4, table: other, reads: 1}]}
+                  - {name: order, arrivals: 5/s, timeout: 1s, retry: none, keys: {table: main}, transactions: {writes: 1}}
+                  - {name: browse, arrivals: 20/s, timeout: 1s, retry: none, keys: {table: other}, transactions: {reads: 1},
+                     connections: {pool: 10, max-age: 5s}}
                 faults: [{at: 10s, %s}]
-                expect: [availability > 75%%]
+                expect: [availability > 80%%]
                 """.formatted(fault), override)).isEqualTo(expected);
     }
 
