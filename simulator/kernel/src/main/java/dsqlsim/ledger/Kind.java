@@ -102,8 +102,7 @@ public enum Kind {
             case REGION ->
                 Optional.<Object>of(Keywords.fold(text))
                         .filter(name -> ((String) name).matches("[a-z][a-z0-9-]{0,40}"));
-            case REGIONS ->
-                Optional.<Object>of(text).filter(names -> text.matches("[a-z][a-z0-9 -]{0,400}"));
+            case REGIONS -> Optional.<Object>of(text).filter(names -> text.matches("[a-z][a-z0-9 -]{0,400}"));
             case CHOICE -> Optional.empty();
             case CAPACITY -> AcuRange.parse(text).map(Object.class::cast);
         };

@@ -61,7 +61,8 @@ final class HealthChecks {
         }
         Settings checks =
                 spec.application().switchKind() == SwitchKind.ACCELERATOR ? ofAccelerator(settings) : settings;
-        List<String> unchecked = spec.application().switchKind() == SwitchKind.DNS ? Route53.unchecked(settings) : List.of();
+        List<String> unchecked =
+                spec.application().switchKind() == SwitchKind.DNS ? Route53.unchecked(settings) : List.of();
         route53 = new Route53(world, checks, pages, checked, unchecked, prefix, this::published);
         reactionNanos =
                 (long) ((checks.number("route53.failure-threshold") + EXTRA_PROBES) * checks.nanos("route53.interval"))

@@ -331,7 +331,7 @@ public final class Route53 {
         void begin() {
             for (Opinion each : opinions) {
                 if (service.checks(each.endpoint)
- && !service.unchecked.contains(world.geography().regionName(each.endpoint))) {
+                        && !service.unchecked.contains(world.geography().regionName(each.endpoint))) {
                     each.begin();
                 }
             }

@@ -38,7 +38,8 @@ class ConnectionCostTest {
     void connectionsThatOpenInTimeCostTheSame() {
         String patient = "workload.app.connections.connect-timeout=20s";
         assertThat(Told.run(PAUSE, patient, "workload.app.timeout=20s").metrics())
-                .isEqualTo(Told.run(PAUSE, patient, "workload.app.timeout=20s", "engine.abandoned-connect-share=100%").metrics());
+                .isEqualTo(Told.run(PAUSE, patient, "workload.app.timeout=20s", "engine.abandoned-connect-share=100%")
+                        .metrics());
     }
 
     @ParameterizedTest

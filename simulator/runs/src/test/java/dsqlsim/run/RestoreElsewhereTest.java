@@ -25,8 +25,10 @@ class RestoreElsewhereTest {
     @ParameterizedTest
     @ValueSource(strings = {"aurora-multi-az", "rds-multi-az", "dsql-single-region"})
     void theRestoredClusterServesWhenClientsAreRepointed(String architecture) {
-        RunResult result = Told.run(TEXT, "topology.architecture=" + architecture, "aurora.restart-time=30s", "duration=80s");
-        assertThat(20 + Told.rto(result, "us-east-1", "write")).isCloseTo(Told.at(result, "clients-repointed"), within(1.0));
+        RunResult result =
+                Told.run(TEXT, "topology.architecture=" + architecture, "aurora.restart-time=30s", "duration=80s");
+        assertThat(20 + Told.rto(result, "us-east-1", "write"))
+                .isCloseTo(Told.at(result, "clients-repointed"), within(1.0));
     }
 
     @ParameterizedTest

@@ -39,7 +39,8 @@ class UncheckedRecordTest {
     void aWrongRegionIsReported() {
         assertThatThrownBy(() -> Told.scenario(TEXT, "route53.unchecked=us-east-1 us-eats-2"))
                 .hasStackTraceContaining("not 'us-eats-2'");
-        assertThat(Told.run(TEXT, "workload.app.application={standby: us-east-2}", "route53.unchecked=eu-west-1").warnings())
+        assertThat(Told.run(TEXT, "workload.app.application={standby: us-east-2}", "route53.unchecked=eu-west-1")
+                        .warnings())
                 .anyMatch(each -> each.contains("route53.unchecked names eu-west-1"));
     }
 }

@@ -65,7 +65,8 @@ final class DnsFailover {
             return Set.of();
         }
         CloudResource source = obstacles.values().iterator().next().source();
-        Set<String> operatedRegions = obstacles.keySet().stream().filter(this::isOperated).collect(Collectors.toSet());
+        Set<String> operatedRegions =
+                obstacles.keySet().stream().filter(this::isOperated).collect(Collectors.toSet());
         boolean allOperated = operatedRegions.containsAll(activeRegions());
         if (allOperated || (operatedRegions.isEmpty() && obstacles.keySet().containsAll(activeRegions()))) {
             sketch.set("route53.checkers", 0, source);
@@ -85,7 +86,8 @@ final class DnsFailover {
         List<CloudResource> others = records.keySet().stream()
                 .filter(each -> !records.get(each).equals(region))
                 .toList();
-        List<CloudResource> unhealthy = others.stream().filter(unhealthyStandbys::containsKey).toList();
+        List<CloudResource> unhealthy =
+                others.stream().filter(unhealthyStandbys::containsKey).toList();
         for (CloudResource each : unhealthy) {
             if (unhealthy.size() == others.size()) {
                 obstacles.put(region, unhealthyStandbys.get(each));
@@ -93,8 +95,8 @@ final class DnsFailover {
                 sketch.report(
                         FindingKind.UNVERIFIED_STANDBY,
                         each,
-                        "the simulated record stays healthy when " + region + " fails. Check that the other regions can take over without "
-                                + records.get(each));
+                        "the simulated record stays healthy when " + region
+                                + " fails. Check that the other regions can take over without " + records.get(each));
             }
         }
     }

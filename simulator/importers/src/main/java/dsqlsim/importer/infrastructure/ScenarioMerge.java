@@ -217,7 +217,9 @@ final class ScenarioMerge {
      * or secondaries forward writes, because such records need not carry the writes.
      */
     private void useRegionalEndpoints(SketchedRouting dns) {
-        boolean failsOver = dns.endpoints().size() > 1 && !sketch.settings.containsKey("route53.checkers") && !sketch.settings.containsKey("route53.unchecked");
+        boolean failsOver = dns.endpoints().size() > 1
+                && !sketch.settings.containsKey("route53.checkers")
+                && !sketch.settings.containsKey("route53.unchecked");
         boolean hasOneActive = dns.policy().equals("failover")
                 || dns.endpoints().values().stream().filter(each -> each > 0).count() == 1;
         boolean forwards = sketch.settings.containsKey("aurora-global.write-forwarding");

@@ -62,7 +62,8 @@ record OmittedOutages(FinishedRun run) {
                         + Figures.duration(seconds) + ", which this run omits",
                 "set an engine.lock-timeout below that timeout, or raise engine.max-connections");
         List<Doubt> doubts = new ArrayList<>();
-        doubts.add(doubt.about(LimitKind.AVAILABILITY).within(perSecond(run.stated().workloads()) * seconds));
+        doubts.add(doubt.about(LimitKind.AVAILABILITY)
+                .within(perSecond(run.stated().workloads()) * seconds));
         for (FaultResult each : faults) {
             double further = seconds - each.downtime().seconds();
             if (further > 0) {

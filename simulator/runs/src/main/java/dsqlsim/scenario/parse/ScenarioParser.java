@@ -1,6 +1,5 @@
 package dsqlsim.scenario.parse;
 
-import dsqlsim.ledger.AwsRegion;
 import dsqlsim.architecture.Topology;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultTraits;
@@ -10,6 +9,7 @@ import dsqlsim.fault.Targets;
 import dsqlsim.fault.Targets.FaultScope;
 import dsqlsim.ledger.AssumedValue;
 import dsqlsim.ledger.Assumption;
+import dsqlsim.ledger.AwsRegion;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
