@@ -98,6 +98,28 @@ class OmittedOutagesTest {
                 """.formatted(fault), override)).isEqualTo(expected);
     }
 
+    /** A paused application keeps its row locks. */
+    @ParameterizedTest
+    @CsvSource({"engine.max-connections=100, UNKNOWN", "engine.max-connections=5000, MET"})
+    void abandonedWaitsForARowCountToo(String override, Verdict expected) throws InvalidScenario {
+        assertThat(verdict("""
+                dsqlsim: 1
+                duration: 40s
+                repeat: 20
+                topology: {architecture: aurora-multi-az}
+                settings: {application.health-check: 2s}
+                tables: {main: {key: [1..2]}, other: {key: [1..100000]}}
+                workload:
+                  - {name: order, arrivals: 20/s, timeout: 1s, retry: none, keys: {table: main},
+                     transactions: {writes: 1, work: 60ms}, application: {standby: none}, connections: {pool: 30}}
+                  - {name: browse, arrivals: 80/s, timeout: 1s, retry: none, keys: {table: other}, transactions: {reads: 1}}
+                faults:
+                  - {at: 10s, pause: {role: application, zone: us-east-1c}}
+                  - {at: 12s, pause: {role: application, zone: us-east-1b}}
+                expect: [availability > 75%]
+                """, override)).isEqualTo(expected);
+    }
+
     private static Verdict verdict(String text, String override) throws InvalidScenario {
         Scenario scenario = ScenarioReader.read("test.yaml", text, List.of(override));
         return VerdictRules.verdict(Runs.run(scenario, scenario.topology().design(), 1, Options.STANDARD));
