@@ -70,6 +70,56 @@ class OmittedOutagesTest {
                 """.formatted(fault, rto), override)).isEqualTo(expected);
     }
 
+    /** Each second, about five clients give up their wait. The free slots last for about 10 s. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            for: 20s, schema-change: {table: main, lock-timeout: 60s} | seed=1                     | UNKNOWN
+            for: 3s, schema-change: {table: main, lock-timeout: 60s}  | seed=1                     | MET
+            for: 20s, schema-change: {table: main, lock-timeout: 60s} | engine.max-connections=500 | MET
+            for: 20s, schema-change: {table: main, lock-timeout: 60s} | engine.lock-timeout=500ms  | MET
+            for: 20s, disk: {role: storage, stall: true}              | seed=1                     | UNKNOWN
+            for: 3s, disk: {role: storage, stall: true}               | seed=1                     | MET
+            """)
+    void sessionsThatOutliveTheirClientsCanExhaustTheConnections(String fault, String override, Verdict expected)
+            throws InvalidScenario {
+        assertThat(verdict("""
+                dsqlsim: 1
+                duration: 40s
+                repeat: 20
+                topology: {architecture: aurora-multi-az}
+                settings: {engine.max-connections: 60}
+                tables: {main: {key: [1..100000]}, other: {key: [1..100000]}}
+                workload:
+                  - {name: order, arrivals: 5/s, timeout: 1s, retry: none, keys: {table: main}, transactions: {writes: 1}}
+                  - {name: browse, arrivals: 20/s, timeout: 1s, retry: none, keys: {table: other}, transactions: {reads: 1},
+                     connections: {pool: 10, max-age: 5s}}
+                faults: [{at: 10s, %s}]
+                expect: [availability > 80%%]
+                """.formatted(fault), override)).isEqualTo(expected);
+    }
+
+    /** A paused application keeps its row locks. */
+    @ParameterizedTest
+    @CsvSource({"engine.max-connections=100, UNKNOWN", "engine.max-connections=5000, MET"})
+    void abandonedWaitsForARowCountToo(String override, Verdict expected) throws InvalidScenario {
+        assertThat(verdict("""
+                dsqlsim: 1
+                duration: 40s
+                repeat: 20
+                topology: {architecture: aurora-multi-az}
+                settings: {application.health-check: 2s}
+                tables: {main: {key: [1..2]}, other: {key: [1..100000]}}
+                workload:
+                  - {name: order, arrivals: 20/s, timeout: 1s, retry: none, keys: {table: main},
+                     transactions: {writes: 1, work: 60ms}, application: {standby: none}, connections: {pool: 30}}
+                  - {name: browse, arrivals: 80/s, timeout: 1s, retry: none, keys: {table: other}, transactions: {reads: 1}}
+                faults:
+                  - {at: 10s, pause: {role: application, zone: us-east-1c}}
+                  - {at: 12s, pause: {role: application, zone: us-east-1b}}
+                expect: [availability > 75%]
+                """, override)).isEqualTo(expected);
+    }
+
     private static Verdict verdict(String text, String override) throws InvalidScenario {
         Scenario scenario = ScenarioReader.read("test.yaml", text, List.of(override));
         return VerdictRules.verdict(Runs.run(scenario, scenario.topology().design(), 1, Options.STANDARD));
