@@ -4,6 +4,7 @@ name: ledger
 topology: {architecture: aurora-global, regions: [eu-west-1, eu-west-2]}
 settings:
   aurora.readers: 1
+  engine.capacity: 4
   cost.aurora-instance-price: 0.573
   engine.keepalive: 40s
   application.health-check: 20s

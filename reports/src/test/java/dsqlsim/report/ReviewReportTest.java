@@ -11,6 +11,7 @@ import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.RetriedOutcomes;
 import dsqlsim.report.AssessmentResult.ServiceCurve;
+import dsqlsim.report.AssessmentResult.StatedKey;
 import dsqlsim.report.EffectDetail.RareMiss;
 import dsqlsim.report.EffectDetail.RunExtremes;
 import dsqlsim.report.EffectDetail.TransactionToll;
@@ -44,7 +45,11 @@ class ReviewReportTest {
         String fact = "DNS TTL";
         RunShare share;
         List<DesignPart> design = List.of();
-        List<SummaryLine> inputs = List.of();
+        List<StatedKey> keys = List.of();
+        String instances;
+
+        /** The cell of a second row, 'Region lost'; null without one. */
+        MatrixCell region;
 
         Candidate(String name, Verdict verdict, double cost) {
             this.name = name;
@@ -95,10 +100,12 @@ class ReviewReportTest {
                     rates.isEmpty() ? null : new BoundedFigure(12, 3, 40),
                     List.of(new DecidingFact(fact, false, "60 s", List.of(failure), false, null, false, false)),
                     design,
-                    inputs,
+                    List.of(),
                     rates,
                     overwrites,
-                    null);
+                    null,
+                    instances,
+                    keys);
             return new AssessmentResult(
                     AssessmentResult.FORMAT,
                     new ScenarioSource("ledger", null, "0", name + ".yaml"),
@@ -108,7 +115,7 @@ class ReviewReportTest {
                     verdict == null || verdict == Verdict.MET ? Verdict.MET : Verdict.MISSED,
                     verdict == null ? List.of() : List.of(new StatedObjective("zone", 60.0, 0.0)),
                     List.of(system),
-                    List.of(cell),
+                    region == null ? List.of(cell) : List.of(cell, region),
                     List.of(),
                     null,
                     List.of(),
@@ -216,13 +223,72 @@ class ReviewReportTest {
     }
 
     @Test
-    void theDifferencesIncludeTheKeysOfClients() {
-        today.inputs =
-                List.of(new SummaryLine("Clients", "deadline 9 s, application.scale-up = 9m; by default: a wait"));
-        cheap.inputs = List.of(new SummaryLine("Clients", "no retry, application.scale-up = 2m; by default: a pool"));
+    void theDifferencesHaveEveryKeyThatDiffers() {
+        today.keys = List.of(
+                new StatedKey("app", "deadline", "9s"),
+                new StatedKey("app", "arrivals", "7/s"),
+                new StatedKey(null, "monitoring.timeout a pool.every", "1m"));
+        cheap.keys = List.of(new StatedKey("renamed", "arrivals", "7/s"), new StatedKey("renamed", "deadline", "2s"));
+        cheap.instances = "2 machines of 4 vCPUs";
 
-        assertSays(review(today, cheap), "What differs", "deadline 9 s", "scale-up = 2m", "FAIL in 1");
-        assertThat(formats(review(today, cheap)).get(2)).contains("= 9m").doesNotContain("a wait", "no retry");
+        assertSays(
+                review(today, cheap),
+                "2 machines of 4 vCPUs",
+                "What differs",
+                "deadline = 9s",
+                "deadline = 2s",
+                "monitoring.timeout a pool.every = 1m",
+                "not stated");
+        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("7/s"));
+    }
+
+    private static MatrixCell regionLost(Verdict verdict, boolean recovers, double lossSeconds) {
+        EffectDetail detail =
+                new EffectDetail(!recovers, null, null, null, null, null, false, null, null, null, null, null);
+        Double rto = recovers ? (Double) 50.0 : null;
+        FailureEffect effect = new FailureEffect(
+                rto, rto, null, 200, lossSeconds, Map.of(), null, new ServiceCurve(0, 1, List.of(1.0)), detail);
+        return new MatrixCell(
+                "region", ARCHITECTURE, "zone", verdict, "", "lost", List.of(), effect, 2, 0, null, null, List.of());
+    }
+
+    @Test
+    void aDesignThatStaysDownWhereOthersAreJudgedIsNeverRecommended() {
+        today.region = regionLost(Verdict.MISSED, false, 0);
+        cheap.region = regionLost(null, false, 0);
+        costly.region = regionLost(Verdict.MET, true, 0);
+
+        assertThat(review(today, cheap).recommended()).isNull();
+        assertSays(
+                review(today, cheap),
+                "None is shown to meet the objectives.",
+                "'cheap' passes its judged failures, at $400 a month, but it stays down until the repair in 'Region lost'.");
+        assertSays(review(today, cheap, costly), "Recommended: costly. Only it is shown to meet the objectives.");
+        assertThat(review(cheap, costly).recommended()).isEqualTo("costly");
+    }
+
+    @Test
+    void anOutageThatNoObjectiveCoversIsInTheHeadlineAndCountsIfItIsNew() {
+        today.region = regionLost(null, false, 0);
+        cheap.region = regionLost(null, false, 0);
+        costly.region = regionLost(null, true, 0);
+
+        assertSays(
+                review(today, cheap, costly),
+                "Recommended: cheap.",
+                "It stays down until the repair in 'Region lost', where no RTO judges it.",
+                "Compared with");
+        today.region = regionLost(null, true, 0);
+        assertThat(review(today, cheap, costly).recommended()).isEqualTo("costly");
+        assertThat(review(today, cheap).recommended()).isEqualTo("cheap");
+    }
+
+    @Test
+    void aFailWithinItsRtoMarksTheLoss() {
+        today.region = regionLost(Verdict.MISSED, true, 0.4);
+
+        assertThat(TerminalReport.render(AssessmentReport.summary(review(today, cheap)), false, 100))
+                .containsSubsequence("FAIL 50 s", "loss 400 ms > RPO");
     }
 
     @Test

@@ -136,6 +136,52 @@ class DesignReviewTest {
     }
 
     @Test
+    void onlyKeysWithoutARowOfTheirOwnAreListedAsKeys() throws IOException {
+        Files.writeString(
+                folder.resolve("fast.yaml"),
+                SYSTEM.replace("timeout: 5s", "timeout: 4s, connections: {pool: 7, wait: 3s}") + "x-note: private\n");
+        assess(REVIEW);
+
+        assertThat(Files.readString(folder.resolve("out/review.md")))
+                .containsSubsequence(
+                        "What differs", "a pool of 7", "4 s", "connections.wait = 3s", "dns-update = 70s", "Each design");
+        assertThat(json("out/fast/assessment.json").at("/architectures/0/further-keys"))
+                .extracting(each -> each.get("key").asText())
+                .contains("arrivals", "connections.wait", "aurora.dns-update")
+                .doesNotContain("timeout", "connections.pool", "x-note", "name", "topology.regions");
+    }
+
+    @Test
+    void aPortKeepsEveryCommentAndShowsItsInstanceSize() throws IOException {
+        Files.writeString(folder.resolve("noted.yaml"), """
+                # note-a
+                dsqlsim: 1
+                topology:  # note-b
+                  # note-c
+                  architecture: aurora-multi-az  # note-d
+                  regions:  # note-e
+                    - eu-west-1  # note-f
+                settings:
+                  measure.pass-share: 75%
+                  engine.capacity: 2  # note-g
+                workload:
+                  - arrivals: 3/s  # note-h
+                    timeout: 5s
+                    transactions: {writes: 1}
+                faults:  # note-i
+                  # note-j
+                  - {id: own, at: 10s, for: 2s, crash: {role: writer}}  # note-k
+                # note-l
+                """);
+        assess("@noted.yaml --architectures active-active-lww --set engine.capacity=8 --only instance --until matrix"
+                + " --out @out");
+
+        assertThat(Files.readString(folder.resolve("out/designs/active-active-lww.yaml")))
+                .contains("abcdefghijkl".chars().mapToObj(each -> "note-" + (char) each).toList());
+        assertThat(Files.readString(folder.resolve("out/assessment.md"))).contains("6 machines of 8 vCPUs");
+    }
+
+    @Test
     void aShorterFaultOfTheSameIdIsRefused() throws IOException {
         String fault = "faults: [{id: own, at: 10s, for: %s, pause: {role: writer}}]\n";
         Files.writeString(folder.resolve("slow.yaml"), SYSTEM + fault.formatted("90s"));

@@ -58,6 +58,16 @@ class StudyCommandsTest {
         kept = folder.resolve("kept").toString();
     }
 
+    @Test
+    void theReasonForADoubtFollowsTheTableOfASweep() {
+        run("sweep", tiny, "--set=faults=[]", "--set=expect=[latency.commit.max < 500ms]", "--vary=duration=3s,4s");
+
+        assertThat(out.toString().lines().filter(each -> each.endsWith("UNKNOWN")))
+                .hasSize(2)
+                .allMatch(each -> each.length() <= 100);
+        assertThat(out.toString().replaceAll("\\s+", " ")).contains("it has rare stalls");
+    }
+
     private int run(String... arguments) {
         return Main.commandLine(new PrintWriter(out), new PrintWriter(err)).execute(arguments);
     }

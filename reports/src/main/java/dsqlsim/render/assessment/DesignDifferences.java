@@ -4,18 +4,17 @@ import dsqlsim.render.assessment.ReviewTable.DesignRow;
 import dsqlsim.render.document.ComposedReport.ReportText;
 import dsqlsim.render.document.ReportTable;
 import dsqlsim.render.narrative.DatabaseName;
-import dsqlsim.render.summary.Clauses;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.ClientGroup;
 import dsqlsim.report.AssessmentResult.DesignPart;
-import dsqlsim.report.InputDetail;
+import dsqlsim.report.AssessmentResult.StatedKey;
 import dsqlsim.words.ArchitectureNames;
 import dsqlsim.words.Tone;
 import dsqlsim.words.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,22 +23,19 @@ final class DesignDifferences {
     /** The most attempts that a client can count, which a file writes as {@code unlimited}. */
     private static final int UNLIMITED = 65_535;
 
-    /** Matches the clauses of input lines that other rows describe. Every other clause that differs is shown as it is. */
-    private static final Pattern DESCRIBED = Pattern.compile("(^|: )("
-            + "(application(\\.capacity|\\.switch)?|aurora\\.readers|retry\\.unknown) = "
-            + "|\\S+@|(a|an unlimited) pool|no retry|(up to \\d+|unlimited) attempts|timeout |endpoint |failover to "
-            + "|(a|no) standby application)");
-
     private final List<ReviewColumn> columns;
+    private final boolean oneLine;
     private final List<DesignRow> rows = new ArrayList<>();
 
-    private DesignDifferences(List<ReviewColumn> columns) {
+    private DesignDifferences(List<ReviewColumn> columns, boolean oneLine) {
         this.columns = columns;
+        this.oneLine = oneLine;
     }
 
-    static ReportTable of(List<ReviewColumn> columns) {
-        DesignDifferences table = new DesignDifferences(columns);
-        table.add("Database", DesignDifferences::product);
+    /** With {@code oneLine}, the entries of a cell share a line, as Markdown needs. */
+    static ReportTable of(List<ReviewColumn> columns, boolean oneLine) {
+        DesignDifferences table = new DesignDifferences(columns, oneLine);
+        table.add("Database", each -> List.of(product(each)));
         table.add("Regions", DesignDifferences::regions);
         table.addClients(
                 "Client", each -> each.libraries().isEmpty() ? "default" : String.join(" + ", each.libraries()));
@@ -47,12 +43,11 @@ final class DesignDifferences {
         table.addClients("Endpoints", each -> String.join(", then ", each.endpoints()));
         table.addClients("Connections", each -> "a pool of " + each.pool());
         table.addClients("Timeout", each -> each.timeout() == null ? "none" : AssessmentWords.time(each.timeout()));
-        table.add("Standby", DesignDifferences::standby);
+        table.add("Standby", each -> List.of(AssessmentWords.units(standby(each))));
         table.add("Operator", each -> labels(each, "operator"));
         table.add("Backups", each -> labels(each, "backups"));
-        List.of(InputDetail.LOAD, InputDetail.STEPS, InputDetail.TABLES)
-                .forEach(label -> table.addInputs(label, each -> entries(each, label)));
-        table.addInputs(InputDetail.SETTINGS, DesignDifferences::settings);
+        table.addKeys("Workload", each -> each.workload() != null);
+        table.addKeys("Settings", each -> each.workload() == null);
         return ReviewTable.sideBySide("Differences", "", columns, table.rows);
     }
 
@@ -74,11 +69,22 @@ final class DesignDifferences {
                 + " attempts)";
     }
 
-    private void add(String title, Function<AssessedArchitecture, String> words) {
-        if (columns.stream().map(each -> words.apply(each.system())).distinct().count() > 1) {
-            rows.add(new DesignRow(
-                    new ReportText(title), each -> new ReportText(AssessmentWords.units(words.apply(each.system())))));
+    /** Adds a row, unless all designs have the same entries. */
+    private void add(String title, Function<AssessedArchitecture, List<String>> entries) {
+        if (columns.stream().map(each -> entries.apply(each.system())).distinct().count() > 1) {
+            rows.add(new DesignRow(new ReportText(title), each -> cell(entries.apply(each.system()))));
         }
+    }
+
+    private ReportText cell(List<String> entries) {
+        if (oneLine || entries.isEmpty()) {
+            return new ReportText(entries.isEmpty() ? "not stated" : String.join("; ", entries));
+        }
+        ReportText lines = new ReportText(entries.get(0));
+        for (String each : entries.subList(1, entries.size())) {
+            lines = lines.then(Tone.SOFT, each);
+        }
+        return lines;
     }
 
     /** Names the workloads only if they differ from each other. */
@@ -86,71 +92,51 @@ final class DesignDifferences {
         add(
                 title,
                 system -> system.clients().stream().map(words).distinct().count() == 1
-                        ? words.apply(system.clients().get(0))
+                        ? List.of(words.apply(system.clients().get(0)))
                         : system.clients().stream()
                                 .map(each -> each.name() + ": " + words.apply(each))
-                                .collect(Collectors.joining("; ")));
+                                .toList());
     }
 
-    /** Adds the entries of an input line that some design lacks. */
-    private void addInputs(String label, Function<ReviewColumn, List<String>> entries) {
-        Function<ReviewColumn, List<String>> own = column -> entries.apply(column).stream()
-                .filter(entry ->
-                        !columns.stream().allMatch(each -> entries.apply(each).contains(entry)))
+    /** Adds the stated keys that some design lacks, or has with another value. */
+    private void addKeys(String title, Predicate<StatedKey> which) {
+        boolean named = columns.stream().anyMatch(each -> each.system().clients().size() > 1);
+        Function<AssessedArchitecture, List<StatedKey>> keys = system -> system.furtherKeys().stream()
+                .filter(which)
+                .map(each -> named ? each : new StatedKey(null, each.key(), each.value()))
                 .toList();
-        if (columns.stream().anyMatch(each -> !own.apply(each).isEmpty())) {
-            rows.add(new DesignRow(
-                    new ReportText(label),
-                    each -> new ReportText(
-                            Tone.SOFT, own.apply(each).isEmpty() ? "not stated" : String.join(", ", own.apply(each)))));
-        }
-    }
-
-    /** An entry is one {@code key = value}, or a whole line that has none. */
-    private static List<String> entries(ReviewColumn column, String label) {
-        return column.system().inputs().stream()
-                .filter(each -> each.label().equals(label))
-                .flatMap(each -> Stream.of(each.text().split(", (?=[a-z][\\w.-]* = )", -1)))
-                .toList();
-    }
-
-    /** Returns the settings, and the stated clauses on the system and its clients that no other row describes. */
-    private static List<String> settings(ReviewColumn column) {
-        return Stream.of(
-                        entries(column, InputDetail.SETTINGS).stream(),
-                        stated(column, "System").filter(each -> each.contains(" = ") && !each.endsWith("(default)")),
-                        stated(column, InputDetail.CLIENTS))
-                .flatMap(each -> each)
-                .filter(each -> !each.isBlank() && !DESCRIBED.matcher(each).find())
-                .distinct()
-                .toList();
-    }
-
-    private static Stream<String> stated(ReviewColumn column, String label) {
-        return column.system().inputs().stream()
-                .filter(each -> each.label().equals(label))
-                .map(each -> each.text().replaceFirst("(^|; |^[^,]*: )by default: .*", ""))
-                .flatMap(each -> Clauses.split(each, ", ").stream());
+        List<List<StatedKey>> all =
+                columns.stream().map(each -> keys.apply(each.system())).toList();
+        add(
+                title,
+                system -> keys.apply(system).stream()
+                        .filter(key -> !all.stream().allMatch(each -> each.contains(key)))
+                        .map(key -> (key.workload() == null ? "" : key.workload() + ": ") + key.key() + " = "
+                                + key.value())
+                        .toList());
     }
 
     private static Stream<DesignPart> parts(AssessedArchitecture system, String kind) {
         return system.design().stream().filter(each -> each.kind().equals(kind));
     }
 
-    private static String labels(AssessedArchitecture system, String kind) {
+    private static List<String> labels(AssessedArchitecture system, String kind) {
         return parts(system, kind)
-                .map(each -> each.label() + (each.unbilled() ? " (no plan stated)" : ""))
+                .map(each -> AssessmentWords.units(each.label()) + (each.unbilled() ? " (no plan stated)" : ""))
                 .distinct()
-                .collect(Collectors.joining("; "));
+                .toList();
     }
 
     /** An older result has no parts, so it gives only the names. */
-    private static String regions(AssessedArchitecture system) {
-        String roles = parts(system, "database")
+    private static List<String> regions(AssessedArchitecture system) {
+        List<String> roles = parts(system, "database")
                 .map(each -> each.region() + ": " + each.label())
-                .collect(Collectors.joining("; "));
-        return (roles.isEmpty() ? Words.listed(system.regions()) : roles)
-                + (system.witness() == null ? "" : "; " + system.witness() + ": witness");
+                .toList();
+        List<String> all = new ArrayList<>(roles.isEmpty() ? system.regions() : roles);
+        if (system.witness() != null) {
+            all.add(system.witness() + ": witness");
+        }
+        return all;
     }
 
     static boolean hasStandby(AssessedArchitecture system) {
@@ -162,7 +148,7 @@ final class DesignDifferences {
                 .map(each -> each.region() == null ? each.label() : each.region() + " at " + each.label())
                 .distinct()
                 .collect(Collectors.joining("; "));
-        String means = labels(system, "switch");
+        String means = String.join("; ", labels(system, "switch"));
         return places + (means.isEmpty() ? "" : ", reached " + means);
     }
 }

@@ -71,7 +71,7 @@ final class ReviewAnswer {
         DrillSections.verdict(first).ifPresent(summary::add);
         summary.add(DrillSections.contradictions(first));
         Tone tone = recommended.isPresent()
-                ? Tone.GOOD
+                ? (staysDown(recommended.get()).isEmpty() ? Tone.GOOD : Tone.UNSURE)
                 : !with(Verdict.UNKNOWN).isEmpty() || !with(Verdict.MET).isEmpty()
                         ? Tone.UNSURE
                         : with(Verdict.MISSED).isEmpty() ? Tone.PLAIN : Tone.BAD;
@@ -117,10 +117,10 @@ final class ReviewAnswer {
     }
 
     private String noRecommendation() {
-        if (!with(Verdict.MET).isEmpty()) {
+        if (with(Verdict.MET).stream().anyMatch(each -> !isExcused(each))) {
             return "No design is recommended. None is shown to do better than " + present.quoted() + ".";
         }
-        String reason = !with(Verdict.UNKNOWN).isEmpty()
+        String reason = !with(Verdict.UNKNOWN).isEmpty() || !with(Verdict.MET).isEmpty()
                 ? "None is shown to meet the objectives."
                 : with(Verdict.MISSED).isEmpty()
                         ? "No objective applies to these failures."
@@ -131,6 +131,7 @@ final class ReviewAnswer {
     private String recommendation(ReviewColumn chosen) {
         List<ReviewColumn> others = new ArrayList<>(with(Verdict.MET));
         others.remove(chosen);
+        others.removeIf(this::isExcused);
         Double cost = chosen.system().cost();
         String reason;
         if (chosen.equals(present)) {
@@ -147,7 +148,26 @@ final class ReviewAnswer {
                     + (with(Verdict.UNKNOWN).isEmpty() ? "meets" : "is shown to meet") + " the objectives";
         }
         return "Recommended: " + chosen.name() + ". " + reason
-                + newRetries(chosen).map(each -> ", if the application " + each).orElse("") + ".";
+                + newRetries(chosen).map(each -> ", if the application " + each).orElse("") + "."
+                + (staysDown(chosen).isEmpty()
+                        ? ""
+                        : " It " + staysDown(chosen) + ", where no RTO judges it.");
+    }
+
+    /** Returns a phrase on the failures after which a design stays down; empty without any. */
+    private static String staysDown(ReviewColumn column) {
+        List<String> rows = column.cells().stream()
+                .filter(MatrixCell::staysDown)
+                .map(column::title)
+                .toList();
+        return rows.isEmpty() ? "" : "stays down until the repair in " + quoted(rows.stream());
+    }
+
+    /** Returns true if a design stays down without a verdict in a row in which another design is judged. */
+    private boolean isExcused(ReviewColumn column) {
+        return column.cells().stream()
+                .filter(MatrixCell::staysDownUnjudged)
+                .anyMatch(cell -> columns.stream().anyMatch(each -> each.isJudged(column.title(cell))));
     }
 
     /** Returns a sentence on a design that passes and is not recommended, with its cost and what speaks against it. */
@@ -160,21 +180,25 @@ final class ReviewAnswer {
         if (system.overwritesUpdates()) {
             drawbacks.add("can overwrite updates");
         }
+        if (!staysDown(other).isEmpty()) {
+            drawbacks.add(staysDown(other));
+        }
         if (!unjudged(other).isEmpty()) {
             drawbacks.add("has no verdict in " + unjudged(other));
         }
-        return other.quoted() + (recommended.isPresent() ? " also passes" : " passes")
+        return other.quoted()
+                + (isExcused(other) ? " passes its judged failures" : recommended.isPresent() ? " also passes" : " passes")
                 + (system.cost() == null ? "" : ", at " + Figures.value(system.cost(), "USD") + " a month")
                 + (drawbacks.isEmpty() ? "" : ", but it " + Words.listed(drawbacks)) + ".";
     }
 
-    /** Lists the rows in which only other designs have a verdict, unless the failure has no effect; empty without any. */
+    /** Lists the rows in which only other designs have a verdict, unless it has no effect or the design stays down; empty without any. */
     private String unjudged(ReviewColumn column) {
         return quoted(ReviewColumn.rows(columns).stream()
                 .filter(row -> columns.stream().anyMatch(each -> each.isJudged(row)))
                 .filter(row -> !column.isJudged(row)
                         && column.cell(row)
-                                .filter(each -> each.effect() == null)
+                                .filter(each -> each.effect() == null || each.staysDown())
                                 .isEmpty()));
     }
 

@@ -76,7 +76,7 @@ public final class ReviewSections {
                         .map(ReviewColumn::result)
                         .toList(),
                 List.of()));
-        sections.addAll(List.of(differences(), designs()));
+        sections.addAll(List.of(differences(!page), designs()));
         sections.addAll(advice);
         sections.add(inputs().collapsed());
         folded.forEach(each -> sections.add(each.collapsed()));
@@ -84,7 +84,7 @@ public final class ReviewSections {
     }
 
     ComposedReport summary(List<Section> advice, String reproduce) {
-        Section differences = differences();
+        Section differences = differences(false);
         List<Section> sections = new ArrayList<>(List.of(conditions(), comparison(false)));
         sections.add(differences.blocks().get(0).isEmpty() ? inputs() : differences);
         sections.add(designs());
@@ -120,8 +120,8 @@ public final class ReviewSections {
         return new Section("comparison", "", blocks);
     }
 
-    private Section differences() {
-        ReportTable table = DesignDifferences.of(columns);
+    private Section differences(boolean oneLine) {
+        ReportTable table = DesignDifferences.of(columns, oneLine);
         return new Section("differences", "What differs", "", List.of(table));
     }
 

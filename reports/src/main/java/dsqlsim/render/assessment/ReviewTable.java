@@ -5,7 +5,6 @@ import dsqlsim.render.document.ReportTable;
 import dsqlsim.render.document.ReportTable.CellKind;
 import dsqlsim.render.document.TableOf;
 import dsqlsim.render.summary.StateReport;
-import dsqlsim.report.AssessmentAdvice;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
@@ -13,6 +12,8 @@ import dsqlsim.report.AssessmentResult.TransactionType;
 import dsqlsim.report.EffectDetail.TransactionToll;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.SettledState.StateChange;
+import dsqlsim.report.StatedObjective;
+import dsqlsim.report.Verdict;
 import dsqlsim.text.Figures;
 import dsqlsim.words.Tone;
 import java.util.ArrayList;
@@ -91,8 +92,8 @@ final class ReviewTable {
         }
         FailureEffect effect = AssessmentWords.shown(cell);
         String downtime = AssessmentWords.downtimePhrase(effect);
-        List<String> further =
-                new ArrayList<>(List.of(AssessmentWords.atRisk(effect, true).orElse("no loss")));
+        String loss = AssessmentWords.atRisk(effect, true).orElse("no loss");
+        List<String> further = new ArrayList<>(List.of(exceedsRpo(column, cell) ? loss + " > RPO" : loss));
         if (withTarget) {
             further.add(cell.target());
         }
@@ -107,6 +108,17 @@ final class ReviewTable {
                         ? new ReportText(downtime)
                         : new ReportText(status.tone(), status.text()).then(Tone.PLAIN, downtime),
                 further);
+    }
+
+    /** The downtime beside a FAIL can be within its limit, so the cell marks a loss that is not. */
+    private static boolean exceedsRpo(ReviewColumn column, MatrixCell cell) {
+        Double loss = AssessmentWords.mostAtRisk(cell.effect());
+        return cell.verdict() == Verdict.MISSED
+                && loss != null
+                && AssessmentWords.stated(column.result(), cell)
+                        .map(StatedObjective::rpo)
+                        .filter(limit -> loss > limit)
+                        .isPresent();
     }
 
     private void add(String title, Function<ReviewColumn, String> figure) {
@@ -131,14 +143,11 @@ final class ReviewTable {
         rows.add(new DesignRow(new ReportText("Database cost a month"), this::cost));
     }
 
-    /** The cost ranks the designs, so it comes with the instances that it bills. Only a file's own system records them. */
+    /** The cost ranks the designs, so it comes with the instances that it bills. */
     private ReportText cost(ReviewColumn column) {
-        Optional<String> instances = Optional.ofNullable(column.result().advice())
-                .filter(each -> column.isOwn())
-                .map(AssessmentAdvice::billedInstances);
         return lines(
                 new ReportText(Figures.value(column.system().cost(), "USD")),
-                instances.stream().toList());
+                Optional.ofNullable(column.system().billedInstances()).stream().toList());
     }
 
     /** Returns the abort rates of the workload that has the highest one after a failure. */

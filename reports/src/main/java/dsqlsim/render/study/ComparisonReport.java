@@ -292,6 +292,8 @@ public final class ComparisonReport {
         if ((repeated && !rows.isEmpty()) || !columns.shares().isEmpty()) {
             blocks.addAll(rows.basis(expects ? runsOfExpectations() : null));
         }
+        ranked().forEach(row -> RunRows.remarks(expectations(row))
+                .forEach(each -> blocks.add(new ReportText(name(row) + ": " + each + "."))));
         if (comparison.failedRegions().size() > 1 && expects) {
             blocks.add(
                     new ReportText(Tone.SOFT, "Expectations refer to the faults in the region that the file names."));

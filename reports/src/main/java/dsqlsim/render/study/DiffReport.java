@@ -293,6 +293,8 @@ public final class DiffReport {
                 .column(CellKind.NAME, "", SummaryRow::judgement)
                 .table("Summary")
                 .asRecords());
+        summaries.forEach((name, side) -> RunRows.remarks(expectations(side))
+                .forEach(each -> blocks.add(new ReportText(name + ": " + each + "."))));
         summaries.forEach((letter, side) -> {
             if (side.reason() != null) {
                 String seed = side.alike() < side.runs() ? " (with --seed " + side.seed() + ")" : "";

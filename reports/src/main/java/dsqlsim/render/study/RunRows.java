@@ -9,6 +9,7 @@ import dsqlsim.render.document.ReportTable;
 import dsqlsim.render.document.ReportTable.CellKind;
 import dsqlsim.render.document.ReportTable.TableColumn;
 import dsqlsim.render.document.TableOf;
+import dsqlsim.render.summary.ExpectationTable;
 import dsqlsim.render.summary.IntervalTable;
 import dsqlsim.render.summary.SharedLines;
 import dsqlsim.report.ExpectationResult;
@@ -20,6 +21,7 @@ import dsqlsim.report.RunAccount.WorkloadEffect;
 import dsqlsim.report.RunEstimate;
 import dsqlsim.report.StudySummary;
 import dsqlsim.report.SummaryLine;
+import dsqlsim.report.Verdict;
 import dsqlsim.text.Figures;
 import dsqlsim.words.Tone;
 import dsqlsim.words.Words;
@@ -224,21 +226,27 @@ final class RunRows {
                 .toList();
     }
 
-    /** Returns the worst value of an expectation with its verdict. */
+    /** Returns the worst value of an expectation with its verdict. {@link #remarks} has the reasons, which are too long for a cell. */
     public static ReportText cell(List<ExpectationResult> all, String text, boolean judges) {
         for (ExpectationResult each : all) {
             if (each.text().equals(text)) {
-                Double value = each.worst() == null ? each.value() : each.worst();
-                String found = each.found() != null
-                        ? each.found()
-                        : value == null ? "no samples" : Figures.value(value, each.unit());
+                String found = ExpectationTable.value(each);
                 PassStatus status = PassStatus.of(each.verdict());
                 return judges
-                        ? new ReportText(status.tone(), found + " " + status.text())
-                        : new ReportText(found + " (" + each.verdict().name().toLowerCase(Locale.ROOT) + ")");
+                        ? new ReportText(status.tone(), (found + " " + status.text()).strip())
+                        : new ReportText((found + " (" + each.verdict().name().toLowerCase(Locale.ROOT) + ")").strip());
             }
         }
         return new ReportText(Figures.NONE);
+    }
+
+    /** Returns the whole finding of each expectation that did not pass, if its {@link #cell} has only a part of it. */
+    static List<String> remarks(List<ExpectationResult> all) {
+        return all.stream()
+                .filter(each -> each.verdict() != Verdict.MET && each.found() != null)
+                .filter(each -> !each.found().equals(ExpectationTable.value(each)))
+                .map(each -> "'" + each.text() + "' found " + each.found())
+                .toList();
     }
 
     /** Returns the explanation of {@link #CLOSE}. */

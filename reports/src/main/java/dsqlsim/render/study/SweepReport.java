@@ -487,6 +487,8 @@ public final class SweepReport {
         grouped(point -> Stream.ofNullable(point.summary().reason())
                         .map(each -> status(point) + ", because " + each + otherRun(point)))
                 .forEach(each -> blocks.add(new ReportText(each + ".")));
+        grouped(point -> RunRows.remarks(expectations(point)).stream())
+                .forEach(each -> blocks.add(new ReportText(each + ".")));
         if (sweep.points().stream().anyMatch(SweepReport::isClose)) {
             blocks.add(RunRows.closeNote());
         }

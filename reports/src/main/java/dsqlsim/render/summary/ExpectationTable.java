@@ -48,8 +48,11 @@ public final class ExpectationTable {
                 .asRecords();
     }
 
-    /** If all runs meet an expectation, the finding of one run need not be the worst value. */
-    private static String value(ExpectationResult of) {
+    /**
+     * Returns the figure of an expectation without its remarks; empty if it has no short form. If all runs meet an expectation, the
+     * finding of one run need not be the worst value.
+     */
+    public static String value(ExpectationResult of) {
         if (of.found() == null || (of.verdict() == Verdict.MET && of.worst() != null)) {
             return of.value() == null
                     ? "no samples"

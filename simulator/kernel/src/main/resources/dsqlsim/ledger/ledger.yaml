@@ -1250,7 +1250,7 @@ active-active-lww.read-timeout:
   inferred: <usual>
 
 active-active-lww.request-time:
-  note: Processing time per request.
+  note: CPU time per request. A replica has engine.capacity processors.
   distribution: 0.3ms
   ideal: 0ms
   plausible: 0.1ms to 2ms
@@ -2103,14 +2103,14 @@ cost.aurora-io-price:
   documented: <aurora-prices>
 
 cost.processor-price:
-  note: Price per hour of each processor of a self-managed server (the m5 classes), unless cost.instance-price is set.
+  note: Price per hour of each processor of a self-managed server or an active-active replica (the m5 classes), unless cost.instance-price is set.
   number: 0.048
   plausible: 0.024 to 0.096
   unit: USD
   documented: <ec2-prices>
 
 cost.instance-price:
-  note: Price per hour of a machine (m5.xlarge). A self-managed server has this price only if it is set, or if engine.capacity is unlimited.
+  note: Price per hour of a machine (m5.xlarge). A server or replica has this price only if it is set, or if engine.capacity is unlimited.
   number: 0.192
   plausible: 0.096 to 0.768
   unit: USD

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Finds the number and size of the Aurora, RDS or self-managed instances in a bill. */
+/** Finds the number and size of the instances in a bill. */
 public final class BilledInstances {
     private BilledInstances() {}
 
     public static Optional<String> of(List<Item> bill) {
         return bill.stream()
-                .filter(each -> each.setting().matches("cost[.](acu|aurora-instance|(aurora-|rds-)?processor)-price"))
+                .filter(each -> each.setting().matches("cost[.](acu|(aurora-)?instance|(aurora-|rds-)?processor)-price"))
                 .map(Item::from)
                 .findFirst();
     }

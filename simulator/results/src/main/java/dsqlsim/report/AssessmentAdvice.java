@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param attainable for each missed objective, one that the unchanged system meets
  * @param risks long outages and large losses that no objective covers
  * @param assumedCost the US dollars of the monthly cost that pay for backups at an assumed price
- * @param billedInstances the number and size of the instances in the monthly cost; null except for Aurora, RDS and self-managed servers
+ * @param billedInstances the number and size of the instances in the monthly cost; null for DSQL
  */
 public record AssessmentAdvice(
         @JsonProperty(required = true) String rule,

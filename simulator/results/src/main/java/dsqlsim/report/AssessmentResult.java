@@ -287,6 +287,8 @@ public record AssessmentResult(
      * @param failureRates the failure rates on which the annual downtime rests; left out without {@code --risk}
      * @param overwritesUpdates true if concurrent updates can overwrite each other without an error; left out otherwise
      * @param assumedProcessors the vCPUs of each instance, if the cost depends on them and the file states none; otherwise left out
+     * @param billedInstances the number and size of the instances in the cost; left out for DSQL, and up to 0.12.0
+     * @param furtherKeys the stated keys of the system that no other field holds; left out up to 0.12.0
      */
     @JsonPropertyOrder({
         "name",
@@ -304,7 +306,9 @@ public record AssessmentResult(
         "inputs",
         "failure-rates",
         "overwrites-updates",
-        "assumed-vcpus"
+        "assumed-vcpus",
+        "billed-instances",
+        "further-keys"
     })
     public record AssessedArchitecture(
             @JsonProperty(required = true) String name,
@@ -331,7 +335,13 @@ public record AssessmentResult(
             boolean overwritesUpdates,
 
             @JsonProperty("assumed-vcpus") @JsonInclude(JsonInclude.Include.NON_NULL)
-            Integer assumedProcessors) {
+            Integer assumedProcessors,
+
+            @JsonProperty("billed-instances") @JsonInclude(JsonInclude.Include.NON_NULL)
+            String billedInstances,
+
+            @JsonProperty("further-keys") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+            List<StatedKey> furtherKeys) {
         public AssessedArchitecture {
             regions = Frozen.list(regions);
             changes = Frozen.list(changes);
@@ -341,6 +351,7 @@ public record AssessmentResult(
             design = Frozen.list(design);
             inputs = Frozen.list(inputs);
             failureRates = Frozen.list(failureRates);
+            furtherKeys = Frozen.list(furtherKeys);
         }
 
         /** Returns true if some clients retry a commit in doubt. */
@@ -366,9 +377,23 @@ public record AssessmentResult(
                     inputs,
                     rates,
                     overwritesUpdates,
-                    assumedProcessors);
+                    assumedProcessors,
+                    billedInstances,
+                    furtherKeys);
         }
     }
+
+    /**
+     * A key of a scenario file, with its value.
+     *
+     * @param workload the name of the workload that has the key; left out for other keys
+     * @param key the id of a setting, or the dotted path of the key in its workload or its file
+     * @param value the value on one line
+     */
+    public record StatedKey(
+            @JsonInclude(JsonInclude.Include.NON_NULL) String workload,
+            @JsonProperty(required = true) String key,
+            @JsonProperty(required = true) String value) {}
 
     /**
      * One part of the recovery design. The databases come first, and a switch follows the standby to which it leads.
@@ -531,6 +556,16 @@ public record AssessmentResult(
         public MatrixCell {
             targets = Frozen.list(targets);
             assumed = Frozen.list(assumed);
+        }
+
+        /** Returns true if only the repair of the failure ends the outage. */
+        public boolean staysDown() {
+            return effect != null && effect.downtime().is(Extent.ExtentKind.UNTIL_REPAIR);
+        }
+
+        /** Returns true if the outage lasts until the repair, and has no verdict. */
+        public boolean staysDownUnjudged() {
+            return verdict == null && staysDown();
         }
 
         private MatrixCell missed() {

@@ -8,7 +8,9 @@ import dsqlsim.report.AssessmentResult.MatrixCell;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -64,26 +66,39 @@ public record ReviewResult(
     }
 
     /**
-     * Returns the first design if it passes, and otherwise the cheapest one that passes. Among those others, a design that can commit
-     * twice or overwrite updates comes last. A design that is judged in none of the first one's open failures is no improvement.
+     * Returns the first design if it passes, and otherwise the cheapest one that passes.
+     *
+     * <ul>
+     *   <li>A design does not pass if it stays down, without a verdict, in a failure in which another design is judged.
+     *   <li>A design that survives none of the first one's open failures is no improvement.
+     *   <li>A design comes last if it can commit twice, overwrites updates, or stays down where the first one recovers.
+     * </ul>
      */
     public static <T> Optional<T> recommended(
             List<T> designs, Function<T, AssessmentResult> result, Function<T, AssessedArchitecture> system) {
-        if (system.apply(designs.get(0)).verdict() == Verdict.MET) {
-            return Optional.of(designs.get(0));
+        BiFunction<T, Predicate<MatrixCell>, List<String>> rows =
+                (design, which) -> titles(result.apply(design), system.apply(design), which);
+        List<String> judged = designs.stream()
+                .flatMap(each -> rows.apply(each, cell -> cell.verdict() != null).stream())
+                .toList();
+        Predicate<MatrixCell> excused = MatrixCell::staysDownUnjudged;
+        Predicate<T> passes = each ->
+                system.apply(each).verdict() == Verdict.MET && Collections.disjoint(judged, rows.apply(each, excused));
+        T present = designs.get(0);
+        if (passes.test(present)) {
+            return Optional.of(present);
         }
-        List<String> open = titles(
-                result.apply(designs.get(0)),
-                system.apply(designs.get(0)),
-                cell -> cell.verdict() != null && cell.verdict() != Verdict.MET);
+        List<String> open = rows.apply(present, excused.or(cell -> cell.verdict() != null && cell.verdict() != Verdict.MET));
+        List<String> recovered = rows.apply(present, cell -> !cell.staysDown());
         Predicate<MatrixCell> survived = cell -> cell.verdict() == Verdict.MET || cell.effect() == null;
-        Comparator<AssessedArchitecture> order = Comparator.comparing(
-                        (AssessedArchitecture each) -> each.canCommitTwice() || each.overwritesUpdates())
-                .thenComparing(each -> each.cost() == null ? Double.POSITIVE_INFINITY : each.cost());
+        Comparator<T> order = Comparator.comparing((T each) -> system.apply(each).canCommitTwice()
+                        || system.apply(each).overwritesUpdates()
+                        || !Collections.disjoint(recovered, rows.apply(each, MatrixCell::staysDown)))
+                .thenComparing(each -> Objects.requireNonNullElse(system.apply(each).cost(), Double.POSITIVE_INFINITY));
         return designs.stream()
-                .filter(each -> system.apply(each).verdict() == Verdict.MET)
-                .filter(each -> !Collections.disjoint(open, titles(result.apply(each), system.apply(each), survived)))
-                .reduce((best, next) -> order.compare(system.apply(next), system.apply(best)) < 0 ? next : best);
+                .filter(passes)
+                .filter(each -> !Collections.disjoint(open, rows.apply(each, survived)))
+                .reduce((best, next) -> order.compare(next, best) < 0 ? next : best);
     }
 
     private static List<String> titles(

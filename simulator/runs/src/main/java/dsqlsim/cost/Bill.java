@@ -298,9 +298,9 @@ public final class Bill {
 
     // ---- by the hour
 
-    /** Only a self-managed server is simulated with a number of processors. */
+    /** Bills self-managed servers and active-active replicas by their processors, unless the scenario prices a whole machine. */
     private void instances() {
-        boolean sized = server && hasSize() && !settings.overridden("cost.instance-price");
+        boolean sized = hasSize() && !settings.overridden("cost.instance-price");
         String setting = sized ? "cost.processor-price" : "cost.instance-price";
         add(
                 "instance hours",
@@ -308,7 +308,7 @@ public final class Bill {
                 "h",
                 prices.of(setting) * (sized ? settings.number(CAPACITY) : 1),
                 setting,
-                Figures.counted(footprint.machines(), "machine") + (sized ? size(settings.number(CAPACITY)) : ""));
+                Figures.counted(footprint.machines(), "machine") + (hasSize() ? size(settings.number(CAPACITY)) : ""));
         stored("cost.disk-price");
     }
 

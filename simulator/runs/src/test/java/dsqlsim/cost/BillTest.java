@@ -79,7 +79,7 @@ class BillTest {
     @Test
     void machinesCostTheSameWhateverTheyDo() {
         CostEstimate bill = Bill.of(new Footprint(Compute.INSTANCES, 3, 3, 3, 2), HUNDRED_WRITES, 0, SETTINGS);
-        assertThat(item(bill, "instance hours").amount()).isCloseTo(3 * 720 * 0.192, within(1e-9));
+        assertThat(item(bill, "instance hours").amount()).isCloseTo(3 * 720 * 16 * 0.048, within(1e-9));
         assertThat(item(bill, "transfer between regions").quantity())
                 .isCloseTo(2 * 100 * 1024 * 2_592_000.0 / (1 << 30), within(1e-6));
     }

@@ -114,6 +114,7 @@ final class AssessmentDraft {
         if (system != own) {
             YamlMap file = system.file()
                     .putBefore("topology", "name", own.scenario().name())
+                    .quoteLostComments(Document.editable(request.scenario().source().text()))
                     .footer("Moved from " + own.architecture().name() + " by dsqlsim assess:");
             editsOf(system).forEach(each -> file.footer("- " + each));
             scenarios.put("designs/" + name + ".yaml", file.toString());

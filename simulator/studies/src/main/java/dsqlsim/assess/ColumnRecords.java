@@ -228,7 +228,9 @@ record ColumnRecords(Trials trials) {
                 InputLines.of(system.scenario()),
                 List.of(),
                 system.is(Family.ACTIVE_ACTIVE),
-                BilledInstances.assumedProcessors(normal.bill()).orElse(null));
+                BilledInstances.assumedProcessors(normal.bill()).orElse(null),
+                BilledInstances.of(normal.bill()).orElse(null),
+                FurtherKeys.of(system.scenario()));
     }
 
     static Verdict worst(List<MatrixCell> column) {

@@ -110,9 +110,9 @@ final class CarriedFacts {
     }
 
     private boolean hasFixedInstances(Architecture architecture) {
-        boolean provisioned =
-                architecture.family() == Family.AURORA && AcuRange.of(stated).isEmpty();
-        return (provisioned || architecture.selfOperated()) && Double.isFinite(stated.number(CAPACITY));
+        boolean serverless = architecture.family() == Family.DSQL
+                || (architecture.family() == Family.AURORA && AcuRange.of(stated).isPresent());
+        return !serverless && Double.isFinite(stated.number(CAPACITY));
     }
 
     private void pointInTime() {

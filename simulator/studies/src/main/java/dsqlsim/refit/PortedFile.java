@@ -125,7 +125,9 @@ final class PortedFile {
     /** A mapping of regions keeps their numbers of zones. */
     private void writeRegions(YamlMap topology, List<String> regions) {
         if (!(topology.get("regions") instanceof YamlMap zones)) {
-            topology.put("regions", regions);
+            if (!topology.has("regions") || !regions.equals(places.fullRegionNames())) {
+                topology.put("regions", regions);
+            }
             return;
         }
         zones.keys().stream().skip(regions.size()).forEach(zones::remove);

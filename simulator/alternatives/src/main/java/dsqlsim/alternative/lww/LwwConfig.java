@@ -9,6 +9,9 @@ import dsqlsim.random.Distribution;
 final class LwwConfig {
     final ConflictResolver resolver;
     final boolean hybridClock;
+    /** The processors of each replica. An unlimited number becomes {@code Station.UNLIMITED}. */
+    final int processors;
+
     final Distribution connectTime;
     final Distribution requestTime;
     final Distribution readTime;
@@ -33,6 +36,7 @@ final class LwwConfig {
                 ? ConflictResolver.VECTOR_CLOCK_TOTAL_ORDER
                 : ConflictResolver.of(settings.text("active-active-lww.resolver"));
         hybridClock = settings.text("active-active-lww.clock").equals("hybrid");
+        processors = (int) settings.number("engine.capacity");
         connectTime = settings.distribution("active-active-lww.connect-time");
         requestTime = settings.distribution("active-active-lww.request-time");
         readTime = settings.distribution("active-active-lww.read-time");

@@ -7,6 +7,7 @@ import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.architecture.Connection;
 import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Occurrences;
+import dsqlsim.kernel.Station;
 import dsqlsim.random.Randomness;
 import dsqlsim.txn.Incident;
 import dsqlsim.txn.OpenWaits;
@@ -40,6 +41,7 @@ final class Replica extends Node {
     /** Durable. */
     final Store store;
 
+    private final Station processors;
     private final Timer rebuilt;
     private boolean rebuilding;
     private long lastStamp;
@@ -55,6 +57,7 @@ final class Replica extends Node {
         commits = new Commits(this);
         replication = new Replication(this, world.geography().zones(region), origins);
         store = new Store(config.resolver, world.observer(), region);
+        processors = new Station(config.processors);
         rebuilt = new Timer(this, LwwKinds.TIMER, this::rebuild);
     }
 
@@ -118,8 +121,9 @@ final class Replica extends Node {
         return Randomness.key(Randomness.key(randomKey, purpose), identity);
     }
 
+    /** Gives the processors a request, and returns the nanoseconds until it is done. */
     long requestTime(long attempt, int step) {
-        return slowed(config.requestTime.sample(draw(2, Randomness.key(attempt, step))));
+        return doneAt(processors, config.requestTime.sample(draw(2, Randomness.key(attempt, step))), attempt) - now();
     }
 
     long readTime(long attempt, int step) {
@@ -144,6 +148,7 @@ final class Replica extends Node {
     protected void onCrash() {
         sessions.crash(lostPower());
         commits.clear();
+        processors.clear(now());
         replication.crash();
     }
 
