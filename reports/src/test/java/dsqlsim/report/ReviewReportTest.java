@@ -227,7 +227,7 @@ class ReviewReportTest {
         today.keys = List.of(
                 new StatedKey("app", "deadline", "9s"),
                 new StatedKey("app", "arrivals", "7/s"),
-                new StatedKey(null, "monitoring.timeout a pool.every", "1m"));
+                new StatedKey(null, "a pool.every", "1m"));
         cheap.keys = List.of(new StatedKey("renamed", "arrivals", "7/s"), new StatedKey("renamed", "deadline", "2s"));
         cheap.instances = "2 machines of 4 vCPUs";
 
@@ -237,7 +237,7 @@ class ReviewReportTest {
                 "What differs",
                 "deadline = 9s",
                 "deadline = 2s",
-                "monitoring.timeout a pool.every = 1m",
+                "a pool.every = 1m",
                 "not stated");
         assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("7/s"));
     }

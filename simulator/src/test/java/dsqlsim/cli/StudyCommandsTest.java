@@ -62,7 +62,7 @@ class StudyCommandsTest {
     void theReasonForADoubtFollowsTheTableOfASweep() {
         run("sweep", tiny, "--set=faults=[]", "--set=expect=[latency.commit.max < 500ms]", "--vary=duration=3s,4s");
 
-        assertThat(out.toString().lines().filter(each -> each.endsWith("UNKNOWN")))
+        assertThat(out.toString().lines().filter(each -> each.contains(" ms UNKNOWN")))
                 .hasSize(2)
                 .allMatch(each -> each.length() <= 100);
         assertThat(out.toString().replaceAll("\\s+", " ")).contains("it has rare stalls");
