@@ -235,9 +235,11 @@ class ReviewReportTest {
                 review(today, cheap),
                 "2 machines of 4 vCPUs",
                 "What differs",
-                "deadline = 9s",
-                "deadline = 2s",
-                "a pool.every = 1m",
+                "deadline",
+                "9s",
+                "2s",
+                "a pool.every",
+                "1m",
                 "not stated");
         assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("7/s"));
     }

@@ -144,7 +144,7 @@ class DesignReviewTest {
 
         assertThat(Files.readString(folder.resolve("out/review.md")))
                 .containsSubsequence(
-                        "What differs", "a pool of 7", "4 s", "connections.wait = 3s", "dns-update = 70s", "Each design");
+                        "What differs", "a pool of 7", "4 s", "dns-update | 70s | 5s", "connections.wait | not stated | 3s", "Each design");
         assertThat(json("out/fast/assessment.json").at("/architectures/0/further-keys"))
                 .extracting(each -> each.get("key").asText())
                 .contains("arrivals", "connections.wait", "aurora.dns-update")

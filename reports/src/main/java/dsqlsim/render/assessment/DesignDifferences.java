@@ -14,7 +14,6 @@ import dsqlsim.words.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,8 +45,7 @@ final class DesignDifferences {
         table.add("Standby", each -> List.of(AssessmentWords.units(standby(each))));
         table.add("Operator", each -> labels(each, "operator"));
         table.add("Backups", each -> labels(each, "backups"));
-        table.addKeys("Workload", each -> each.workload() != null);
-        table.addKeys("Settings", each -> each.workload() == null);
+        table.addKeys();
         return ReviewTable.sideBySide("Differences", "", columns, table.rows);
     }
 
@@ -98,22 +96,21 @@ final class DesignDifferences {
                                 .toList());
     }
 
-    /** Adds the stated keys that some design lacks, or has with another value. */
-    private void addKeys(String title, Predicate<StatedKey> which) {
+    /** Adds a row for each stated key that differs. Workloads are matched by name, unless each design has only one. */
+    private void addKeys() {
         boolean named = columns.stream().anyMatch(each -> each.system().clients().size() > 1);
-        Function<AssessedArchitecture, List<StatedKey>> keys = system -> system.furtherKeys().stream()
-                .filter(which)
-                .map(each -> named ? each : new StatedKey(null, each.key(), each.value()))
-                .toList();
-        List<List<StatedKey>> all =
-                columns.stream().map(each -> keys.apply(each.system())).toList();
-        add(
-                title,
-                system -> keys.apply(system).stream()
-                        .filter(key -> !all.stream().allMatch(each -> each.contains(key)))
-                        .map(key -> (key.workload() == null ? "" : key.workload() + ": ") + key.key() + " = "
-                                + key.value())
-                        .toList());
+        Function<StatedKey, String> title =
+                each -> (named && each.workload() != null ? each.workload() + ": " : "") + each.key();
+        columns.stream()
+                .flatMap(each -> each.system().furtherKeys().stream())
+                .map(title)
+                .distinct()
+                .forEach(key -> add(
+                        key,
+                        system -> system.furtherKeys().stream()
+                                .filter(each -> title.apply(each).equals(key))
+                                .map(StatedKey::value)
+                                .toList()));
     }
 
     private static Stream<DesignPart> parts(AssessedArchitecture system, String kind) {

@@ -127,10 +127,15 @@ final class MatrixSections {
                         each -> count(
                                 each,
                                 toll -> AssessmentWords.about(toll.inDoubt())
-                                        + (toll.failed() == null && toll.inDoubt() > 0 ? " or more" : "")));
+                                        + (isDoubtOpen(toll) ? " or more" : "")));
         if (cells.stream().anyMatch(each -> DuplicateCommits.in(each) > 0)) {
             table.figure("Duplicates", each -> Figures.count(DuplicateCommits.in(each)));
         }
+    }
+
+    /** Returns true if the commits in doubt were counted in an outage that had not ended. */
+    static boolean isDoubtOpen(TransactionToll toll) {
+        return toll.failed() == null && toll.inDoubt() > 0;
     }
 
     static TransactionToll toll(MatrixCell cell) {

@@ -127,7 +127,7 @@ final class ReviewTable {
 
     private void addFigures() {
         rows.add(new DesignRow(new ReportText("Abort rate before/after"), this::aborts));
-        add("Commits in doubt", each -> most(each, TransactionToll::inDoubt));
+        add("Commits in doubt", each -> most(each, TransactionToll::inDoubt) + (isDoubtOpen(each) ? " or more" : ""));
         add("Duplicates", each -> most(each, TransactionToll::duplicates));
         rows.add(new DesignRow(new ReportText("Can commit twice"), each -> commitsTwice(each.system())));
         if (columns.stream().anyMatch(each -> each.system().overwritesUpdates())) {
@@ -169,6 +169,12 @@ final class ReviewTable {
         return lines(
                 new ReportText(StateReport.abortRate(change.before()) + " / " + StateReport.abortRate(change.after())),
                 further);
+    }
+
+    private static boolean isDoubtOpen(ReviewColumn column) {
+        return column.cells().stream()
+                .map(MatrixSections::toll)
+                .anyMatch(each -> each != null && MatrixSections.isDoubtOpen(each));
     }
 
     /** Returns the largest count of any failure. A result that lacks the count has none. */
