@@ -77,7 +77,7 @@ class ReviewColumnsTest implements AnswerProperty {
             assertThat(review.at("/designs/" + i + "/assessment")).as(name).isEqualTo(assessment);
             assertThat(contents(folder.resolve("review").resolve(name))).isEqualTo(contents(alone));
             assertCellsAgree(table, i, Files.readString(alone.resolve("assessment.md")));
-            if (assessment.at("/architectures/0/verdict").asText().equals("met")) {
+            if (assessment.at("/architectures/0/verdict").asText().equals("met") && !isExcused(assessment, review)) {
                 passing.add(name);
             }
         }
@@ -85,6 +85,26 @@ class ReviewColumnsTest implements AnswerProperty {
         assertThat(review.get("recommended").asText())
                 .as("recommended")
                 .isIn(passing.isEmpty() ? List.of("null") : passing);
+    }
+
+    /** Returns true if a design stays down without a verdict in a row in which another design has one. */
+    private static boolean isExcused(JsonNode assessment, JsonNode review) {
+        List<JsonNode> judged = new ArrayList<>();
+        for (JsonNode design : review.get("designs")) {
+            for (JsonNode cell : design.at("/assessment/cells")) {
+                if (cell.hasNonNull("verdict")) {
+                    judged.add(cell.get("failure"));
+                }
+            }
+        }
+        for (JsonNode cell : assessment.get("cells")) {
+            if (!cell.hasNonNull("verdict")
+                    && judged.contains(cell.get("failure"))
+                    && cell.at("/effect/detail/downtime/kind").asText().equals("until-repair")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Checks that a column prints the verdict and the downtime that the file's own document prints. */
