@@ -157,6 +157,14 @@ class OneMeaningOfAFileTest {
                 .containsPattern(words("adds eu-west-2"));
     }
 
+    @Test
+    void aSecondRegionWithoutAStandbyApplicationNamesThatGap() throws IOException {
+        String text = GLOBAL.replace("{standby: eu-west-2, switch: dns}", "{standby: none}");
+
+        assertThat(CommandAnswer.of(text, "assess", "--only=region", "--until=matrix").text())
+                .containsPattern(words("The application has no standby in another region"));
+    }
+
     private JsonNode alternative(String text, String architecture, String row) throws IOException {
         Path json = folder.resolve("assessment.json");
         CommandAnswer.of(

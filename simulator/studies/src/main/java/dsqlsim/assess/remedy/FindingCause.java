@@ -148,7 +148,7 @@ public record FindingCause(String kind, String title) {
         recorded(worst)
                 .filter(each -> !worst.awaitedSetting().isEmpty() && !title.contains(each.title))
                 .ifPresent(each -> sentences.add(each.title + "."));
-        if (worst.lostOnlyRegion() && worst.lacksApplicationStandby()) {
+        if (worst.lacksApplicationStandby() && (worst.lostOnlyRegion() || kind.equals(UNCONFIRMED))) {
             sentences.add("The application has no standby in another region.");
         }
         if (worst.isRetryStorm()) {
