@@ -40,7 +40,8 @@ class BilledSizeTest {
         RunResult large = run(SYSTEM.formatted(architecture, regions, work, 4));
 
         assertThat(instanceCost(large) / instanceCost(small)).isCloseTo(2, within(1e-9));
-        assertThat(large.expectations().get(0).value() / small.expectations().get(0).value())
+        assertThat(large.expectations().get(0).value()
+                        / small.expectations().get(0).value())
                 .isCloseTo(2, within(0.4));
     }
 

@@ -161,7 +161,8 @@ class OneMeaningOfAFileTest {
     void aSecondRegionWithoutAStandbyApplicationNamesThatGap() throws IOException {
         String text = GLOBAL.replace("{standby: eu-west-2, switch: dns}", "{standby: none}");
 
-        assertThat(CommandAnswer.of(text, "assess", "--only=region", "--until=matrix").text())
+        assertThat(CommandAnswer.of(text, "assess", "--only=region", "--until=matrix")
+                        .text())
                 .containsPattern(words("The application has no standby in another region"));
     }
 

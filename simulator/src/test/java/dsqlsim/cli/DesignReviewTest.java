@@ -144,7 +144,12 @@ class DesignReviewTest {
 
         assertThat(Files.readString(folder.resolve("out/review.md")))
                 .containsSubsequence(
-                        "What differs", "a pool of 7", "4 s", "dns-update | 70s | 5s", "connections.wait | not stated | 3s", "Each design");
+                        "What differs",
+                        "a pool of 7",
+                        "4 s",
+                        "dns-update | 70s | 5s",
+                        "connections.wait | not stated | 3s",
+                        "Each design");
         assertThat(json("out/fast/assessment.json").at("/architectures/0/further-keys"))
                 .extracting(each -> each.get("key").asText())
                 .contains("arrivals", "connections.wait", "aurora.dns-update")
@@ -177,7 +182,10 @@ class DesignReviewTest {
                 + " --out @out");
 
         assertThat(Files.readString(folder.resolve("out/designs/active-active-lww.yaml")))
-                .contains("abcdefghijkl".chars().mapToObj(each -> "note-" + (char) each).toList());
+                .contains("abcdefghijkl"
+                        .chars()
+                        .mapToObj(each -> "note-" + (char) each)
+                        .toList());
         assertThat(Files.readString(folder.resolve("out/assessment.md"))).contains("6 machines of 8 vCPUs");
     }
 

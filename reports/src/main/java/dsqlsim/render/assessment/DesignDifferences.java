@@ -69,7 +69,11 @@ final class DesignDifferences {
 
     /** Adds a row, unless all designs have the same entries. */
     private void add(String title, Function<AssessedArchitecture, List<String>> entries) {
-        if (columns.stream().map(each -> entries.apply(each.system())).distinct().count() > 1) {
+        if (columns.stream()
+                        .map(each -> entries.apply(each.system()))
+                        .distinct()
+                        .count()
+                > 1) {
             rows.add(new DesignRow(new ReportText(title), each -> cell(entries.apply(each.system()))));
         }
     }
@@ -98,7 +102,8 @@ final class DesignDifferences {
 
     /** Adds a row for each stated key that differs. Workloads are matched by name, unless each design has only one. */
     private void addKeys() {
-        boolean named = columns.stream().anyMatch(each -> each.system().clients().size() > 1);
+        boolean named =
+                columns.stream().anyMatch(each -> each.system().clients().size() > 1);
         Function<StatedKey, String> title =
                 each -> (named && each.workload() != null ? each.workload() + ": " : "") + each.key();
         columns.stream()

@@ -126,8 +126,7 @@ final class MatrixSections {
                         "In doubt",
                         each -> count(
                                 each,
-                                toll -> AssessmentWords.about(toll.inDoubt())
-                                        + (isDoubtOpen(toll) ? " or more" : "")));
+                                toll -> AssessmentWords.about(toll.inDoubt()) + (isDoubtOpen(toll) ? " or more" : "")));
         if (cells.stream().anyMatch(each -> DuplicateCommits.in(each) > 0)) {
             table.figure("Duplicates", each -> Figures.count(DuplicateCommits.in(each)));
         }

@@ -149,9 +149,7 @@ final class ReviewAnswer {
         }
         return "Recommended: " + chosen.name() + ". " + reason
                 + newRetries(chosen).map(each -> ", if the application " + each).orElse("") + "."
-                + (staysDown(chosen).isEmpty()
-                        ? ""
-                        : " It " + staysDown(chosen) + ", where no RTO judges it.");
+                + (staysDown(chosen).isEmpty() ? "" : " It " + staysDown(chosen) + ", where no RTO judges it.");
     }
 
     /** Returns a phrase on the failures after which a design stays down; empty without any. */
@@ -187,7 +185,9 @@ final class ReviewAnswer {
             drawbacks.add("has no verdict in " + unjudged(other));
         }
         return other.quoted()
-                + (isExcused(other) ? " passes its judged failures" : recommended.isPresent() ? " also passes" : " passes")
+                + (isExcused(other)
+                        ? " passes its judged failures"
+                        : recommended.isPresent() ? " also passes" : " passes")
                 + (system.cost() == null ? "" : ", at " + Figures.value(system.cost(), "USD") + " a month")
                 + (drawbacks.isEmpty() ? "" : ", but it " + Words.listed(drawbacks)) + ".";
     }

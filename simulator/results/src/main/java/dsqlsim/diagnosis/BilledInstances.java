@@ -13,7 +13,8 @@ public final class BilledInstances {
 
     public static Optional<String> of(List<Item> bill) {
         return bill.stream()
-                .filter(each -> each.setting().matches("cost[.](acu|(aurora-)?instance|(aurora-|rds-)?processor)-price"))
+                .filter(each ->
+                        each.setting().matches("cost[.](acu|(aurora-)?instance|(aurora-|rds-)?processor)-price"))
                 .map(Item::from)
                 .findFirst();
     }

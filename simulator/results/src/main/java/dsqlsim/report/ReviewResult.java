@@ -88,13 +88,16 @@ public record ReviewResult(
         if (passes.test(present)) {
             return Optional.of(present);
         }
-        List<String> open = rows.apply(present, excused.or(cell -> cell.verdict() != null && cell.verdict() != Verdict.MET));
+        List<String> open =
+                rows.apply(present, excused.or(cell -> cell.verdict() != null && cell.verdict() != Verdict.MET));
         List<String> recovered = rows.apply(present, cell -> !cell.staysDown());
         Predicate<MatrixCell> survived = cell -> cell.verdict() == Verdict.MET || cell.effect() == null;
-        Comparator<T> order = Comparator.comparing((T each) -> system.apply(each).canCommitTwice()
-                        || system.apply(each).overwritesUpdates()
-                        || !Collections.disjoint(recovered, rows.apply(each, MatrixCell::staysDown)))
-                .thenComparing(each -> Objects.requireNonNullElse(system.apply(each).cost(), Double.POSITIVE_INFINITY));
+        Comparator<T> order = Comparator.comparing(
+                        (T each) -> system.apply(each).canCommitTwice()
+                                || system.apply(each).overwritesUpdates()
+                                || !Collections.disjoint(recovered, rows.apply(each, MatrixCell::staysDown)))
+                .thenComparing(
+                        each -> Objects.requireNonNullElse(system.apply(each).cost(), Double.POSITIVE_INFINITY));
         return designs.stream()
                 .filter(passes)
                 .filter(each -> !Collections.disjoint(open, rows.apply(each, survived)))

@@ -114,7 +114,8 @@ final class AssessmentDraft {
         if (system != own) {
             YamlMap file = system.file()
                     .putBefore("topology", "name", own.scenario().name())
-                    .quoteLostComments(Document.editable(request.scenario().source().text()))
+                    .quoteLostComments(
+                            Document.editable(request.scenario().source().text()))
                     .footer("Moved from " + own.architecture().name() + " by dsqlsim assess:");
             editsOf(system).forEach(each -> file.footer("- " + each));
             scenarios.put("designs/" + name + ".yaml", file.toString());
@@ -162,7 +163,7 @@ final class AssessmentDraft {
                     group.worst().losesData() ? "rpo" : "rto",
                     group.cause().kind(),
                     group.title(),
-                    FindingCause.explain(group.title(), group.worst()),
+                    FindingCause.explain(group.cause().kind(), group.title(), group.worst()),
                     group.worst().trial().target().label(),
                     group.worst().effect(),
                     remedies,

@@ -111,7 +111,8 @@ final class CarriedFacts {
 
     private boolean hasFixedInstances(Architecture architecture) {
         boolean serverless = architecture.family() == Family.DSQL
-                || (architecture.family() == Family.AURORA && AcuRange.of(stated).isPresent());
+                || (architecture.family() == Family.AURORA
+                        && AcuRange.of(stated).isPresent());
         return !serverless && Double.isFinite(stated.number(CAPACITY));
     }
 

@@ -116,7 +116,7 @@ public record FindingCause(String kind, String title) {
     }
 
     /** Returns the explanation of a finding from its worst symptom. */
-    public static String explain(String title, Symptom worst) {
+    public static String explain(String kind, String title, Symptom worst) {
         TargetTrial trial = worst.trial();
         List<String> sentences = new ArrayList<>();
         sentences.add(title + ".");
