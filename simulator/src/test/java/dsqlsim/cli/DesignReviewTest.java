@@ -84,7 +84,7 @@ class DesignReviewTest {
                 Files.readString(folder.resolve("out/review.md")),
                 Files.readString(folder.resolve("out/review.html")))) {
             assertThat(each)
-                    .containsSubsequence("Recommended: fast", "Server lost", "FAIL", "PASS", "aurora.dns-update", "70s");
+                    .containsSubsequence("Recommended: fast", "Server lost", "FAIL", "PASS", "dns-update", "70s");
         }
         assertThat(folder.resolve("out/junit.xml"))
                 .content()
