@@ -84,7 +84,7 @@ class DesignReviewTest {
                 Files.readString(folder.resolve("out/review.md")),
                 Files.readString(folder.resolve("out/review.html")))) {
             assertThat(each)
-                    .containsSubsequence("Recommended: fast", "Server lost", "FAIL", "PASS", "aurora.dns-update = 70s");
+                    .containsSubsequence("Recommended: fast", "Server lost", "FAIL", "PASS", "dns-update", "70s");
         }
         assertThat(folder.resolve("out/junit.xml"))
                 .content()
@@ -133,6 +133,60 @@ class DesignReviewTest {
         assertThat(printed).containsPattern("\n +own +not tested +PASS");
         assertThat(assess("@slow.yaml @fast.yaml --only own")).isEqualTo(2);
         assertThat(errors).contains("slow.yaml: --only: this design has none of these rows");
+    }
+
+    @Test
+    void onlyKeysWithoutARowOfTheirOwnAreListedAsKeys() throws IOException {
+        Files.writeString(
+                folder.resolve("fast.yaml"),
+                SYSTEM.replace("timeout: 5s", "timeout: 4s, connections: {pool: 7, wait: 3s}") + "x-note: private\n");
+        assess(REVIEW);
+
+        assertThat(Files.readString(folder.resolve("out/review.md")))
+                .containsSubsequence(
+                        "What differs",
+                        "a pool of 7",
+                        "4 s",
+                        "dns-update | 70s | 5s",
+                        "connections.wait | not stated | 3s",
+                        "Each design");
+        assertThat(json("out/fast/assessment.json").at("/architectures/0/further-keys"))
+                .extracting(each -> each.get("key").asText())
+                .contains("arrivals", "connections.wait", "aurora.dns-update")
+                .doesNotContain("timeout", "connections.pool", "x-note", "name", "topology.regions");
+    }
+
+    @Test
+    void aPortKeepsEveryCommentAndShowsItsInstanceSize() throws IOException {
+        Files.writeString(folder.resolve("noted.yaml"), """
+                # note-a
+                dsqlsim: 1
+                topology:  # note-b
+                  # note-c
+                  architecture: aurora-multi-az  # note-d
+                  regions:  # note-e
+                    - eu-west-1  # note-f
+                settings:
+                  measure.pass-share: 75%
+                  engine.capacity: 2  # note-g
+                workload:
+                  - arrivals: 3/s  # note-h
+                    timeout: 5s
+                    transactions: {writes: 1}
+                faults:  # note-i
+                  # note-j
+                  - {id: own, at: 10s, for: 2s, crash: {role: writer}}  # note-k
+                # note-l
+                """);
+        assess("@noted.yaml --architectures active-active-lww --set engine.capacity=8 --only instance --until matrix"
+                + " --out @out");
+
+        assertThat(Files.readString(folder.resolve("out/designs/active-active-lww.yaml")))
+                .contains("abcdefghijkl"
+                        .chars()
+                        .mapToObj(each -> "note-" + (char) each)
+                        .toList());
+        assertThat(Files.readString(folder.resolve("out/assessment.md"))).contains("6 machines of 8 vCPUs");
     }
 
     @Test

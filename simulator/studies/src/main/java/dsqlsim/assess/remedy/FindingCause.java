@@ -116,7 +116,7 @@ public record FindingCause(String kind, String title) {
     }
 
     /** Returns the explanation of a finding from its worst symptom. */
-    public static String explain(String title, Symptom worst) {
+    public static String explain(String kind, String title, Symptom worst) {
         TargetTrial trial = worst.trial();
         List<String> sentences = new ArrayList<>();
         sentences.add(title + ".");
@@ -148,7 +148,7 @@ public record FindingCause(String kind, String title) {
         recorded(worst)
                 .filter(each -> !worst.awaitedSetting().isEmpty() && !title.contains(each.title))
                 .ifPresent(each -> sentences.add(each.title + "."));
-        if (worst.lostOnlyRegion() && worst.lacksApplicationStandby()) {
+        if (worst.lacksApplicationStandby() && (worst.lostOnlyRegion() || kind.equals(UNCONFIRMED))) {
             sentences.add("The application has no standby in another region.");
         }
         if (worst.isRetryStorm()) {
