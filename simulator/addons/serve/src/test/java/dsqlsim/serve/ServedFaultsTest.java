@@ -8,6 +8,7 @@ import dsqlsim.json.JsonArray;
 import dsqlsim.json.JsonObject;
 import dsqlsim.serve.VirtualCluster.VirtualClient;
 import dsqlsim.serve.protocol.PgMessage;
+import dsqlsim.serve.protocol.StartupCodes;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,35 @@ class ServedFaultsTest {
             assertThat(report).containsEntry("recovered", true).containsEntry("lost-commits", 0L);
             assertThat((JsonObject) ((JsonArray) report.get("regions")).get(1)).containsEntry("recovered", false);
             assertThat(served.cluster.recording().defects()).isEmpty();
+        }
+    }
+
+    @Test
+    void aClientPassesOnlyIfItLeavesTheLostRegion() {
+        for (boolean moves : List.of(false, true)) {
+            try (VirtualCluster served = new VirtualCluster(
+                    SCHEMA, "faults=[{at: 2s, region-outage: us-east-2}]", "objectives={region: {rto: 20s}}")) {
+                VirtualClient neighbour = served.connect(0);
+                VirtualClient client = served.connect(1);
+                for (int id = 0; served.cluster.now() < 26 * SECOND; id += 2) {
+                    neighbour.sql("insert into t values (" + id + ")");
+                    if (served.cluster.now() < 1500 * MILLI || moves && served.cluster.now() > 2 * SECOND) {
+                        client.sql("insert into t values (" + (id + 1) + ")");
+                    }
+                    served.pass(300 * MILLI);
+                    if (served.cluster.now() > 2 * SECOND) {
+                        VirtualClient login = served.new VirtualClient(1);
+                        login.post(PgMessage.of(PgMessage.STARTUP, StartupCodes.PROTOCOL_3, "user", "admin", ""));
+                        if (moves && neighbour.session.id() + 2 == login.session.id()) {
+                            client.session.disconnect();
+                            client = served.connect(0);
+                        }
+                    }
+                }
+                served.cluster.finish();
+                assertThat(served.cluster.recording().toJson("test"))
+                        .containsEntry("verdict", moves ? "met" : "unknown");
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.serve.session.ServeScenario;
 import dsqlsim.serve.summary.ClientExperience;
 import dsqlsim.serve.summary.ClusterReports;
+import dsqlsim.serve.summary.RequestOrigin;
 import dsqlsim.serve.summary.ServeReport;
 import dsqlsim.txn.Outcome;
 import java.util.List;
@@ -25,6 +26,7 @@ class ServedOutagesTest {
     private static final long FAULT_AT = 20_000;
 
     private long now;
+    private int sessions;
     private ClientExperience recording;
 
     private void begin(String objectives) throws InvalidScenario {
@@ -35,14 +37,19 @@ class ServedOutagesTest {
         recording.injected(scenario.faults().get(0), FAULT_AT * MILLI);
     }
 
+    private RequestOrigin origin(int region) {
+        return new RequestOrigin(region, ++sessions, "admin/");
+    }
+
     /** Sends writes that take 20 ms, or fail before their COMMIT. Times are in milliseconds. */
     private void send(int region, long from, long to, long every, LongPredicate fails) {
+        RequestOrigin origin = origin(region);
         for (long at = from; at < to; at += every) {
             now = (at + 20) * MILLI;
             if (fails.test(at)) {
-                recording.service().failed(region, false, at * MILLI);
+                recording.service().failed(origin, false, at * MILLI);
             } else {
-                recording.service().succeeded(region, true, at * MILLI, now);
+                recording.service().succeeded(origin, true, at * MILLI, now);
             }
         }
     }
@@ -73,10 +80,11 @@ class ServedOutagesTest {
     }
 
     @Test
-    void anEndpointThatStaysDownIsNoOutageWhileAnotherServes() throws Exception {
+    void anEndpointThatStaysDownIsNoOutageOnceItsClientHasMoved() throws Exception {
         begin("{region: {rto: 3s, rpo: 0s}}");
         send(0, 0, 60_000, 100, at -> false);
         send(1, 0, 59_000, 100, at -> at >= FAULT_AT);
+        send(0, FAULT_AT + 20, 60_000, 100, at -> false);
         JsonObject report = report(60_000);
 
         assertThat(report).containsEntry("verdict", "met").containsEntry("rto-ms", 0L);
@@ -87,7 +95,7 @@ class ServedOutagesTest {
     void oneBlockedClientShowsItsOutage() throws Exception {
         begin("{region: {rto: 30s}}");
         send(0, 0, FAULT_AT, 20, at -> false);
-        recording.service().succeeded(0, true, FAULT_AT * MILLI, (FAULT_AT + 8_000) * MILLI);
+        recording.service().succeeded(origin(0), true, FAULT_AT * MILLI, (FAULT_AT + 8_000) * MILLI);
         send(0, FAULT_AT + 8_000, 60_000, 20, at -> false);
         JsonObject report = report(60_000);
 
@@ -102,7 +110,7 @@ class ServedOutagesTest {
             send(1, 0, 60_000, every, at -> false);
             send(0, 0, 60_000, 50, at -> false);
             now = (FAULT_AT + 8_000) * MILLI;
-            recording.service().failed(0, false, FAULT_AT * MILLI);
+            recording.service().failed(origin(0), false, FAULT_AT * MILLI);
             JsonObject report = report(60_000);
 
             assertThat((Long) report.get("rto-ms"))
@@ -117,7 +125,7 @@ class ServedOutagesTest {
         begin("{region: {rto: 3s}}");
         send(0, 0, 60_000, 100, at -> false);
         send(1, 0, FAULT_AT, 100, at -> false);
-        recording.service().abandoned(1, true, FAULT_AT * MILLI, (FAULT_AT + 2_000) * MILLI);
+        recording.service().abandoned(origin(1), true, FAULT_AT * MILLI, (FAULT_AT + 2_000) * MILLI);
         send(0, FAULT_AT + 2_000, 60_000, 100, at -> false);
         JsonObject report = report(60_000);
 
@@ -212,7 +220,7 @@ class ServedOutagesTest {
         send(firstEndpoint, 0, FAULT_AT, 100, at -> false);
         for (int i = 0; i < logins; i++) {
             now = (FAULT_AT + 10_000L * (i + 1)) * MILLI;
-            recording.service().loginFailed(1, now - 10_000 * MILLI, true);
+            recording.service().loginFailed(origin(1), now - 10_000 * MILLI, true);
         }
         send(0, now / MILLI, 60_000, 100, at -> false);
         return report(60_000);

@@ -5,6 +5,7 @@ import dsqlsim.architecture.Connection;
 import dsqlsim.architecture.Gateway;
 import dsqlsim.kernel.Event;
 import dsqlsim.serve.protocol.SqlError;
+import dsqlsim.serve.summary.RequestOrigin;
 import dsqlsim.serve.summary.UnknownCommit.TrueOutcome;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
@@ -74,6 +75,7 @@ final class ClusterLink implements Client {
 
     void connect(Runnable then) {
         afterConnect = then;
+        long sentAt = cluster.now();
         long timeout = cluster.run.world().connectionTimeout();
         if (timeout < Long.MAX_VALUE / 2) { // An endpoint that is cut off never answers.
             timer = cluster.after(timeout, () -> lost(connection));
@@ -93,6 +95,7 @@ final class ClusterLink implements Client {
                                 "A simulated fault affects this region. After a fault ends, an evicted region rejoins only"
                                         + " when membership.stable-time has passed.");
             }
+            cluster.recording.service().loggedIn(origin(), sentAt);
             then.run();
         });
     }
@@ -256,12 +259,16 @@ final class ClusterLink implements Client {
 
     private void recordUnserved(boolean abandoned) {
         if (afterConnect != null) {
-            cluster.recording.service().loginFailed(connection.endpoint, askedAt, abandoned);
+            cluster.recording.service().loginFailed(origin(), askedAt, abandoned);
         } else if (abandoned) {
-            cluster.recording.service().abandoned(connection.endpoint, isWriteCommit(), askedAt, cluster.now());
+            cluster.recording.service().abandoned(origin(), isWriteCommit(), askedAt, cluster.now());
         } else {
-            cluster.recording.service().failed(connection.endpoint, isWriteCommit(), askedAt);
+            cluster.recording.service().failed(origin(), isWriteCommit(), askedAt);
         }
+    }
+
+    private RequestOrigin origin() {
+        return new RequestOrigin(connection.endpoint, session.id(), session.clientName());
     }
 
     private boolean isWriteCommit() {
@@ -296,7 +303,7 @@ final class ClusterLink implements Client {
 
     private void ask(Runnable request, Consumer<Outcome> then) {
         if (rejected != null) {
-            cluster.recording.service().failed(connection.endpoint, false, cluster.now());
+            cluster.recording.service().failed(origin(), false, cluster.now());
             then.accept(rejected);
             return;
         }
@@ -510,7 +517,7 @@ final class ClusterLink implements Client {
     @Override
     public void committed(Connection own, Attempt attempt) {
         if (askedAt >= 0) {
-            cluster.recording.service().succeeded(connection.endpoint, isWriteCommit(), askedAt, cluster.now());
+            cluster.recording.service().succeeded(origin(), isWriteCommit(), askedAt, cluster.now());
             askedAt = -1;
         }
         hear(Outcome.COMMITTED);

@@ -9,17 +9,21 @@ import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeMultiset;
 import com.google.common.collect.TreeRangeSet;
 import dsqlsim.measure.RequestLog;
+import dsqlsim.serve.summary.EndpointMoves.ClientRequest;
 import dsqlsim.serve.summary.EndpointRequests.TimedRequest;
 import dsqlsim.txn.Outcome;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Collects the clients' requests for {@link RequestLog}, which finds the outages. A failure before COMMIT does not show whether the
@@ -31,6 +35,7 @@ public final class ServiceGaps {
 
     private final List<EndpointRequests> transactions = new ArrayList<>();
     private final List<EndpointRequests> writes = new ArrayList<>();
+    private final EndpointMoves moves = new EndpointMoves();
     private final LongSupplier clock;
     final ActivityLog activity;
 
@@ -44,17 +49,26 @@ public final class ServiceGaps {
     }
 
     /** A request failed because the cluster was unavailable. {@code write} is true for the COMMIT of writes. */
-    public void failed(int region, boolean write, long sentAt) {
-        series(write).get(region).add(new TimedRequest(sentAt, Math.max(sentAt, clock.getAsLong()), false));
-        activity.failed(region, clock.getAsLong());
+    public void failed(RequestOrigin origin, boolean write, long sentAt) {
+        unserved(origin, write, new TimedRequest(sentAt, Math.max(sentAt, clock.getAsLong()), false));
+    }
+
+    private void unserved(RequestOrigin origin, boolean write, TimedRequest request) {
+        series(write).get(origin.region()).add(request);
+        activity.failed(origin.region(), request.endedAt());
+        moves.failed(new ClientRequest(origin, request.sentAt(), request.endedAt(), request.login()));
+    }
+
+    /** A connection request was accepted. */
+    public void loggedIn(RequestOrigin origin, long sentAt) {
+        moves.succeeded(new ClientRequest(origin, sentAt, clock.getAsLong(), true));
     }
 
     /** A connection request failed, or its client stopped waiting for it. */
-    public void loginFailed(int region, long sentAt, boolean abandoned) {
+    public void loginFailed(RequestOrigin origin, long sentAt, boolean abandoned) {
         long now = Math.max(sentAt, clock.getAsLong());
         if (!abandoned || now - sentAt >= TIMEOUT_NANOS) {
-            transactions.get(region).add(new TimedRequest(sentAt, now, false, sentAt, true));
-            activity.failed(region, now);
+            unserved(origin, false, new TimedRequest(sentAt, now, false, sentAt, true));
         }
     }
 
@@ -64,10 +78,9 @@ public final class ServiceGaps {
     }
 
     /** A client stopped waiting for an answer. */
-    public void abandoned(int region, boolean write, long sentAt, long now) {
+    public void abandoned(RequestOrigin origin, boolean write, long sentAt, long now) {
         if (now - sentAt >= TIMEOUT_NANOS) {
-            series(write).get(region).add(new TimedRequest(sentAt, now, false));
-            activity.failed(region, now);
+            unserved(origin, write, new TimedRequest(sentAt, now, false));
         }
     }
 
@@ -79,7 +92,9 @@ public final class ServiceGaps {
     }
 
     /** A COMMIT was acknowledged. */
-    public void succeeded(int region, boolean write, long sentAt, long now) {
+    public void succeeded(RequestOrigin origin, boolean write, long sentAt, long now) {
+        int region = origin.region();
+        moves.succeeded(new ClientRequest(origin, sentAt, now, false));
         activity.committed(region, now, write ? now - sentAt : 0);
         TimedRequest commit = new TimedRequest(sentAt, now, true);
         transactions.get(region).add(write ? new TimedRequest(now, now, true) : commit);
@@ -113,20 +128,39 @@ public final class ServiceGaps {
      * on an open connection always counts. Meanwhile, the successes of endpoints without such a wait are omitted, so they cannot dilute it.
      */
     RequestLog overall() {
+        return overall(Collections.nCopies(writes.size(), TreeRangeSet.create()));
+    }
+
+    /**
+     * Returns the same log for the case that clients stayed with a failing endpoint until the requests show that they moved. It is empty if
+     * the requests show every move at once.
+     */
+    Optional<RequestLog> ifClientsStayed(NavigableSet<Long> faultNanos) {
+        List<RangeSet<Long>> stays = IntStream.range(0, writes.size())
+                .mapToObj(region -> moves.unproven(region, faultNanos))
+                .toList();
+        return stays.stream().allMatch(RangeSet::isEmpty) ? Optional.empty() : Optional.of(overall(stays));
+    }
+
+    /** {@code stays} has, for each endpoint, the periods that count as waits on its open connections. */
+    private RequestLog overall(List<RangeSet<Long>> stays) {
         RequestLog log = new RequestLog(List.of("the application"));
         Set<Long> stray = strayLogins();
         for (boolean write : List.of(false, true)) {
             List<List<TimedRequest>> byRegion =
                     series(write).stream().map(EndpointRequests::all).toList();
             RangeSet<Long> allWaits = waits(Iterables.concat(byRegion));
+            stays.forEach(allWaits::addAll);
             for (int region = 0; region < byRegion.size(); region++) {
                 NavigableSet<Long> resumptions = new TreeSet<>();
                 RangeSet<Long> ownWaits = waits(byRegion.get(region));
+                ownWaits.addAll(stays.get(region));
                 NavigableSet<Long> elsewhere = servedElsewhere(byRegion, region);
                 for (TimedRequest each : byRegion.get(region)) {
                     Long next = elsewhere.ceiling(each.blockedSince());
-                    boolean excused = stray.contains(each.blockedSince())
-                            || (next != null && next - each.sentAt() <= STALL_NANOS);
+                    boolean excused = !stays.get(region).contains(each.sentAt())
+                            && (stray.contains(each.blockedSince())
+                                    || (next != null && next - each.sentAt() <= STALL_NANOS));
                     boolean dilutes = allWaits.contains(each.sentAt()) && !ownWaits.contains(each.sentAt());
                     if (each.blocksSession() || (each.served() ? !dilutes : !excused)) {
                         add(log, write, each);

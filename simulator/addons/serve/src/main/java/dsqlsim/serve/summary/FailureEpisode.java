@@ -1,0 +1,226 @@
+package dsqlsim.serve.summary;
+
+import static dsqlsim.serve.summary.EndpointRequests.STALL_NANOS;
+import static java.util.stream.Collectors.toCollection;
+
+import dsqlsim.serve.summary.EndpointMoves.ClientRequest;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The failures of one client at one endpoint after a fault, and the evidence that the client moved. The endpoint's load must reappear at
+ * the other endpoints, as busy connections or as a rate of commits. All lists are in the order of sending.
+ */
+final class FailureEpisode {
+    private static final long NEVER = Long.MAX_VALUE;
+    /** The usual load is that of this time before the fault. */
+    private static final long BASELINE_NANOS = 10_000_000_000L;
+    /** The share of the endpoint's commits that must reappear. The rest allows for an error in the estimated slowdown. */
+    private static final double MOVED_SHARE = 0.8;
+    /** A difference between counts is significant from this number of standard deviations. */
+    private static final double DEVIATIONS = 2.5;
+    /** A client has stopped trying after this multiple of its longest pause. An exponential backoff only doubles the pause. */
+    private static final int QUIET_PAUSES = 3;
+
+    /** The commits that were sent in a period. */
+    private record CommitLoad(List<ClientRequest> commits, long from, long to) {
+        static CommitLoad of(List<ClientRequest> successes, long from, long to) {
+            return new CommitLoad(
+                    successes.stream()
+                            .filter(each -> !each.login() && each.sentAt() >= from && each.sentAt() < to)
+                            .toList(),
+                    from,
+                    to);
+        }
+
+        /** Returns the load before a fault. It starts at the first commit, because the client may have started late. */
+        static CommitLoad before(List<ClientRequest> successes, long faultAt) {
+            List<ClientRequest> earlier = of(successes, 0, faultAt).commits;
+            long first = earlier.isEmpty() ? 0 : earlier.get(0).sentAt();
+            return of(earlier, Math.max(first, faultAt - BASELINE_NANOS), faultAt);
+        }
+
+        double nanos() {
+            return Math.max(1, to - from);
+        }
+
+        double perNano() {
+            return commits.size() / nanos();
+        }
+
+        double busyNanos() {
+            return commits.stream()
+                    .mapToDouble(each -> each.endedAt() - each.sentAt())
+                    .sum();
+        }
+
+        /** Returns the connections that committed in both halves of the period. */
+        Set<Integer> steadySessions() {
+            Set<Integer> early = new TreeSet<>();
+            Set<Integer> steady = new TreeSet<>();
+            for (ClientRequest each : commits) {
+                if (each.sentAt() - from < to - each.sentAt()) {
+                    early.add(each.origin().session());
+                } else if (early.contains(each.origin().session())) {
+                    steady.add(each.origin().session());
+                }
+            }
+            return steady;
+        }
+    }
+
+    private final List<ClientRequest> failures;
+    private final List<ClientRequest> local;
+    private final List<ClientRequest> elsewhere;
+    private final long faultAt;
+    private final long firstFailureAt;
+    private final long lastFailureAt;
+
+    /** The client's usual load at the failing endpoint. */
+    private final CommitLoad lost;
+    /** The usual load of the other endpoints. */
+    private final CommitLoad resident;
+
+    /** {@code local} has the client's successes at the failing endpoint, and {@code elsewhere} those that can be its own at others. */
+    FailureEpisode(
+            List<ClientRequest> failures, List<ClientRequest> local, List<ClientRequest> elsewhere, long faultAt) {
+        this.failures = failures;
+        this.local = local;
+        this.elsewhere = elsewhere;
+        this.faultAt = faultAt;
+        firstFailureAt = failures.get(0).sentAt();
+        lastFailureAt = failures.get(failures.size() - 1).sentAt();
+        lost = CommitLoad.before(local, faultAt);
+        resident = CommitLoad.before(elsewhere, faultAt);
+    }
+
+    /** Returns the time from which the client is known to be served, which is at the latest the return of its endpoint. */
+    long resumedAt(long returnedAt) {
+        List<ClientRequest> candidates = CommitLoad.of(elsewhere, firstFailureAt, returnedAt).commits;
+        long end = candidates.isEmpty()
+                ? lastFailureAt
+                : candidates.get(candidates.size() - 1).sentAt() + 1;
+        boolean unused = CommitLoad.of(local, 0, faultAt).commits.isEmpty();
+        if (unused && (onlyProbes() || triesAnotherEndpoint())) {
+            return firstFailureAt;
+        }
+        if (unused && hasStopped(end)) {
+            return lastFailureAt;
+        }
+        if (candidates.isEmpty()) {
+            return returnedAt;
+        }
+        // The first half can hold the time before the move, and the backlog of a stall.
+        long start = candidates.get(0).sentAt();
+        CommitLoad later = CommitLoad.of(candidates, start + (end - start) / 2, end);
+        long movedAt = Math.min(byConnections(candidates, later), byRate(candidates, later));
+        if (hasStopped(end)) {
+            CommitLoad afterwards = CommitLoad.of(candidates, Math.max(start, lastFailureAt), end);
+            if (resident.commits.isEmpty() || !lacksLoad(afterwards)) {
+                movedAt = Math.min(movedAt, afterwards.commits.get(0).sentAt());
+            }
+        }
+        return Math.min(movedAt, returnedAt);
+    }
+
+    /** Returns true for a health check or a standby pool: it logged in before the fault, and still asks for nothing else. */
+    private boolean onlyProbes() {
+        return local.stream().anyMatch(each -> each.sentAt() < faultAt)
+                && failures.stream().allMatch(ClientRequest::login);
+    }
+
+    /** Returns true if a login elsewhere follows each failure, as with a URL that lists several hosts. */
+    private boolean triesAnotherEndpoint() {
+        NavigableSet<Long> logins = elsewhere.stream()
+                .filter(ClientRequest::login)
+                .map(ClientRequest::sentAt)
+                .collect(toCollection(TreeSet::new));
+        return failures.stream()
+                .allMatch(each -> !logins.subSet(each.sentAt(), each.endedAt() + STALL_NANOS)
+                        .isEmpty());
+    }
+
+    /** Returns true if the client no longer tried the endpoint at a time. */
+    private boolean hasStopped(long atNanos) {
+        long longestPause = 0;
+        long idleSince = firstFailureAt;
+        for (ClientRequest each : failures) {
+            longestPause = Math.max(longestPause, each.sentAt() - idleSince);
+            idleSince = Math.max(idleSince, each.endedAt());
+        }
+        return atNanos - idleSince > Math.max(STALL_NANOS, QUIET_PAUSES * longestPause);
+    }
+
+    /**
+     * Returns the time at which the other endpoints had gained a busy connection for each lost one. Beside other clients the numbers must
+     * be equal, because a pool also grows when commits become slower.
+     */
+    private long byConnections(List<ClientRequest> candidates, CommitLoad later) {
+        int lostSessions = lost.steadySessions().size();
+        int needed = lostSessions + resident.steadySessions().size();
+        Set<Integer> steady = later.steadySessions();
+        if (lostSessions == 0 || steady.size() < needed || (steady.size() > needed && !resident.commits.isEmpty())) {
+            return NEVER;
+        }
+        return candidates.stream()
+                .filter(each -> steady.remove(each.origin().session()))
+                .skip(needed - 1)
+                .findFirst()
+                .orElseThrow()
+                .sentAt();
+    }
+
+    /** Returns the time from which the other endpoints committed the lost load in addition to their own. */
+    private long byRate(List<ClientRequest> candidates, CommitLoad later) {
+        double pace = pace(later);
+        double ownPerNano = resident.perNano() * Math.max(1, pace);
+        double own = ownPerNano * later.nanos();
+        double noise = DEVIATIONS * Math.sqrt(own * (1 + later.nanos() / resident.nanos()));
+        boolean moved = resident.commits.isEmpty()
+                ? !lost.commits.isEmpty() && !lacksLoad(later)
+                : later.commits.size() >= Math.max(expected(later), own + noise);
+        if (!moved) {
+            return NEVER;
+        }
+        // The change point is where the commits have fallen furthest behind a rate between the old one and the new one.
+        double movedPerNano = Math.min(later.perNano(), expected(later) / later.nanos());
+        double between = (ownPerNano + 2 * Math.max(ownPerNano, movedPerNano)) / 3;
+        long changedAt = NEVER;
+        double leastLead = Double.POSITIVE_INFINITY;
+        for (int i = 0; i < candidates.size(); i++) {
+            long at = candidates.get(i).sentAt();
+            double lead = i - between * (at - firstFailureAt);
+            if (lead < leastLead) {
+                leastLead = lead;
+                changedAt = at;
+            }
+        }
+        return changedAt;
+    }
+
+    /** Returns true if the other endpoints committed significantly less than they would after a move. */
+    private boolean lacksLoad(CommitLoad later) {
+        double expected = expected(later);
+        return later.commits.size() < expected - DEVIATIONS * Math.sqrt(expected);
+    }
+
+    /** Returns the fewest commits that the other endpoints would have after a move. The failing endpoint may still serve a part. */
+    private double expected(CommitLoad later) {
+        double unserved = lost.perNano() - CommitLoad.of(local, later.from, later.to).perNano();
+        return pace(later) * (resident.perNano() + MOVED_SHARE * Math.max(0, unserved)) * later.nanos();
+    }
+
+    /** Returns the factor by which the new commit latency changes the rate of clients that wait for each answer. */
+    private double pace(CommitLoad later) {
+        int commits = lost.commits.size() + resident.commits.size();
+        if (commits == 0 || later.commits.isEmpty()) {
+            return 1;
+        }
+        double latency = (lost.busyNanos() + resident.busyNanos()) / commits;
+        int sessions = lost.steadySessions().size() + resident.steadySessions().size();
+        double cycle = Math.max(latency, Math.max(1, sessions) / (lost.perNano() + resident.perNano()));
+        return cycle / Math.max(1, cycle - latency + later.busyNanos() / later.commits.size());
+    }
+}

@@ -1,0 +1,170 @@
+package dsqlsim.serve;
+
+import static dsqlsim.serve.VirtualCluster.MILLI;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.json.JsonArray;
+import dsqlsim.json.JsonObject;
+import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.serve.session.ServeScenario;
+import dsqlsim.serve.summary.ClientExperience;
+import dsqlsim.serve.summary.RequestOrigin;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The verdict on clients of a lost endpoint, beside clients of another. Times are milliseconds, and the RTO objective is 5 s. */
+class EndpointMovesTest {
+    private static final int LOST = 1;
+    private static final int OTHER = 0;
+    private static final long FAULT = 12_000;
+    private static final long END = 36_000;
+    private static final String UNNAMED = "admin/";
+
+    private final Scenario scenario = ServeScenario.read(
+            ServeScenario.DEFAULT,
+            List.of("faults=[{at: 12s, region-outage: us-east-2}]", "objectives={region: {rto: 5s}}"));
+    private final Random random = new Random(1);
+
+    private ClientExperience recording;
+    private long now;
+    private int sessions;
+
+    EndpointMovesTest() throws InvalidScenario {
+        begin();
+    }
+
+    private void begin() {
+        recording = new ClientExperience(scenario, () -> now);
+        recording.injected(scenario.faults().get(0), FAULT * MILLI);
+    }
+
+    private RequestOrigin connect(int region, String name, long at) {
+        RequestOrigin origin = new RequestOrigin(region, ++sessions, name);
+        now = at * MILLI;
+        recording.service().loggedIn(origin, now);
+        return origin;
+    }
+
+    /** Returns the time of the answer. Commits are slower after the loss of a region. */
+    private long commit(RequestOrigin origin, long at) {
+        long answeredAt = at + (at < FAULT ? 20 : 60);
+        recording.service().succeeded(origin, true, at * MILLI, answeredAt * MILLI);
+        return answeredAt;
+    }
+
+    /** A client with one connection, which pauses after each answer. */
+    private void worker(int region, String name, long from, long to, long pause) {
+        RequestOrigin origin = connect(region, name, from);
+        long at = from;
+        while (at < to) {
+            at = commit(origin, at) + pause;
+        }
+    }
+
+    /** Random arrivals at 20 per second. They use a pool in turn, or a new connection each if its size is 0. */
+    private void arrivals(int region, long from, long to, int pool) {
+        int first = sessions + 1;
+        sessions += pool;
+        int count = 0;
+        for (long at = from; at < to; at += Math.round(50 * random.nextExponential())) {
+            commit(pool == 0 ? connect(region, UNNAMED, at) : new RequestOrigin(region, first + count++ % pool, UNNAMED), at);
+        }
+    }
+
+    private void failedLogins(String name, long to, long every) {
+        for (long at = FAULT; at < to; at += every) {
+            now = (at + 1) * MILLI;
+            recording.service().loginFailed(new RequestOrigin(LOST, ++sessions, name), at * MILLI, false);
+        }
+    }
+
+    /** Returns the verdict, and begins the next case. */
+    private Object verdict() {
+        now = END * MILLI;
+        recording.ended(now);
+        JsonObject report = recording.toJson("test");
+        JsonObject fault = (JsonObject) ((JsonArray) report.get("faults")).get(0);
+        assertThat(fault).containsEntry("rto-verdict", report.get("verdict"));
+        if (report.get("verdict").equals("unknown")) {
+            assertThat((String) fault.get("rto-unknown")).contains("do not show that they moved");
+        }
+        begin();
+        return report.get("verdict");
+    }
+
+    @Test
+    void aClientThatStaysOrGivesUpDoesNotPass() {
+        for (long every : List.of(100L, 7_000L, END)) {
+            worker(OTHER, UNNAMED, 0, END, 50);
+            worker(LOST, UNNAMED, 0, FAULT, 50);
+            failedLogins(UNNAMED, END, every);
+            assertThat(verdict()).as("a login every %d ms", every).isEqualTo("unknown");
+        }
+    }
+
+    @Test
+    void aClientThatMovesInTimePassesAlthoughItProbes() {
+        for (long pause : List.of(0L, 100L, 900L)) {
+            for (long delay : List.of(2_000L, 9_000L)) {
+                worker(OTHER, UNNAMED, 0, END, pause);
+                worker(LOST, UNNAMED, 0, FAULT, pause);
+                failedLogins(UNNAMED, END, 500);
+                worker(OTHER, UNNAMED, FAULT + delay, END, pause);
+                assertThat(verdict()).as("pause %d", pause).isEqualTo(delay < 5_000 ? "met" : "unknown");
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void theRateShowsAMoveOfPoolsAndOfShortConnections() {
+        for (int pool : List.of(0, 4)) {
+            for (boolean moves : List.of(false, true)) {
+                arrivals(OTHER, 0, FAULT, pool);
+                arrivals(OTHER, FAULT, END, 3 * pool);
+                arrivals(LOST, 0, FAULT, pool);
+                failedLogins(UNNAMED, END, 200);
+                arrivals(OTHER, FAULT + 500, moves ? END : 0, pool);
+                assertThat(verdict()).as("pool %d", pool).isEqualTo(moves ? "met" : "unknown");
+            }
+        }
+    }
+
+    @Test
+    void oneClientThatMovesHidesNoOther() {
+        for (String name : List.of(UNNAMED, "admin/billing")) {
+            worker(LOST, UNNAMED, 0, FAULT, 50);
+            worker(OTHER, UNNAMED, FAULT + 100, END, 50);
+            worker(LOST, name, 0, FAULT, 50);
+            failedLogins(name, END, 200);
+            assertThat(verdict()).as(name).isEqualTo("unknown");
+        }
+    }
+
+    @Test
+    void anApplicationMayNameEachPoolAndSlowDown() {
+        worker(LOST, "admin/ohio", 0, FAULT, 0);
+        failedLogins("admin/ohio", END, 200);
+        worker(OTHER, "admin/virginia", FAULT + 100, END, 400);
+        assertThat(verdict()).isEqualTo("met");
+    }
+
+    @Test
+    void aStandbyPoolAndAListOfHostsPassButANewClientThatStaysDoesNot() {
+        worker(OTHER, UNNAMED, 0, END, 50);
+        connect(LOST, UNNAMED, 0);
+        failedLogins(UNNAMED, END, 200);
+        assertThat(verdict()).isEqualTo("met");
+
+        arrivals(OTHER, FAULT, END + 1_000, 0);
+        failedLogins(UNNAMED, END, 200);
+        assertThat(verdict()).isEqualTo("met");
+
+        worker(OTHER, UNNAMED, 0, END, 50);
+        failedLogins(UNNAMED, END, 200);
+        assertThat(verdict()).isEqualTo("unknown");
+    }
+}
