@@ -17,6 +17,10 @@ import java.util.regex.Pattern;
  * @param normalized the {@linkplain SqlToken#normalized tokens}, each followed by one space
  */
 public record SqlText(String source, int from, int to, List<SqlToken> tokens, String normalized) {
+    private static final Pattern REMOVES_OFFENDERS = Pattern.compile(
+            "(?s)rollback |abort |drop (?!function |procedure |trigger |role |user )"
+                    + "|alter (table|sequence) .* (drop (?!not null |default )|type |cache )");
+
     /** The built-in names in rules that are not keywords. Quotes do not change their meaning. */
     private static final Pattern BUILT_IN = Pattern.compile("pg_\\w+|\\w+_ts(vector|query)|ts_\\w+|regconfig|refcursor"
             + "|sys|wait_for_job|dsql(_audit)?|(small|big)?serial[248]?|int[248]|box|circle|line|lseg|path|polygon|pglz|lz4"
@@ -151,6 +155,11 @@ public record SqlText(String source, int from, int to, List<SqlToken> tokens, St
     /** Returns true if its first words make it a change of the catalog. */
     public boolean isDdl() {
         return DDL.contains(word(0)) || is(0, "alter") && !is(1, "system");
+    }
+
+    /** Returns true if it can remove or correct an object that breaks a rule of the catalog. */
+    public boolean canRemoveOffenders() {
+        return REMOVES_OFFENDERS.matcher(normalized).lookingAt();
     }
 
     /** Returns true if it is a statement for writing rows, even if it matches none. */

@@ -77,6 +77,50 @@ class SchemaFindingsAgainstInitTest {
         return choices.get(random.nextInt(choices.size()));
     }
 
+    private static Set<String> served(ScratchDatabase database, String schema) {
+        Set<String> served = new TreeSet<>();
+        InitScript.run(
+                database,
+                "schema.sql",
+                schema,
+                SqlRules.bundled().withStrict(),
+                warning -> RULE.matcher(warning).results().forEach(each -> served.add(each.group(1))));
+        return served;
+    }
+
+    private static Set<String> imported(String schema) {
+        Set<String> imported = new TreeSet<>();
+        new LogImport(List.of(new SqlFile("schema.sql", schema, 1)), null)
+                .report()
+                .dsql()
+                .schemaRefusals()
+                .forEach(each -> imported.add(each.rule()));
+        return imported;
+    }
+
+    @Test
+    void aLaterStatementOfTheSameFileHidesNoRefusal() {
+        String table = "create table t (a int primary key, j jsonb); ";
+        List<List<String>> cases = List.of(
+                List.of("drop-key", "alter table t drop constraint t_pkey; create table u (a int primary key)"),
+                List.of("drop-key", "begin; alter table t drop a; commit"),
+                List.of("column-types", "create table u (m money); drop table u"),
+                List.of("column-types", "alter table t add m money; alter table t alter m type int using 0"),
+                List.of("column-types", "begin; create table u (m money); rollback"),
+                List.of("key-types", "create index async i on t (j); drop index i"),
+                List.of("sequence-cache-size", "create sequence s cache 5; alter sequence s cache 1"));
+        try (ScratchDatabase database = ScratchDatabase.create(SharedPostgres.fastestAddress());
+                SqlBackend cleaner = database.open(Map.of())) {
+            for (List<String> each : cases) {
+                assertThat(served(database, table + each.get(1))).as(each.get(1)).contains(each.get(0));
+                assertThat(imported(table + each.get(1))).as(each.get(1)).contains(each.get(0));
+                cleaner.script("drop table if exists t, u");
+            }
+            assertThat(served(database, table + "alter table t drop j; drop table t"))
+                    .isEmpty();
+        }
+    }
+
     @Test
     @Tag("campaign")
     void bothFindTheSameRules() {
@@ -92,25 +136,10 @@ class SchemaFindingsAgainstInitTest {
                         + any(random, TYPES) + ", b " + any(random, TYPES) + any(random, KEYS) + ");\n"
                         + changes(i / kinds % 2).get(i % kinds);
                 Campaign.running(schema);
-                Set<String> served = new TreeSet<>();
-                InitScript.run(
-                        database,
-                        "schema.sql",
-                        schema,
-                        SqlRules.bundled().withStrict(),
-                        warning -> RULE.matcher(warning).results().forEach(each -> served.add(each.group(1))));
+                Set<String> served = served(database, schema);
                 cleaner.script("drop schema if exists app" + repeated(10, ", s#") + " cascade");
-                Set<String> imported = new TreeSet<>();
-                new LogImport(List.of(new SqlFile("schema.sql", schema, 1)), null)
-                        .report()
-                        .dsql()
-                        .schemaRefusals()
-                        .forEach(each -> imported.add(each.rule()));
-                if (schema.contains("drop b") && !served.contains("column-types")) {
-                    imported.remove("column-types"); // Only the import sees a column that the same file drops.
-                }
-                // Only the import sees a primary key that the same file drops.
-                assertThat(imported.remove("drop-key"))
+                Set<String> imported = imported(schema);
+                assertThat(served.contains("drop-key"))
                         .as(schema)
                         .isEqualTo(schema.contains("drop b") && schema.contains("primary key (a, b)"));
                 assertThat(imported).as(schema).isEqualTo(served);

@@ -3,6 +3,7 @@ package dsqlsim.importer.log;
 import dsqlsim.importer.logformat.LoggedEvent.LogPosition;
 import dsqlsim.importer.schema.DeclaredType;
 import dsqlsim.importer.schema.QualifiedName;
+import dsqlsim.importer.schema.SchemaReader;
 import dsqlsim.importer.schema.SourceItem;
 import dsqlsim.importer.schema.SqlIndex;
 import dsqlsim.importer.schema.SqlSchema;
@@ -11,6 +12,7 @@ import dsqlsim.importer.schema.SqlTable.TableState;
 import dsqlsim.pgbench.MigrationReport.RefusedRule;
 import dsqlsim.sql.DialectRules;
 import dsqlsim.sql.DialectRules.SqlRefusal;
+import dsqlsim.sql.SqlText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -70,10 +72,29 @@ public final class SchemaFindings {
         this.schema = schema;
     }
 
-    /** Checks the catalog after a file, as {@code serve --init} does. A quota of the cluster is reported at the file's last item. */
-    public void check(List<SourceItem> file) {
-        SourceItem last = file.get(file.size() - 1);
-        for (SqlTable table : changedBy(file)) {
+    /** Applies a file to the schema. Like {@code serve --init}, it checks the catalog at the end, and before each removal. */
+    public void read(List<SourceItem> file) {
+        List<SourceItem> unchecked = new ArrayList<>();
+        SchemaReader.read(schema, file, next -> {
+            if (!unchecked.isEmpty() && canRemoveOffenders(next)) {
+                check(unchecked);
+                unchecked.clear();
+            }
+            unchecked.add(next);
+        });
+        if (!unchecked.isEmpty()) {
+            check(unchecked);
+        }
+    }
+
+    private static boolean canRemoveOffenders(SourceItem item) {
+        return !item.isMetaCommand() && SqlText.split(item.sql).get(0).canRemoveOffenders();
+    }
+
+    /** Checks the catalog after some items. A quota of the cluster is reported at the last of them. */
+    private void check(List<SourceItem> items) {
+        SourceItem last = items.get(items.size() - 1);
+        for (SqlTable table : changedBy(items)) {
             table.types.values().forEach(type -> checkColumn(table, type));
             table.indexes.forEach(index -> checkIndex(table, index));
             table.identities.forEach((item, type) -> {

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Applies the statements of one file to a schema, in order and as one session. It reads migrations, the output of pg_dump and DSQL's
@@ -52,8 +53,18 @@ public final class SchemaReader {
     }
 
     public static void read(SqlSchema schema, List<SourceItem> items) {
+        read(schema, items, item -> {});
+    }
+
+    /** Reads one file. {@code beforeItem} sees the schema as it is before each item. */
+    public static void read(SqlSchema schema, List<SourceItem> items, Consumer<SourceItem> beforeItem) {
         SchemaReader reader = new SchemaReader(schema);
-        items.stream().filter(each -> !each.isUnsupported()).forEach(reader::read);
+        for (SourceItem each : items) {
+            beforeItem.accept(each);
+            if (!each.isUnsupported()) {
+                reader.read(each);
+            }
+        }
         reader.dropNamespace(QualifiedName.TEMPORARY);
     }
 

@@ -48,17 +48,15 @@ public final class InitLoader {
             return;
         }
         try (SqlBackend inspector = database.open(Map.of())) {
-            List<String> census = inspector.query(rules.census()).get(0);
+            CatalogWatch catalog = new CatalogWatch(inspector, rules, findings);
             String file = "";
             for (Map.Entry<?, String> script : scripts.entrySet()) {
                 file = script.getKey().toString();
-                run(file, script.getValue());
+                run(file, script.getValue(), catalog);
                 if (stopping.getAsBoolean()) {
                     return;
                 }
-                List<String> before = census;
-                census = inspector.query(rules.census()).get(0);
-                checkSchema(file, before, census);
+                catalog.checkEndOfFile(inspector, file);
             }
             checkSizes(inspector, scripts.size() == 1 ? file : "--init");
             inspector.script(ANALYZE);
@@ -67,10 +65,10 @@ public final class InitLoader {
         }
     }
 
-    private void run(String file, String text) {
+    private void run(String file, String text, CatalogWatch catalog) {
         String location = file;
         try (SqlBackend backend = database.open(Map.of())) {
-            ScriptRunner runner = new ScriptRunner(backend, rules, findings, text);
+            ScriptRunner runner = new ScriptRunner(backend, rules, findings, catalog, file, text);
             ScriptReader reader = new ScriptReader(text);
             for (ScriptPiece piece = reader.next(); piece != null && !stopping.getAsBoolean(); piece = reader.next()) {
                 location = file + ":" + piece.line();
@@ -81,17 +79,6 @@ public final class InitLoader {
         } catch (SqlError e) {
             throw new IllegalArgumentException(location + ": " + e.getMessage() + " (SQLSTATE " + e.state() + ")", e);
         }
-    }
-
-    private void checkSchema(String file, List<String> before, List<String> after) {
-        rules.newOffenders(null, before, after).forEach((rule, count) -> {
-            if (rule.fixed()) {
-                throw new IllegalArgumentException(file + ": " + rule.message());
-            }
-            if (rules.isEnforced(rule)) {
-                findings.refused(file, rule, rule.message(), "object", count);
-            }
-        });
     }
 
     /** Counts each table in which a long row breaks a limit on sizes. */

@@ -48,16 +48,20 @@ final class ScriptRunner {
     private final SqlBackend backend;
     private final SqlRules rules;
     private final InitFindings findings;
+    private final CatalogWatch catalog;
+    private final String file;
     private final boolean dump;
     /** The statements that add the foreign keys which were dropped to load data in any order. */
     private final List<String> suspendedKeys = new ArrayList<>();
 
     private boolean inTransaction;
 
-    ScriptRunner(SqlBackend backend, SqlRules rules, InitFindings findings, String text) {
+    ScriptRunner(SqlBackend backend, SqlRules rules, InitFindings findings, CatalogWatch catalog, String file, String text) {
         this.backend = backend;
         this.rules = rules;
         this.findings = findings;
+        this.catalog = catalog;
+        this.file = file;
         dump = DUMP_MARK
                 .matcher(text)
                 .region(0, Math.min(text.length(), DUMP_MARK_CHARACTERS_MAX))
@@ -98,14 +102,22 @@ final class ScriptRunner {
             suspendForeignKeys(known.tableWithoutTriggers().get());
         }
         SqlStatement statement = SqlStatement.split(piece.text()).get(0);
+        boolean cleansUp = dump && known.isCleanUp();
+        boolean watched = !cleansUp && statement.canRemoveOffenders();
+        if (watched) {
+            catalog.check(backend, file, null);
+        }
         boolean ran = true;
         if (statement.kind() == SqlKind.DDL || known.setsPrivileges() || known.isCleanUp()) {
             ran = define(piece.text(), known, location);
         } else {
             execute(statement, piece.data());
         }
-        if (ran && !known.isPreamble() && !(dump && known.isCleanUp())) {
+        if (ran && !known.isPreamble() && !cleansUp) {
             report(statement, location);
+        }
+        if (watched) {
+            catalog.check(backend, location, statement);
         }
     }
 
