@@ -17,6 +17,7 @@ import dsqlsim.report.Verdict;
  * @param seconds the measured downtime, up to the end of the drill if service did not return
  * @param error the most by which the drill's own delays can have changed it
  * @param least the downtime that is certain
+ * @param heldBack true if the drill's own limit on sessions may have caused the downtime beyond {@code least}
  * @param doubt the reason why the figures are only lower bounds, as a clause; null if there is none
  * @param applicationFails true if a real fault of this type would also stop the application, which the drill does not measure
  * @param lossDoubt the reason why the data loss is only a lower bound; null if there is none
@@ -25,6 +26,7 @@ public record DrillReading(
         double seconds,
         double error,
         double least,
+        boolean heldBack,
         boolean recovered,
         String doubt,
         boolean applicationFails,
@@ -33,6 +35,9 @@ public record DrillReading(
     public static final String DATABASE_ONLY =
             "the drill measured only the database: this type of fault also stops the application";
 
+    public static final String HELD_BACK =
+            "the database accepted writes while the drill's own limit on sessions held its logins back";
+
     private static final String NO_WRITES = "no write committed, so the drill cannot verify an RPO";
     private static final String UNREAD = "the writes could not be read back";
     private static final String WITHIN_ERROR = "the RTO objective lies within the error of the measurement";
@@ -40,15 +45,23 @@ public record DrillReading(
     /** Reads a fault of a drill that ended at {@code end}. {@code hosted} is true if the scenario has an application that can fail. */
     public static DrillReading of(FaultResult fault, DrillFacts facts, double end, boolean hosted) {
         double seconds = 0;
+        double certain = 0;
         boolean recovered = true;
         for (RecoveryTime each : fault.rto()) {
             recovered &= each.recovered();
             double from = each.from() == null ? fault.at() : each.from();
             double total = each.downtime() == null ? 0 : each.downtime().total();
-            seconds = Math.max(seconds, each.recovered() ? each.seconds() : Math.max(total, end - from));
+            double length = each.recovered() ? each.seconds() : Math.max(total, end - from);
+            seconds = Math.max(seconds, length);
+            double untilHeldBack = facts.heldBackAt().stream()
+                    .filter(at -> at >= from)
+                    .mapToDouble(at -> at - from)
+                    .min()
+                    .orElse(length);
+            certain = Math.max(certain, Math.min(length, untilHeldBack));
         }
         double error = error(facts, seconds);
-        double least = Math.max(0, seconds - error);
+        double least = Math.max(0, certain - error);
         ObjectiveResult stored = fault.objective();
         if (fault.rtoUnknown() != null
                 && stored != null
@@ -70,6 +83,7 @@ public record DrillReading(
                 seconds,
                 error,
                 least,
+                certain < seconds,
                 recovered,
                 doubt,
                 hosted && stopsApplications(fault.disruption()),
@@ -110,8 +124,14 @@ public record DrillReading(
         return FaultEvidence.of(new MeasuredRange(least, most), rpo);
     }
 
-    /** Returns the reason why a complete reading leaves a verdict unknown, as a clause; null if it does not. */
+    /** Returns the reason why the bounds leave a verdict unknown, as a clause; null if they do not, or if there is another doubt. */
     public String whyUnknown(ObjectiveResult judged) {
+        if (judged.rtoVerdict() == Verdict.UNKNOWN && heldBack && doubt == null && seconds > judged.rto()) {
+            return HELD_BACK;
+        }
+        if (!isComplete()) {
+            return null;
+        }
         if (judged.rtoVerdict() == Verdict.UNKNOWN) {
             return applicationFails ? DATABASE_ONLY : WITHIN_ERROR;
         }

@@ -19,8 +19,10 @@ import java.util.List;
  *     unknown
  * @param rtoError the most seconds by which the machine's delays can have changed an RTO; null in older results
  * @param commands a clause for each of the user's commands, which says whether it ran and how it ended
+ * @param heldBackAt for each outage that the drill may have prolonged, the time in seconds from which the database accepted writes
+ *     while the drill's logins waited for its own limit on sessions
  */
-@JsonPropertyOrder({"on-schedule", "longest-delay", "interrupted", "load-scale", "audit", "rto-error", "commands"})
+@JsonPropertyOrder({"on-schedule", "longest-delay", "interrupted", "load-scale", "audit", "rto-error", "commands", "held-back-at"})
 public record DrillFacts(
         @JsonProperty(value = "on-schedule", required = true)
         boolean onSchedule,
@@ -35,10 +37,14 @@ public record DrillFacts(
         @JsonProperty("rto-error") @JsonInclude(JsonInclude.Include.NON_NULL)
         Double rtoError,
 
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> commands) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> commands,
+
+        @JsonProperty("held-back-at") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<Double> heldBackAt) {
 
     public DrillFacts {
         commands = Frozen.list(commands);
+        heldBackAt = Frozen.list(heldBackAt);
     }
 
     /** Returns the reason why the run verifies no latency or rate, as a clause; null if it kept its schedule. */

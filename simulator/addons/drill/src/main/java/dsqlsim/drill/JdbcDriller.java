@@ -154,6 +154,7 @@ public final class JdbcDriller implements Driller {
                         + " sessions. Your application may open more, and recover sooner or exhaust the server.");
             }
             DrillFaults faults = new DrillFaults(request, commands, live, audit.firstLossNanos());
+            RunResult replayed = replay(recording, live, audit, faults);
             DrillFacts measurement = new DrillFacts(
                     live.schedule().wasKept(),
                     live.schedule().longestDelaySeconds(),
@@ -161,10 +162,11 @@ public final class JdbcDriller implements Driller {
                     request.scale(),
                     audit.counts().orElse(null),
                     live.schedule().rtoErrorSeconds(),
-                    commands.outcomes());
+                    commands.outcomes(),
+                    live.ownWaits().within(replayed.faults(), live.endNanos() / 1e9));
             List<Warning> all = new ArrayList<>(Warning.all(WarningKind.SCOPE, load.caveats()));
             all.addAll(Warning.all(WarningKind.DRILL_CONDITION, notes));
-            return MeasuredResult.of(replay(recording, live, audit, faults), request, measurement, faults, all);
+            return MeasuredResult.of(replayed, request, measurement, faults, all);
         }
 
         private RunResult replay(AnswerRecording recording, LiveResult live, MarkAudit audit, DrillFaults faults) {

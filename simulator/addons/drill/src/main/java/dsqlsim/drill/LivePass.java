@@ -28,13 +28,14 @@ final class LivePass {
      * @param otherErrors by description, the errors that have no cause of their own in a result
      */
     record LiveResult(
-            long endNanos, long digest, List<UsersAway> outages, DrillClock schedule, Map<String, Long> otherErrors) {}
+            long endNanos, long digest, List<UsersAway> outages, DrillClock schedule, OwnWaits ownWaits, Map<String, Long> otherErrors) {}
 
     private final DrillRequest request;
     private final RealEndpoints endpoints;
     private final AnswerRecording recording;
     private final InjectedCommands commands;
     private final DrillClock schedule;
+    private final OwnWaits ownWaits;
     private final JdbcWire wire;
     private final Pass pass;
     private long endNanos;
@@ -51,6 +52,8 @@ final class LivePass {
         this.commands = commands;
         schedule = new DrillClock(
                 Math.min(STARTUP_NANOS, DrillFaults.firstNanos(request)), DrillFaults.firstNanos(request));
+        ownWaits = new OwnWaits(sql, schedule);
+        endpoints.limit.whenUnlisted(ownWaits::probe);
         wire = new JdbcWire(endpoints, sql, schedule);
         pass = new Pass(request, wire, attempt -> false);
     }
@@ -86,7 +89,7 @@ final class LivePass {
                         }
                         endNanos = simulation.now();
                     });
-            return new LiveResult(endNanos, pass.digest(), trouble.trimmed(trial.away()), schedule, wire.otherErrors());
+            return new LiveResult(endNanos, pass.digest(), trouble.trimmed(trial.away()), schedule, ownWaits, wire.otherErrors());
         } finally {
             background.shutdown();
         }

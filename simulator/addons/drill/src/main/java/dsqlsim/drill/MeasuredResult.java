@@ -39,6 +39,10 @@ final class MeasuredResult {
             "(rpo|lost|rto|endpoint-rto|availability|availability-time"
                     + "|abort-rate|aborted\\.\\w+|retry-amplification|throughput|gave-up|unknown|latency\\.[\\w.]+)([( ].*)?");
 
+    /** The metrics that requests without a connection make worse. */
+    private static final Pattern SERVICE_METRIC =
+            Pattern.compile("(rto|endpoint-rto|availability|retry-amplification|throughput|gave-up|latency).*");
+
     private static final Pattern CLIENT_PARAMETER = Pattern.compile("(routing|connections|measure|route53)\\..*");
     private static final List<String> PHASES = List.of(Expectation.WHOLE, "before");
     private static final double GAP_SECONDS = 2e-9;
@@ -133,7 +137,7 @@ final class MeasuredResult {
                                 fault.findings().evidence().rtoDoubt(),
                                 fault.findings().evidence().rpoDoubt())));
         FaultResult judged = VerdictRules.faults(List.of(read), RunRole.ALONE).get(0);
-        String reason = reading.isComplete() ? reading.whyUnknown(judged.objective()) : null;
+        String reason = reading.whyUnknown(judged.objective());
         return reason == null ? judged : withDoubt(judged.withGap(EvidenceGap.DRILL_BOUNDS), reason);
     }
 
@@ -162,6 +166,10 @@ final class MeasuredResult {
                 reason = doubt;
                 result = withinError(result, expectation.value(), measurement);
             }
+            if (result.verdict() == Verdict.MISSED && ownWaitCanMiss(expectation, replayed, measurement)) {
+                result = new ExpectationResult(
+                        result.text(), result.value(), Verdict.UNKNOWN, result.line(), result.unit(), DrillReading.HELD_BACK);
+            }
             boolean ofService = expectation.metric().matches("rto|availability.*")
                     && expectation.phase().equals(Expectation.WHOLE);
             if (reason == null
@@ -176,6 +184,20 @@ final class MeasuredResult {
             judged.add(new ExpectationResult("objectives", null, Verdict.UNKNOWN, 0, null, doubt));
         }
         return judged;
+    }
+
+    /** Returns true if the logins that the drill held back can be the reason why an expectation is missed. */
+    private static boolean ownWaitCanMiss(Expectation expectation, RunResult replayed, DrillFacts measurement) {
+        if (measurement.heldBackAt().isEmpty()
+                || !expectation.phase().equals(Expectation.WHOLE)
+                || !SERVICE_METRIC.matcher(expectation.metric()).matches()) {
+            return false;
+        }
+        return !expectation.metric().contains("rto")
+                || replayed.faults().stream()
+                        .map(each ->
+                                DrillReading.of(each, measurement, replayed.run().simulated(), false))
+                        .allMatch(each -> each.least() <= expectation.value());
     }
 
     /** Makes an expectation on an RTO unknown if its limit lies within the error of the measurement. */

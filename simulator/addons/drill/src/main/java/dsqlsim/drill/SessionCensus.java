@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Asks the server behind an address which abandoned sessions it still has. After a failover behind a proxy it has none of them, although
@@ -42,12 +43,21 @@ record SessionCensus(RealEndpoint endpoint, String host, SocketAddress address, 
         }
     }
 
-    /** Returns the sessions that have ended. If the server is down or cannot list them, those are the ones with a broken connection. */
-    List<CountedSocket> gone() {
+    /**
+     * Returns the sessions that have ended. If the server is down or cannot list them, those are the ones with a broken connection.
+     *
+     * @param whenUnlisted gets the connection to a server that does not list its sessions
+     */
+    List<CountedSocket> gone(Consumer<Connection> whenUnlisted) {
         ServerLogin login = new ServerLogin(endpoint, false, address);
         try (Connection connection = endpoint.connect(login, host, "any", ANSWER_SECONDS);
                 Statement statement = connection.createStatement()) {
-            return gone(statement, login.socket.pid);
+            try {
+                return gone(statement, login.socket.pid);
+            } catch (SQLException e) {
+                whenUnlisted.accept(connection);
+                throw e;
+            }
         } catch (SQLException e) {
             boolean unknown = SqlErrors.isTimeout(e) || SqlErrors.ofConnect(e) != WireAnswer.REFUSED;
             return abandoned.stream()

@@ -4,6 +4,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.net.SocketTimeoutException;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Bounds the drill's sessions on each server address. A session that waits does not notice that its client has left, so it counts until
@@ -29,6 +31,8 @@ final class SessionLimit {
     private volatile long most;
     private final Map<SocketAddress, ServerPlaces> servers = new LinkedHashMap<>();
     private volatile boolean heldBack;
+    /** Gets the connection of each census that could not list the sessions. */
+    private volatile Consumer<Connection> whenUnlisted = connection -> {};
 
     /** The last of the {@code most} places is reserved for the set-up, the census and the audit. */
     SessionLimit(long most) {
@@ -38,6 +42,10 @@ final class SessionLimit {
     /** Applies the bound of a plan whose pools were lowered. */
     void lowerTo(long sessions) {
         most = sessions;
+    }
+
+    void whenUnlisted(Consumer<Connection> action) {
+        whenUnlisted = action;
     }
 
     /** Gives a socket a place, or throws when the time of its login is over. */
@@ -106,7 +114,7 @@ final class SessionLimit {
 
     private void run(SessionCensus census, ServerPlaces server) {
         try {
-            census.gone().forEach(this::release);
+            census.gone(whenUnlisted).forEach(this::release);
             Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(CENSUS_MILLIS));
         } finally {
             synchronized (this) {

@@ -12,7 +12,9 @@ import dsqlsim.cli.Driller.DrillException;
 import dsqlsim.render.ReportFormat;
 import dsqlsim.report.Judge;
 import dsqlsim.report.ResultJson;
+import dsqlsim.diagnosis.DrillReading;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.Verdict;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.FullOnly;
 import java.io.IOException;
@@ -75,6 +77,54 @@ class DrillSafetyTest {
             assertThat(drill.plan).contains("up to " + SESSIONS + " connections");
             assertThat(drill.throughLockQueue(port, () -> {})).isBetween(1, SESSIONS);
             assertThat(drill.end().run().measured().audit().missing()).isZero();
+        }
+    }
+
+    /** Returns a drill with an outage of over 2 s, in which logins wait. Like DSQL, the server does not list its sessions. */
+    private RunResult withUnlistedSessions(boolean commitsStall) throws Exception {
+        Sandbox.query(port, "CREATE USER app PASSWORD 'secret'; GRANT CREATE ON DATABASE postgres TO app");
+        Sandbox.query(port, "REVOKE SELECT ON pg_stat_activity FROM PUBLIC");
+        try (Relay relay = new Relay(port);
+                RunningDrill drill = new RunningDrill(
+                        Sandbox.url(relay.port()).replace("postgres@", "app:secret@"),
+                        "objectives.infrastructure.rto=2s",
+                        "expect=[rto < 2s, availability > 99%]")) {
+            drill.await(3, COMMITS);
+            if (commitsStall) {
+                reloadWith("synchronous_standby_names = 'absent'");
+            } else {
+                relay.moveTo(port);
+            }
+            drill.await(5, ONLY_ERRORS);
+            assertThat(Integer.parseInt(Sandbox.query(port, "SELECT count(*)" + OWN)))
+                    .isLessThanOrEqualTo(SESSIONS);
+            if (commitsStall) {
+                reloadWith("synchronous_standby_names = ''");
+                drill.await(2, COMMITS);
+            }
+            return drill.end();
+        }
+    }
+
+    @Test
+    @FullOnly
+    void aMissThatTheDrillsOwnWaitDecidedIsUnknown() throws Exception {
+        RunResult result = withUnlistedSessions(false);
+
+        assertThat(result.faults().get(0).objective().rtoVerdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(result.faults().get(0).findings().whyUnverified()).isEqualTo(DrillReading.HELD_BACK);
+        assertThat(result.expectations()).hasSize(2).allMatch(each -> each.verdict() == Verdict.UNKNOWN);
+        assertThat(result.run().measured().audit().missing()).isZero();
+    }
+
+    @Test
+    @FullOnly
+    void aStallOfTheDatabaseStillMissesAlthoughLoginsWaited() throws Exception {
+        RunResult result = withUnlistedSessions(true);
+
+        if (Drills.isComparable(result)) {
+            assertThat(result.faults().get(0).objective().rtoVerdict()).isEqualTo(Verdict.MISSED);
+            assertThat(result.expectations().get(0).verdict()).isEqualTo(Verdict.MISSED);
         }
     }
 
