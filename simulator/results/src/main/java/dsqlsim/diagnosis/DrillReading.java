@@ -36,7 +36,7 @@ public record DrillReading(
             "the drill measured only the database: this type of fault also stops the application";
 
     public static final String HELD_BACK =
-            "the database accepted writes while the drill's own limit on sessions held its logins back";
+            "the drill's own limit on sessions held its logins back, which can have caused the downtime";
 
     private static final String NO_WRITES = "no write committed, so the drill cannot verify an RPO";
     private static final String UNREAD = "the writes could not be read back";

@@ -19,8 +19,8 @@ import java.util.List;
  *     unknown
  * @param rtoError the most seconds by which the machine's delays can have changed an RTO; null in older results
  * @param commands a clause for each of the user's commands, which says whether it ran and how it ended
- * @param heldBackAt for each outage that the drill may have prolonged, the time in seconds from which the database accepted writes
- *     while the drill's logins waited for its own limit on sessions
+ * @param heldBackAt for each outage that the drill may have prolonged, the time in seconds from which its own limit on sessions
+ *     can have caused the downtime
  */
 @JsonPropertyOrder({"on-schedule", "longest-delay", "interrupted", "load-scale", "audit", "rto-error", "commands", "held-back-at"})
 public record DrillFacts(

@@ -29,13 +29,21 @@ final class OwnWaits {
         this.schedule = schedule;
     }
 
-    /** Commits a mark that belongs to no attempt. A read would not do, because it can succeed while commits stall. */
+    /**
+     * Commits a mark that belongs to no attempt. A read would not do, because it can succeed while commits stall. The probe has no
+     * timeout, because its session would outlive it. Until it is answered it counts as accepted, since the network may have lost it too.
+     */
     void probe(Connection connection) {
+        double sentAt = schedule.now() / 1e9;
+        acceptedAtSeconds.add(sentAt);
         try {
+            connection.setNetworkTimeout(Runnable::run, 0);
             sql.batch().mark(keys.nextLong()).execute(connection);
             acceptedAtSeconds.add(schedule.now() / 1e9);
         } catch (SQLException e) {
             // The database itself does not serve.
+        } finally {
+            acceptedAtSeconds.remove(sentAt);
         }
     }
 

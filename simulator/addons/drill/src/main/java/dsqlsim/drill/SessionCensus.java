@@ -46,7 +46,7 @@ record SessionCensus(RealEndpoint endpoint, String host, SocketAddress address, 
     /**
      * Returns the sessions that have ended. If the server is down or cannot list them, those are the ones with a broken connection.
      *
-     * @param whenUnlisted gets the connection to a server that does not list its sessions
+     * @param whenUnlisted gets the connection to a server that does not list its sessions, if no place becomes free
      */
     List<CountedSocket> gone(Consumer<Connection> whenUnlisted) {
         ServerLogin login = new ServerLogin(endpoint, false, address);
@@ -55,7 +55,9 @@ record SessionCensus(RealEndpoint endpoint, String host, SocketAddress address, 
             try {
                 return gone(statement, login.socket.pid);
             } catch (SQLException e) {
-                whenUnlisted.accept(connection);
+                if (abandoned.stream().noneMatch(CountedSocket::isClosed)) {
+                    whenUnlisted.accept(connection);
+                }
                 throw e;
             }
         } catch (SQLException e) {

@@ -87,6 +87,7 @@ class DrillSafetyTest {
         try (Relay relay = new Relay(port);
                 RunningDrill drill = new RunningDrill(
                         Sandbox.url(relay.port()).replace("postgres@", "app:secret@"),
+                        "workload.app.connections.pool=1",
                         "objectives.infrastructure.rto=2s",
                         "expect=[rto < 2s, availability > 99%]")) {
             drill.await(3, COMMITS);
@@ -97,7 +98,7 @@ class DrillSafetyTest {
             }
             drill.await(5, ONLY_ERRORS);
             assertThat(Integer.parseInt(Sandbox.query(port, "SELECT count(*)" + OWN)))
-                    .isLessThanOrEqualTo(SESSIONS);
+                    .isLessThanOrEqualTo(2);
             if (commitsStall) {
                 reloadWith("synchronous_standby_names = ''");
                 drill.await(2, COMMITS);
